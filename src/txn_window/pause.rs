@@ -135,8 +135,9 @@ pub(crate) struct ReconnectMargin {
 impl ReconnectMargin {
     /// A session runs from the last heartbeat, so the margin is at least one `heartbeat` interval.
     pub(crate) fn new(family: Family, heartbeat: Millis) -> Self {
-        // After dropped packets, librdkafka took up to 45 s to send again, and the Java client up to 19 s.
-        let most = Millis::seconds(if family == Family::Librdkafka { 60 } else { 20 });
+        // After dropped packets, librdkafka waits until TCP sends again, which Linux delays by up to 120 s. The Java
+        // client gives up the connection sooner, and took up to 19 s.
+        let most = Millis::seconds(if family == Family::Librdkafka { 120 } else { 20 });
         Self { least: Millis::seconds(5).max(heartbeat), most: most.max(heartbeat) }
     }
 

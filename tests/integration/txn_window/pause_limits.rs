@@ -172,9 +172,9 @@ fn librdkafka_gets_its_own_limits_and_other_libraries_are_not_checked() {
     for (written, application, expected) in [
         ("", "plain", ""),
         ("message.timeout.ms=0", "plain", ""),
-        ("", "loop", "session.timeout.ms=240000"),
-        ("message.timeout.ms=30000", "plain", "transaction.timeout.ms=390000 message.timeout.ms=240000"),
-        ("delivery.timeout.ms=30000\ntransaction.timeout.ms=390000", "plain", "delivery.timeout.ms=240000"),
+        ("", "loop", "session.timeout.ms=300000 max.poll.interval.ms=330000"),
+        ("message.timeout.ms=30000", "plain", "transaction.timeout.ms=390000 message.timeout.ms=300000"),
+        ("delivery.timeout.ms=30000\ntransaction.timeout.ms=390000", "plain", "delivery.timeout.ms=300000"),
         ("message.timeout.ms=30000", "plain --headroom 1 --broker-max 185s", "message.timeout.ms=null"),
     ] {
         let project = Project::with(&[("producer.properties", &format!("{PRODUCER}{written}"))]);
@@ -219,12 +219,25 @@ fn the_last_line_does_not_give_the_limits_of_one_client_for_all() {
 
 #[test]
 fn the_advice_is_the_one_that_saved_real_transactions() {
+    assert_eq!(replay_advice("fixtures/window/advice.jsonl"), 144);
+}
+
+#[test]
+fn the_advice_for_each_outage_saved_real_transactions() {
+    assert_eq!(replay_advice("fixtures/window/outages.jsonl"), 45);
+}
+
+/// Checks that the advice is still the recorded one, and that it worked. Returns the number of saved transactions.
+fn replay_advice(fixture: &str) -> usize {
     let mut saved = 0;
-    for line in std::fs::read_to_string("fixtures/window/advice.jsonl").unwrap().lines() {
+    for line in std::fs::read_to_string(fixture).unwrap().lines() {
         let (recorded, project): (Value, _) = (serde_json::from_str(line).unwrap(), Project::new());
         // librdkafka's loop hangs after its connections are closed, whatever its limits are.
-        let hangs =
-            |trial: &&Value| recorded["application"] == "librdkafka-loop" && trial["fault"] == "outage";
+        let hangs = |trial: &&Value| {
+            recorded["application"] == "librdkafka-loop"
+                && trial["fault"] == "outage"
+                && trial["ended_after_ms"].is_null()
+        };
         let trials: Vec<_> =
             recorded["trials"].as_array().unwrap().iter().filter(|trial| !hangs(trial)).collect();
         let committed = trials.iter().filter(|trial| trial["committed"] == true).count();
@@ -244,7 +257,7 @@ fn the_advice_is_the_one_that_saved_real_transactions() {
             assert_eq!(report[field], recorded[field], "{arguments:?}");
         }
     }
-    assert_eq!(saved, 144);
+    saved
 }
 
 #[test]

@@ -15,8 +15,8 @@ from confluent_kafka import admin
 
 INPUT = f"input-{os.getpid()}"
 HELD = "held"
-# How long after the pause a call may still return.
-PATIENCE_SECONDS = 70
+# How long after the pause a call may still return. TCP may wait 120 s before it sends again.
+PATIENCE_SECONDS = 130
 
 
 class Application:

@@ -1,5 +1,6 @@
-"""Pauses every variant in an open transaction, and records which transactions commit."""
+"""Pauses every variant in an open transaction, and fails if the advice does not save that transaction."""
 
+import argparse
 import asyncio
 import json
 import os
@@ -8,7 +9,7 @@ import subprocess
 import sys
 import time
 from collections import defaultdict
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass
 from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -16,6 +17,7 @@ from tempfile import TemporaryDirectory
 import jvm
 import restarts
 from proxy import DroppingProxy, Proxy
+from trials import Interruption, Trial, is_wrong, print_table, write_fixture
 from variants import (
     APPLICATIONS,
     LIBRDKAFKA_RELEASE,
@@ -23,37 +25,25 @@ from variants import (
     ROOT,
     Variant,
     is_librdkafka,
+    outage_variants_of,
     type_of,
     variants_of,
     write_files,
 )
 
 HERE = Path(__file__).resolve().parent
-FIXTURE = ROOT / "fixtures/window/advice.jsonl"
+FIXTURES = ROOT / "fixtures/window"
 FAULTS = ["stop", "outage", "silent-outage", "dropped-packets"]
 WORKLOADS = ["commit", "send-commit", "send-wait-commit"]
 # When each round begins. The short pauses of two rounds do not overlap.
 ROUND_SECONDS = {1: 0, 2: 67, 3: 134}
 
-# A fault, its length in milliseconds and its round.
-Interruption = tuple[str, int, int]
-
-
 @dataclass
-class Trial:
-    variant: Variant
-    fault: str
-    workload: str
-    round: int
-    outcome: dict[str, object] = field(default_factory=dict)
+class Programs:
+    """The commands that run the applications of each library."""
 
-    @property
-    def name(self) -> str:
-        return f"{self.variant.application}-{self.variant.variant}-{self.fault}-{self.workload}-{self.round}"
-
-    @property
-    def interruption(self) -> Interruption:
-        return self.fault, self.variant.pause_ms, self.round
+    java: list[str]
+    librdkafka: list[str]
 
 
 @dataclass
@@ -74,7 +64,7 @@ class Host:
     async def ask(self, command: str) -> str:
         assert self.process.stdin and self.process.stdout
         self.process.stdin.write(f"{command}\n".encode())
-        answer = await asyncio.wait_for(self.process.stdout.readline(), 360)
+        answer = await asyncio.wait_for(self.process.stdout.readline(), 480)
         if not answer:
             raise RuntimeError(f"the applications ended with status {await self.process.wait()} during `{command}`")
         return answer.decode()
@@ -99,40 +89,73 @@ def proxy_for(fault: str) -> Proxy:
     return DroppingProxy() if fault == "dropped-packets" else Proxy(silent=fault == "silent-outage")
 
 
-def main() -> None:
-    variants = [variant for application in APPLICATIONS for variant in variants_of(application)]
-    trials = [trial for variant in variants for trial in trials_of(variant)]
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("scenario", choices=["advice", "outages"])
+    parser.add_argument("--record", action="store_true", help="write the fixture, unless a trial goes wrong")
+    parser.add_argument("--application", action="append", choices=APPLICATIONS, help="run only this one; may be repeated")
+    return parser.parse_args()
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    applications = list(dict.fromkeys(arguments.application or APPLICATIONS))
+    if arguments.scenario == "outages":
+        variants = [variant for application in applications for variant in outage_variants_of(application)]
+        batches = [[Trial(variant, "dropped-packets", workload, 1) for variant, workload in product(variants, WORKLOADS)]]
+    else:
+        variants = [variant for application in applications for variant in variants_of(application)]
+        # Together, the applications overload two cores, and then miss their limits for that reason alone.
+        batches = [[trial for one in variants if one.application == name for trial in trials_of(one)] for name in applications]
+    waits = run_batches(batches, restarts.cases_of(variants) if arguments.scenario == "advice" else {})
+    trials = [trial for batch in batches for trial in batch]
+    print_table(variants, trials)
+    wrong = [f"{trial.name}: {trial.outcome}" for trial in trials if is_wrong(trial)] + restarts.wrong_waits(waits)
+    for line in wrong:
+        print("not as expected:", line)
+    print(f"{len(trials) + len(waits) - len(wrong)} passed, {len(wrong)} failed")
+    if wrong:
+        return 1
+    if arguments.record:
+        write_fixture(FIXTURES / f"{arguments.scenario}.jsonl", variants, trials)
+        if waits:
+            restarts.write_fixture(FIXTURES / "restarts.jsonl", restarts.cases_of(variants), waits)
+    return 0
+
+
+def run_batches(batches: list[list[Trial]], restarted: restarts.Cases) -> dict[str, int]:
+    """Gives each trial its outcome. Returns the wait of each restarted application, in milliseconds."""
     python = ["env", f"PYTHONPATH={install_librdkafka()}", sys.executable, "-B"]
     jars = jvm.classpath(f"streams-{RELEASE}", str(HERE.parent / "pom.xml"), "-Pstreams", f"-Dkafka.version={RELEASE}")
+    waits: dict[str, int] = {}
     with TemporaryDirectory() as scratch:
         sources = [HERE.parent / "Observer.java", *HERE.glob("*.java")]
         subprocess.run(["javac", "-nowarn", "-proc:none", "-cp", jars, "-d", scratch, *sources], check=True)
         java = ["java", *jvm.FLAGS, "-Xmx1g", "-cp", f"{HERE}:{scratch}:{jars}"]
-        with jvm.broker() as broker:
-            restarts.record(variants, [*java, f"-Dbroker={broker}"], Path(scratch))
-        # Together, the applications overload two cores, and then miss their limits for that reason alone.
-        for application in APPLICATIONS:
-            batch = [trial for trial in trials if trial.variant.application == application]
+        if restarted:
+            with jvm.broker() as broker:
+                waits = restarts.measure(restarted, [*java, f"-Dbroker={broker}"], Path(scratch))
+        for batch in batches:
             outages = {trial.interruption: trial.fault for trial in batch if trial.fault != "stop"}
             proxies = {outage: proxy_for(fault) for outage, fault in outages.items()}
             with jvm.broker([(proxy.port, proxy.target) for proxy in proxies.values()]) as broker:
-                if is_librdkafka(application):
-                    program = [*python, str(HERE / "paused_librdkafka.py"), broker]
-                else:
-                    program = [*java, f"-Dbroker={broker}", "PausedApplications"]
-                asyncio.run(run(batch, proxies, program, broker, Path(scratch)))
-    record(variants, trials)
+                programs = Programs(
+                    java=[*java, f"-Dbroker={broker}", "PausedApplications"],
+                    librdkafka=[*python, str(HERE / "paused_librdkafka.py"), broker],
+                )
+                asyncio.run(run(batch, proxies, programs, broker, Path(scratch)))
+    return waits
 
 
-async def run(trials: list[Trial], proxies: dict[Interruption, Proxy], program: list[str], broker: str, scratch: Path) -> None:
+async def run(trials: list[Trial], proxies: dict[Interruption, Proxy], programs: Programs, broker: str, scratch: Path) -> None:
     for proxy in proxies.values():
         await proxy.start()
-    # A stop affects a whole process, so each length needs its own. The outages of a round share one.
-    groups: dict[tuple[int, int | None], list[Trial]] = defaultdict(list)
+    # A stop affects a whole process, so each length needs its own. The outages of a round share one for each library.
+    groups: dict[tuple[int, int | None, bool], list[Trial]] = defaultdict(list)
     for trial in trials:
         write_files(scratch / trial.name, trial.variant.applied_files)
         stop_ms = trial.variant.pause_ms if trial.fault == "stop" else None
-        groups[trial.round, stop_ms].append(trial)
+        groups[trial.round, stop_ms, is_librdkafka(trial.variant.application)].append(trial)
 
     def argument(trial: Trial) -> str:
         address = broker if trial.fault == "stop" else f"{jvm.HOST}:{proxies[trial.interruption].port}"
@@ -143,7 +166,8 @@ async def run(trials: list[Trial], proxies: dict[Interruption, Proxy], program: 
         targets[number].append((proxy, pause_ms))
     hosts: list[Host] = []
     try:
-        for (number, stop_ms), group in groups.items():
+        for (number, stop_ms, uses_librdkafka), group in groups.items():
+            program = programs.librdkafka if uses_librdkafka else programs.java
             process = await asyncio.create_subprocess_exec(
                 *program, *map(argument, group), cwd=scratch, stdin=subprocess.PIPE, stdout=subprocess.PIPE
             )
@@ -179,17 +203,5 @@ async def interrupt(hosts: list[Host], targets: list[tuple[Host | Proxy, int]], 
             trial.outcome = outcome
 
 
-def record(variants: list[Variant], trials: list[Trial]) -> None:
-    with FIXTURE.open("w") as fixture:
-        for variant in variants:
-            own = [one for one in trials if one.variant is variant]
-            outcomes = [{"fault": one.fault, "workload": one.workload, "round": one.round, **one.outcome} for one in own]
-            print(json.dumps({**asdict(variant), "trials": outcomes}), file=fixture)
-    print("application", "variant", *FAULTS, sep="\t")
-    for variant in variants:
-        cells = [[one.outcome["committed"] for one in trials if one.variant is variant and one.fault == fault] for fault in FAULTS]
-        print(variant.application, variant.variant, *(f"{cell.count(True)} of {len(cell)}" for cell in cells), sep="\t")
-
-
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

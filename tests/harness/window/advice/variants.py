@@ -4,7 +4,7 @@ import json
 import os
 import subprocess
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TypedDict
@@ -14,6 +14,8 @@ ACKWARD = Path(os.environ.get("ACKWARD", ROOT / "target/debug/ackward")).resolve
 RELEASE = "4.4.0"
 LIBRDKAFKA_RELEASE = "2.16.0"
 PAUSE_MS = 180_000
+# The lengths of the outages that must be survived with the advice for each.
+OUTAGES_MS = [120_000, 180_000, 240_000]
 
 PRODUCER = """bootstrap.servers=localhost:9092
 key.serializer=org.apache.kafka.common.serialization.StringSerializer
@@ -85,12 +87,13 @@ def type_of(application: str) -> str:
     return application.removeprefix("librdkafka-")
 
 
-def variants_of(application: str) -> list[Variant]:
+def fixed_variant(application: str, pause_ms: int, visibility: str) -> Variant:
+    """Returns the application after `txn-window --fix` for a pause of this length."""
     files = APPLICATIONS[application]
     client = f"librdkafka-{LIBRDKAFKA_RELEASE}" if is_librdkafka(application) else RELEASE
     arguments = [
         "txn-window", *files, "--for", type_of(application), "--client", client, "--isolated",
-        "--commit-interval", "30s", "--commit-latency", "12s", "--restart", f"{PAUSE_MS // 1000}s", "--visibility", "480s",
+        "--commit-interval", "30s", "--commit-latency", "12s", "--restart", f"{pause_ms // 1000}s", "--visibility", visibility,
         "--fix", "--format", "json",
     ]
     with TemporaryDirectory() as directory:
@@ -99,11 +102,22 @@ def variants_of(application: str) -> list[Variant]:
         fixed = {name: Path(directory, name).read_text() for name in files}
     if "pause_limits" not in report:
         sys.exit(f"{ACKWARD} reports no pause_limits for {application}")
-    note: PauseLimits = report["pause_limits"]
-    limits = note["limits"]
+    return Variant(application, "fixed", pause_ms, files, arguments, report["advice"], report["pause_limits"], fixed)
+
+
+def outage_variants_of(application: str) -> list[Variant]:
+    """Returns the application with all advised lines, once for each length of outage."""
+    fixed = [fixed_variant(application, pause_ms, "900s") for pause_ms in OUTAGES_MS]
+    return [replace(one, variant="advised", applied_files=paste(one.applied_files, one.pause_limits["limits"])) for one in fixed]
+
+
+def variants_of(application: str) -> list[Variant]:
+    base = fixed_variant(application, PAUSE_MS, "480s")
+    fixed = base.applied_files
+    limits = base.pause_limits["limits"]
 
     def variant(name: str, applied: dict[str, str], pause_ms: int = PAUSE_MS) -> Variant:
-        return Variant(application, name, pause_ms, files, arguments, report["advice"], note, applied)
+        return replace(base, variant=name, pause_ms=pause_ms, applied_files=applied)
 
     advised = paste(fixed, limits)
     others = []
@@ -116,11 +130,11 @@ def variants_of(application: str) -> list[Variant]:
         producer = advised["producer.properties"] + "metadata.recovery.strategy=none\n"
         others = [variant("no-rebootstrap", advised | {"producer.properties": producer})]
     return [
-        variant("unchanged", files),
-        variant("fixed", fixed),
+        variant("unchanged", base.files),
+        base,
         *others,
         variant("advised", advised),
-        variant("shorter-pause", fixed, note["longest_pause_ms"]),
+        variant("shorter-pause", fixed, base.pause_limits["longest_pause_ms"]),
     ]
 
 
