@@ -22,6 +22,12 @@
       <artifactId>gson</artifactId>
       <version>2.11.0</version>
     </dependency>
+    <!-- Reads the examples of the rules. -->
+    <dependency>
+      <groupId>org.tomlj</groupId>
+      <artifactId>tomlj</artifactId>
+      <version>1.1.1</version>
+    </dependency>
     <!-- What the clients log reaches java.util.logging, where the scenarios listen. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -35,6 +35,8 @@ final class Broker implements AutoCloseable {
     final String address;
     /** Where clients reach it through the proxy. */
     final String throughProxy;
+    /** The address of the listener for each security protocol. */
+    final Map<String, String> listeners = new LinkedHashMap<>();
     final Proxy proxy;
     /** Deleted when it stops. */
     final Path folder;
@@ -42,7 +44,12 @@ final class Broker implements AutoCloseable {
 
     /** Starts a broker of that release; `transaction.version` among the settings is the feature's level. */
     static Broker start(String release, Map<String, String> settings) throws IOException, InterruptedException {
-        Broker broker = new Broker(release, settings, clusterId(), freePorts(4));
+        return start(release, settings, List.of());
+    }
+
+    /** Starts a broker that also has a listener for each of these security protocols, which is named after it. */
+    static Broker start(String release, Map<String, String> settings, List<String> protocols) throws IOException, InterruptedException {
+        Broker broker = new Broker(release, settings, clusterId(), freePorts(4 + protocols.size()), protocols);
         try {
             broker.awaitReady();
             return broker;
@@ -62,13 +69,14 @@ final class Broker implements AutoCloseable {
         for (int id = 1; id <= 3; id++) {
             Map<String, String> settings = Map.of("node.id", String.valueOf(id), "controller.quorum.voters", voters,
                 "transaction.state.log.replication.factor", "3", "initial.broker.registration.timeout.ms", "300000");
-            nodes.add(new Broker(release, settings, cluster, Arrays.copyOfRange(ports, 3 * id - 3, 3 * id)));
+            nodes.add(new Broker(release, settings, cluster, Arrays.copyOfRange(ports, 3 * id - 3, 3 * id), List.of()));
         }
         nodes.get(2).awaitReady();
         return nodes;
     }
 
-    private Broker(String release, Map<String, String> settings, String cluster, int[] ports) throws IOException, InterruptedException {
+    private Broker(String release, Map<String, String> settings, String cluster, int[] ports, List<String> protocols)
+            throws IOException, InterruptedException {
         this.release = release;
         folder = Files.createTempDirectory(Files.createDirectories(Path.of(System.getProperty("ackward.work"))), release + "-");
         RUNNING.add(this);
@@ -81,6 +89,14 @@ final class Broker implements AutoCloseable {
         properties.put("listeners", "PLAIN://" + address + ",PROXIED://127.0.0.1:" + ports[1]);
         properties.put("advertised.listeners", "PLAIN://" + address + ",PROXIED://" + throughProxy);
         properties.put("listener.security.protocol.map", "PLAIN:PLAINTEXT,PROXIED:PLAINTEXT,CONTROLLER:PLAINTEXT");
+        listeners.put("PLAINTEXT", address);
+        for (String protocol : protocols) {
+            listeners.put(protocol, "127.0.0.1:" + ports[4 + protocols.indexOf(protocol)]);
+            String listener = "," + protocol + "://" + listeners.get(protocol);
+            properties.merge("listeners", listener, String::concat);
+            properties.merge("advertised.listeners", listener, String::concat);
+            properties.merge("listener.security.protocol.map", "," + protocol + ":" + protocol, String::concat);
+        }
         properties.put("inter.broker.listener.name", "PLAIN");
         properties.put("log.dirs", folder.resolve("data").toString());
         properties.put("num.network.threads", "2");

@@ -37,6 +37,7 @@ public final class Main {
         rows.put("failover", new Rows("failover", Failover.QUESTION));
         rows.put("errors", new Rows("errors", ErrorMessages.QUESTION));
         rows.put("prerequisites", new Rows("prerequisites", Prerequisites.QUESTION));
+        rows.put("late-errors", new Rows("late-errors", LateErrors.QUESTION));
         Set<String> scenarios = new TreeSet<>(rows.keySet());
         scenarios.add("pauses");
         wanted.addAll(names.isEmpty() ? scenarios : names);
@@ -55,7 +56,8 @@ public final class Main {
         List<String> names = List.of(arguments);
         int status;
         if (names.contains("--quick")) {
-            status = names.contains("pauses") ? Pauses.check(fixtures) : new Main(List.of("duplicates")).quick(fixtures);
+            String scenario = names.size() == 1 ? "duplicates" : names.get(1);
+            status = scenario.equals("pauses") ? Pauses.check(fixtures) : new Main(List.of(scenario)).quick(scenario, fixtures);
         } else {
             status = new Main(names).whole(fixtures);
         }
@@ -64,15 +66,21 @@ public final class Main {
     }
 
     /** One scenario on the newest broker, compared with what is recorded. */
-    private int quick(Path fixtures) throws Exception {
-        Rows seen = rows.get("duplicates");
-        try (Broker broker = Broker.start("4.4.0", BASE)) {
-            Duplicates.run(broker, QUICK_CLIENTS, seen);
+    private int quick(String scenario, Path fixtures) throws Exception {
+        Rows seen = rows.get(scenario);
+        switch (scenario) {
+            case "late-errors" -> LateErrors.run(seen);
+            case "duplicates" -> {
+                try (Broker broker = Broker.start("4.4.0", BASE)) {
+                    Duplicates.run(broker, QUICK_CLIENTS, seen);
+                }
+            }
+            default -> throw new IllegalArgumentException("--quick takes duplicates, pauses or late-errors");
         }
         List<String> differences = seen.differences(fixtures);
         differences.forEach(row -> System.out.println("not as recorded: " + row));
         System.out.println(seen.count() - differences.size() + " passed, " + differences.size() + " failed");
-        return differences.isEmpty() ? 0 : 1;
+        return differences.isEmpty() && seen.count() > 0 ? 0 : 1;
     }
 
     private int whole(Path fixtures) throws Exception {
@@ -96,6 +104,9 @@ public final class Main {
         }
         if (wanted.contains("prerequisites")) {
             Prerequisites.run(rows.get("prerequisites"));
+        }
+        if (wanted.contains("late-errors")) {
+            LateErrors.run(rows.get("late-errors"));
         }
         if (wanted.contains("failover")) {
             Failover.run("3.9.2", rows.get("failover"));
