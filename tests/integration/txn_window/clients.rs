@@ -80,3 +80,11 @@ fn restarting_with_a_random_transactional_id_does_not_shorten_the_stall() {
         .json(&format!("txn-window . --commit-interval 1s {INPUTS}"));
     assert!(answer["restart_buys"].to_string().contains("whole stall"), "{answer}");
 }
+
+#[test]
+fn old_connect_lacks_exactly_once_sources_and_not_transactions() {
+    let inputs = "--commit-interval 1s --commit-latency 1s --restart 1s --client 2.8.2";
+    let out = run_in(&Project::new(), &format!("--for connect {inputs}")).out;
+    let words = out.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("does not support exactly-once source connectors (added in 3.3.0)"), "{out}");
+}

@@ -61,10 +61,16 @@ pub struct WindowConstraint {
 #[must_use]
 pub fn constraints(answer: &Answer) -> Vec<WindowConstraint> {
     let since = answer.driver.unwrap_or(Driver::Plain).first_transactional_release(answer.clients.family());
+    // The producer of these releases has transactions, but Connect does not use them.
+    let (owner, missing) = if answer.driver == Some(Driver::Connect) {
+        ("Connect with ", "exactly-once source connectors")
+    } else {
+        ("", "transactions")
+    };
     let too_old = (!answer.has_transactions).then(|| WindowConstraint {
         holds: false,
         words: format!(
-            "{} does not support transactions (added in {since})",
+            "{owner}{} does not support {missing} (added in {since})",
             answer.clients.format_with_library()
         ),
     });
