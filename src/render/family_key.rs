@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     base::version::Family,
-    kafka::{Client, Definition, KeyId, family::Trait},
+    kafka::{Client, Definition, KeyId, Validator, family::Trait},
 };
 
 /// Describes the setting `name` for each non-Java client family. Returns whether any family defines it.
@@ -38,7 +38,15 @@ pub(crate) fn write(
         let tables =
             Client::ALL.into_iter().map(|client| (client.name(), definition_rows(key, family, client)));
         let tables = tables.filter(|(_, rows)| !rows.is_empty());
-        definitions::write(["releases", "default", "values"], tables, style, out)?;
+        let tables: Vec<_> = tables.collect();
+        if tables.iter().flat_map(|(_, rows)| rows).any(|[.., values]| !values.is_empty()) {
+            definitions::write(["releases", "default", "values"], tables.into_iter(), style, out)?;
+        } else {
+            let without_values = |[releases, default, _]: [String; 3]| [releases, default];
+            let tables =
+                tables.into_iter().map(|(name, rows)| (name, rows.into_iter().map(without_values).collect()));
+            definitions::write(["releases", "default"], tables, style, out)?;
+        }
     }
     Ok(is_known)
 }
@@ -53,6 +61,9 @@ fn definition_rows(key: KeyId, family: Family, client: Client) -> Vec<[String; 3
     let rows = definitions::merge_rows(key.definitions(client).iter().filter(applies).map(|definition| {
         let accepted = if definition.has_trait(Trait::Ignored) {
             "ignored".into()
+        } else if matches!(definition.validator, Validator::Any | Validator::NonNull) {
+            // No range is known, but the library's code may still reject a value.
+            String::new()
         } else {
             format_valid_values(definition.validator)
         };

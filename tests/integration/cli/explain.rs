@@ -344,3 +344,14 @@ fn every_description_is_shown_for_its_setting() {
         assert!(shown.contains(description), "{name}: {shown}");
     }
 }
+
+#[test]
+fn a_library_without_known_ranges_gets_no_column_of_values() {
+    let out = explain("acks").out;
+    let header = |library: &str| {
+        let (_, table) = out.split_once(&format!("acks: a setting of {library}")).unwrap();
+        table.lines().find(|line| line.starts_with(" releases")).unwrap()
+    };
+    assert!(header("librdkafka").ends_with("values"), "{out}");
+    assert!(header("aiokafka").ends_with("default"), "{out}");
+}
