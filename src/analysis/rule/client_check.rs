@@ -99,7 +99,7 @@ fn check_family(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     if input.role.client().is_none() && !options.complete && is_blank(document) {
         return Vec::new();
     }
-    let mut found = Collector::default();
+    let mut found = Collector::new(target.keeps_former_errors);
     let check = &mut FileContext { file: &input, clients, options, findings: &mut found };
     if is_java(clients) {
         native::run_file_rules(&input, clients, options, check.findings);

@@ -60,7 +60,8 @@ pub(super) fn check_with_worker(
         return Vec::new();
     }
     let joined = own.on_worker(worker_config);
-    let (mut findings, mut known) = (Collector::default(), Collector::default());
+    let mut findings = Collector::new(connector.keeps_former_errors);
+    let mut known = Collector::new(connector.keeps_former_errors);
     for version in clients.iter().rev() {
         let (Some(alone), Some(resolved)) =
             (own.instantiate(version, options.complete), joined.instantiate(version, options.complete))

@@ -50,6 +50,7 @@ pub(in crate::analysis) struct RuleInput<'a> {
     /// Whether the file's role was inferred from weak evidence.
     pub(super) is_role_uncertain: bool,
     pub(super) is_beside_streams: bool,
+    pub(super) keeps_former_errors: bool,
     /// Whether the file is for the Scala clients, which Kafka shipped up to 1.1.1.
     pub(in crate::analysis) is_scala: bool,
     classification: &'a Classification,
@@ -108,6 +109,7 @@ impl<'a> RuleInput<'a> {
             is_role_given: target.is_role_given,
             is_test: target.is_test,
             is_beside_streams: target.is_beside_streams,
+            keeps_former_errors: target.keeps_former_errors,
             stage: target.stage,
             edition: target.edition,
             role,

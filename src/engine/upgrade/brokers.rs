@@ -6,8 +6,8 @@ use crate::{
     model::effective::{
         Effective,
         brokers::{
-            IDEMPOTENCE_WITHOUT_ACL, MinBrokerRelease, NEW_PROTOCOL, PROTOCOL_BASELINE, min_broker_release,
-            writes_idempotently,
+            IDEMPOTENCE_WITHOUT_ACL, MinBrokerRelease, NEW_PROTOCOL, OLDEST_WORKING_CLIENT,
+            PROTOCOL_BASELINE, min_broker_release, writes_idempotently,
         },
     },
     model::resolve::ClientRef,
@@ -48,10 +48,15 @@ pub(super) fn broker_prerequisites(
     }
     let is_too_old = |effective: &Effective<'_>| effective.version < PROTOCOL_BASELINE;
     if is_too_old(after) && !is_too_old(before) && brokers.is_none_or(|brokers| brokers >= NEW_PROTOCOL) {
+        let because = if after.version < OLDEST_WORKING_CLIENT {
+            "newer brokers disconnect this client (KIP-896)"
+        } else {
+            "Apache does not support this client with newer brokers, although ordinary use works (KIP-896)"
+        };
         needs.push(Prerequisite {
             need: format!("brokers before {NEW_PROTOCOL}"),
             since: ReleasePath::of(client, before.version, after.version).true_since(is_too_old),
-            because: "newer brokers support none of this client's protocol versions (KIP-896)".into(),
+            because: because.into(),
         });
     }
     if writes_idempotently(after)

@@ -147,6 +147,19 @@ impl ClientUpgrade<'_> {
     }
 }
 
+/// Removes each finding that only becomes milder. Its mistake is neither new nor corrected.
+fn remove_milder_findings(new: &mut Vec<Finding>, gone: &mut Vec<Finding>) {
+    new.retain(|after| {
+        let is_more_severe = |before: &Finding| {
+            (before.rule, before.span, before.outcome) == (after.rule, after.span, after.outcome)
+                && before.severity > after.severity
+        };
+        let Some(index) = gone.iter().position(is_more_severe) else { return true };
+        gone.remove(index);
+        false
+    });
+}
+
 /// Whether `finding` reports the start-up failure `refusal`. They are matched by rule or, if the failure
 /// comes from the framework, by key.
 pub fn reports_failure(
@@ -303,7 +316,8 @@ impl LoadedUpgrade {
         let changed_findings = client_findings().filter(|finding| {
             client.is_first && finding.clients.contains(from) != finding.clients.contains(to)
         });
-        let (new, gone) = changed_findings.cloned().partition(|finding| finding.clients.contains(to));
+        let (mut new, mut gone) = changed_findings.cloned().partition(|finding| finding.clients.contains(to));
+        remove_milder_findings(&mut new, &mut gone);
         let others = file_clients.iter().filter(|other| !std::ptr::eq(*other, client));
         // Connectors and clients in code are each pinned separately.
         let is_affected = |other: &ClientRef<'_>| {

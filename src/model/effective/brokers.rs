@@ -16,8 +16,11 @@ pub const IDEMPOTENCE_WITHOUT_ACL: Version = release!("2.8.0");
 /// (KIP-896).
 pub const NEW_PROTOCOL: Version = release!("4.0.0");
 
-/// The oldest client and broker release that remains compatible after KIP-896 removed old protocol versions.
+/// The oldest client and broker release that Apache supports after KIP-896 removed old protocol versions.
 pub const PROTOCOL_BASELINE: Version = release!("2.1.0");
+
+/// The oldest client whose protocol versions still suffice for sending, receiving and committing after KIP-896.
+pub(crate) const OLDEST_WORKING_CLIENT: Version = release!("0.11.0.0");
 
 /// The oldest broker release that can serve a client, and the reason.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -69,7 +69,11 @@ fn is_user_class(name: &str) -> bool {
 }
 
 /// Returns the exception thrown for a class that cannot be on any class path.
-fn missing_class_exception(framework: Framework, name: &str, version: Version) -> Option<&'static str> {
+pub(crate) fn missing_class_exception(
+    framework: Framework,
+    name: &str,
+    version: Version,
+) -> Option<&'static str> {
     let missing_from_streams = || framework == Framework::Streams && StreamsClass::is_missing(name, version);
     missing_class(name, version).or_else(|| missing_from_streams().then_some("ConfigException"))
 }

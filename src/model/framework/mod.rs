@@ -21,6 +21,7 @@ mod tests;
 
 pub use config::{FrameworkClient, FrameworkClientName, FrameworkConfig, Ignored};
 pub use definitions::{Accepts, FrameworkKey, connect_classes};
+pub(crate) use keys::missing_class_exception;
 pub use prefixed::Prefixed;
 pub use streams_classes::{STREAMS_CLASSES, StreamsClass};
 pub use table::Framework;

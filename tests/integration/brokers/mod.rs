@@ -2,6 +2,7 @@
 //! records in `fixtures/brokers/`.
 
 mod guarantees;
+mod late_errors;
 mod pauses;
 mod prerequisites;
 mod refusals;

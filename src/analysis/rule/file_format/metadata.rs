@@ -87,4 +87,6 @@ pub(crate) enum PolicyFlag {
     RetriesDuplicate,
     /// The rule was lowered to info, and raised again later. The first two presets still list its original severity.
     FormerlyInfo,
+    /// The rule's warnings were errors until a real broker accepted them. Presets before 2027.4 keep the error.
+    FormerlyError,
 }

@@ -11,7 +11,8 @@ use crate::{
     },
     kafka::key,
     model::effective::brokers::{
-        IDEMPOTENCE_WITHOUT_ACL, NEW_PROTOCOL, PROTOCOL_BASELINE, min_broker_release, writes_idempotently,
+        IDEMPOTENCE_WITHOUT_ACL, NEW_PROTOCOL, OLDEST_WORKING_CLIENT, PROTOCOL_BASELINE, min_broker_release,
+        writes_idempotently,
     },
 };
 
@@ -22,12 +23,15 @@ pub(super) fn check_broker_features(cx: &ClientContext<'_>) -> Option<ClientProb
     let needed = min_broker_release(client);
     let (variant, release, reason) = if brokers < needed.release {
         (Variant::TooOld, needed.release, needed.because)
+    } else if client.version < OLDEST_WORKING_CLIENT && brokers >= NEW_PROTOCOL {
+        (Variant::TooNew, PROTOCOL_BASELINE, "they disconnect a client before 0.11.0 (KIP-896)")
     } else if client.version < PROTOCOL_BASELINE && brokers >= NEW_PROTOCOL {
-        (Variant::TooNew, PROTOCOL_BASELINE, "they do not support older protocol versions (KIP-896)")
+        (Variant::Unsupported, PROTOCOL_BASELINE, "ordinary use works, but other requests may fail (KIP-896)")
     } else {
         return None;
     };
     ClientProblem::new([needed.key.unwrap_or(key::BOOTSTRAP_SERVERS)])
+        .grade_if(variant == Variant::Unsupported, Severity::Warning, Outcome::FailsLater)
         .variant(variant)
         .arg(Argument::Release, release)
         .arg(Argument::Given, brokers)

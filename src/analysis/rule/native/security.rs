@@ -55,6 +55,10 @@ pub(in crate::analysis::rule) fn login_module_in_use(
 pub(super) fn check_login_module(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let (client, mechanism) = (cx.own.effective, cx.string(key::SASL_MECHANISM)?);
     let (module, supported) = login_module_in_use(client)?;
+    // Both modules store the same credentials, and the JDK itself provides PLAIN.
+    if (module, mechanism) == ("ScramLoginModule", "PLAIN") {
+        return None;
+    }
     // A misspelled mechanism has its own finding.
     let expected = expected_login_module(client).filter(|_| !supported.contains(&mechanism))?;
     // A handler may supply other credentials, but only its login module registers this mechanism.
@@ -157,7 +161,11 @@ pub(super) fn check_mechanism(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     } else {
         nearest::closest_word(known(), configured)?
     };
-    Some(ClientProblem::new([key::SASL_MECHANISM]).arg(Argument::Meant, intended))
+    // The OAuth module logs in at start-up, and gets its default callback handler only under the right name.
+    let fails_to_start =
+        cx.own.effective.refusals.iter().any(|refusal| refusal.reason == Reason::Login && refusal.certain);
+    let problem = ClientProblem::new([key::SASL_MECHANISM]).arg(Argument::Meant, intended);
+    Some(problem.grade_if(fails_to_start, Severity::Error, Outcome::RefusesToStart))
 }
 
 /// Reports a key store or trust store whose path starts with a URL scheme.

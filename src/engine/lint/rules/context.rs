@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use super::guessed_release;
 use crate::{
     analysis::finding::{FileId, Finding, Related},
-    analysis::rule::{BrokerFacts, CheckTarget, File, Options, Violation, check_file, deduplicate},
+    analysis::rule::{BrokerFacts, CheckTarget, Edition, File, Options, Violation, check_file, deduplicate},
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
     compat::engine::Retired,
@@ -171,6 +171,7 @@ impl Context {
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
             is_beside_streams: task.applied.selection.build.uses_streams,
+            keeps_former_errors: !task.applied.settings.preset.value.includes(Edition::V2027_4),
             stage: task.stage(&self.here),
             edition: task.applied.settings.preset.value.edition,
             ..CheckTarget::new(file, releases)

@@ -1,14 +1,15 @@
 //! Serdes, handlers and extractors that Streams cannot instantiate.
 
 use crate::{
+    analysis::finding::{Outcome, Severity},
     analysis::rule::{
-        definition::{Argument, FileRule},
+        definition::{Argument, FileRule, Variant},
         file_context::FileContext,
         nearest,
     },
-    base::version::VersionSet,
+    base::version::{Version, VersionSet, release},
     input::document::Entry,
-    model::framework::{Framework, STREAMS_CLASSES, StreamsClass},
+    model::framework::{Framework, STREAMS_CLASSES, StreamsClass, missing_class_exception},
 };
 
 const SERIALIZATION: &str = "org.apache.kafka.common.serialization.";
@@ -29,13 +30,25 @@ const SERDES: [&str; 12] = [
     "Void",
 ];
 
+/// The first release that loads a default serde only where the topology names none (KIP-741).
+const LOADS_SERDES_ON_DEMAND: Version = release!("3.0.0");
+
+/// The effect of a class that Streams cannot use.
+#[derive(Clone, Copy)]
+enum Effect {
+    /// The class does not exist, which `StreamsConfig` detects.
+    RefusesToStart,
+    FailsWhenLoaded,
+    /// The class is loaded only if a step of the topology needs this setting.
+    FailsIfUsed,
+}
+
 /// Reports classes that Streams cannot use, if there is an obvious replacement.
 pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
     for entry in cx.file.document.entries() {
-        if let Some((intended, releases)) = diagnose_unusable_class(entry, cx.clients) {
-            cx.report_at(FileRule::StreamsClassUnusable, entry)
-                .only_on(releases)
-                .arg(Argument::Meant, intended);
+        let Some((intended, releases)) = diagnose_unusable_class(entry, cx.clients) else { continue };
+        for version in releases.iter().rev() {
+            report(cx, entry, effect_of(entry, version), &intended, VersionSet::one(version));
         }
     }
 }
@@ -43,8 +56,41 @@ pub(in crate::analysis::rule) fn check_classes(cx: &mut FileContext<'_>) {
 /// Reports a class that does not exist, unless [`check_classes`] already reports it.
 pub(in crate::analysis::rule) fn report_missing_class(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     if diagnose_unusable_class(entry, cx.clients).is_none() {
-        cx.report_at(FileRule::StreamsClassUnusable, entry).arg(Argument::Meant, "");
+        report(cx, entry, Effect::RefusesToStart, "", cx.clients);
     }
+}
+
+fn report(cx: &mut FileContext<'_>, entry: Entry<'_>, effect: Effect, intended: &str, releases: VersionSet) {
+    let (variant, severity, outcome) = match effect {
+        Effect::RefusesToStart => (Variant::Missing, Severity::Error, Outcome::RefusesToStart),
+        Effect::FailsWhenLoaded => (Variant::Default, Severity::Error, Outcome::FailsLater),
+        Effect::FailsIfUsed => (Variant::IfUsed, Severity::Warning, Outcome::FailsLater),
+    };
+    cx.report_at(FileRule::StreamsClassUnusable, entry)
+        .only_on(releases)
+        .grade(severity, outcome)
+        .variant(variant)
+        .arg(Argument::Meant, intended);
+}
+
+fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
+    // This key has the type STRING, so Streams does not look for its class at start-up.
+    if entry.key == "windowed.inner.class.serde" {
+        return Effect::FailsIfUsed;
+    }
+    // A name without its package, such as `StringSerde`, is no class either.
+    let class = entry.trimmed();
+    if !class.starts_with("org.apache.kafka.")
+        || missing_class_exception(Framework::Streams, class, version).is_some()
+    {
+        return Effect::RefusesToStart;
+    }
+    if entry.key.ends_with(".serde.inner")
+        || entry.key.ends_with(".serde") && version >= LOADS_SERDES_ON_DEMAND
+    {
+        return Effect::FailsIfUsed;
+    }
+    Effect::FailsWhenLoaded
 }
 
 /// If Streams cannot use an entry's class, returns the suggested class and the affected releases.
