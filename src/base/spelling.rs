@@ -25,7 +25,8 @@ pub(crate) fn distance_within(a: &str, b: &str, max_edits: usize) -> Option<usiz
 /// Returns the edit distance. The common prefix and suffix are skipped first: they cannot change the result,
 /// and make up most of two similar names.
 pub(crate) fn distance(a: &str, b: &str) -> usize {
-    let (mut a, mut b) = (a.chars(), b.chars());
+    let mut a = a.chars();
+    let mut b = b.chars();
     for step in [Chars::next, Chars::next_back] {
         while step(&mut a.clone()).is_some_and(|char| Some(char) == step(&mut b.clone())) {
             step(&mut a);

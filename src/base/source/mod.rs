@@ -241,7 +241,8 @@ impl Source {
 
     /// Returns the start of the line after `offset`, or the end of the file.
     fn next_line(&self, offset: usize) -> usize {
-        let (bytes, next) = (self.bytes(), offset / STEP + 1);
+        let bytes = self.bytes();
+        let next = offset / STEP + 1;
         let near = line_ends(bytes, offset, bytes.len().min(next * STEP)).next();
         let far = || {
             // Use the checkpoints to skip to the end of a long line.

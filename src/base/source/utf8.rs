@@ -13,7 +13,8 @@ impl Source {
         if self.encoding() == Encoding::Utf8 {
             return (self.text(whole), None);
         }
-        let (mut text, mut invalid) = (String::with_capacity(whole.len()), None);
+        let mut text = String::with_capacity(whole.len());
+        let mut invalid = None;
         for chunk in self.bytes()[..whole.end].utf8_chunks() {
             text.push_str(chunk.valid());
             if let (None, [byte, ..]) = (&invalid, chunk.invalid()) {

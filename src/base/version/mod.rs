@@ -227,7 +227,8 @@ const fn release_index(name: &str) -> usize {
 
 /// Compares two strings in a `const` context, where `==` is unavailable.
 const fn const_str_eq(one: &str, other: &str) -> bool {
-    let (one, other) = (one.as_bytes(), other.as_bytes());
+    let one = one.as_bytes();
+    let other = other.as_bytes();
     let mut at = 0;
     while at < one.len() && at < other.len() && one[at] == other[at] {
         at += 1;

@@ -29,7 +29,8 @@ impl FileSystem for Disk {
         for entry in fs::read_dir(if directory.as_os_str().is_empty() { Path::new(".") } else { directory })?
         {
             let entry = entry?;
-            let (path, file_type) = (directory.join(entry.file_name()), entry.file_type()?);
+            let path = directory.join(entry.file_name());
+            let file_type = entry.file_type()?;
             let is_linked_file = file_type.is_symlink() && self.is_file(&path);
             entries.push(DirEntry {
                 path,
