@@ -64,7 +64,8 @@ fn is_sensitive(name: &str) -> bool {
 
 /// Whether the key ends with the name of a setting that is not sensitive, or with a misspelling of one.
 fn has_public_name(key: &str) -> bool {
-    let (is_mirror_flow, key) = (key.contains("->"), to_dotted_lowercase(key));
+    let is_mirror_flow = key.contains("->");
+    let key = to_dotted_lowercase(key);
     let starts = std::iter::once(0).chain(key.match_indices('.').map(|(dot, _)| dot + 1));
     let mut splits = starts.map(|start| key.split_at(start));
     let is_kafka = |prefix: &str| {

@@ -60,7 +60,8 @@ fn user_info_ranges(value: &str) -> Vec<Range<usize>> {
     let mut from = 0;
     // The furthest that an unescaped password can extend, and the last `@` before that point. Both are reused
     // for all URLs up to the next delimiter.
-    let (mut token_end, mut last_at) = (0, None);
+    let mut token_end = 0;
+    let mut last_at = None;
     while let Some(found) = value[from..].find("://") {
         let start = from + found + 3;
         if start >= token_end {
