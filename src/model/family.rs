@@ -125,8 +125,8 @@ impl FamilyHints<'_> {
             }
             None => {}
         }
-        let (has_librdkafka_key, has_java_key) =
-            (keys().any(is_librdkafka_only_key), || keys().any(is_java_only_key));
+        let has_librdkafka_key = keys().any(is_librdkafka_only_key);
+        let has_java_key = || keys().any(is_java_only_key);
         let has_rdkafka_name = mentions_rdkafka(document.file_name());
         if is_ini_of(Family::Librdkafka) {
             let is_certain = has_librdkafka_key || has_rdkafka_name;

@@ -42,7 +42,8 @@ fn role_of_prefixes(own: &Document) -> Option<Role> {
 
 /// Whether a client's own lines may tune the inner clients of a framework that its shared files configure.
 pub(crate) fn may_tune_framework(own: &Document) -> bool {
-    let (name, prefixes) = (FileName::of(own.file_name()), ["producer.", "consumer.", "main.consumer."]);
+    let name = FileName::of(own.file_name());
+    let prefixes = ["producer.", "consumer.", "main.consumer."];
     if name.client().is_some() {
         return false;
     }

@@ -134,7 +134,8 @@ pub fn classify(document: &Document) -> Classification {
     if parts.kind != Kind::NotKafka {
         return parts;
     }
-    let (tally, name) = (Tally::of(document), FileName::of(document.file_name()));
+    let tally = Tally::of(document);
+    let name = FileName::of(document.file_name());
     let verdict = decide::infer_kind(document, &tally);
     if verdict.0 == Kind::Dialect(Dialect::Prefixed)
         && let Some(prefix) = prefix::common_prefix(document)
@@ -150,7 +151,8 @@ pub fn classify(document: &Document) -> Classification {
 
 /// Classifies a file with librdkafka's keys as the configuration of a Java client.
 pub(crate) fn classify_as_java_client(document: &Document) -> Classification {
-    let (tally, name) = (Tally::of(document), FileName::of(document.file_name()));
+    let tally = Tally::of(document);
+    let name = FileName::of(document.file_name());
     inferred_classification(document, &tally, &name, clients::infer_client(&tally, &name))
 }
 

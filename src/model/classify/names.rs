@@ -257,7 +257,8 @@ impl Filter {
         let mut row = 0;
         while row < table.len() {
             let name = table[row].0.as_bytes();
-            let (mut length, mut dots) = (0, 0);
+            let mut length = 0;
+            let mut dots = 0;
             while length < name.len() {
                 dots += (name[length] == b'.') as usize;
                 if dots == parts {

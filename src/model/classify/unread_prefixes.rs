@@ -83,8 +83,8 @@ impl<'a> PrefixedKeys<'a> {
             return true;
         }
         let is_specific = |key: KeyId| key != key::GROUP_ID && is_only_for(client, key);
-        let (has_address, has_group) =
-            (self.has(key::BOOTSTRAP_SERVERS), self.has(key::GROUP_ID) && client == Client::Consumer);
+        let has_address = self.has(key::BOOTSTRAP_SERVERS);
+        let has_group = self.has(key::GROUP_ID) && client == Client::Consumer;
         if has_address && has_group
             || (has_address || has_group) && self.keys.iter().any(|(key, _)| is_specific(*key))
         {

@@ -88,7 +88,8 @@ pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, sh
     if !shared && stripped.is_empty() {
         return View { role, seen: all };
     }
-    let (mut seen, mut prefixed) = (Vec::with_capacity(all.len()), Vec::new());
+    let mut seen = Vec::with_capacity(all.len());
+    let mut prefixed = Vec::new();
     for VisibleEntry { entry, prefix: before } in all {
         let name = &document.entry(entry).key[before..];
         match stripped.iter().find(|(_, prefix)| name.starts_with(prefix)) {

@@ -189,7 +189,8 @@ impl Resolution<'_> {
         if self.version >= release!("2.4.0") {
             let problems = self.problems[before..].iter_mut();
             for problem in problems.filter(|problem| problem.cause == Reason::ClassCast.into()) {
-                (problem.cause, problem.impact.exception) = (Reason::WrongClass.into(), "KafkaException");
+                problem.cause = Reason::WrongClass.into();
+                problem.impact.exception = "KafkaException";
             }
         }
     }

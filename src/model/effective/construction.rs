@@ -29,7 +29,9 @@ pub struct Refusal {
 impl Refusal {
     /// Creates a failure that occurs in every environment and is not tied to a key.
     pub(crate) const fn without_key(reason: Reason, exception: &'static str) -> Self {
-        let (key, framework_key, part) = (None, None, None);
+        let key = None;
+        let framework_key = None;
+        let part = None;
         Self { reason, key, with: Vec::new(), certain: true, exception, wrapped: false, framework_key, part }
     }
 

@@ -67,7 +67,8 @@ impl<'a> Resolution<'a> {
         // The Java client receives a map, in which the last entry for a key wins. Others parse each entry.
         for entry in raw_settings {
             if let Some(position) = layout.and_then(|layout| layout.position(KeyId::named(entry.key)?)) {
-                (settings[position].by, raw_values[position]) = (Some(entry.by), Some(entry.value));
+                settings[position].by = Some(entry.by);
+                raw_values[position] = Some(entry.value);
             }
         }
         Some(Self {
@@ -190,7 +191,8 @@ impl<'a> Resolution<'a> {
     /// Stores a value that the user or a framework sets.
     pub(super) fn set(&mut self, key: KeyId, value: Value<'a>, by: SetBy, is_set_at_run_time: bool) {
         let Some(setting) = self.setting_mut(key) else { return };
-        (setting.value, setting.by) = (value, Some(by));
+        setting.value = value;
+        setting.by = Some(by);
         (setting.origin, setting.because) = match by {
             SetBy::Entry(_) => (ValueOrigin::Written, is_set_at_run_time.then_some(Setting::SET_AT_RUN_TIME)),
             SetBy::Framework { because, .. } => (ValueOrigin::Framework, Some(because)),
@@ -210,7 +212,8 @@ impl<'a> Resolution<'a> {
         if logged == LoggedValue::Before && before != setting.value {
             setting.declared.get_or_insert(before);
         }
-        (setting.origin, setting.because) = (ValueOrigin::Override, Some(because));
+        setting.origin = ValueOrigin::Override;
+        setting.because = Some(because);
     }
 
     /// Overrides `key` with `value` if the current value differs.
@@ -280,7 +283,9 @@ impl<'a> Resolution<'a> {
         with: &[KeyId],
         impact: Impact,
     ) -> &mut ResolverProblem<'a> {
-        let (index, cause, with) = (self.problems.len(), cause.into(), with.into());
+        let index = self.problems.len();
+        let cause = cause.into();
+        let with = with.into();
         self.problems.push(ResolverProblem {
             cause,
             impact,
@@ -312,7 +317,8 @@ impl<'a> Resolution<'a> {
     pub(super) fn report_entry(&mut self, impact: Impact, cause: impl Into<Cause>, entry: RawSetting<'a>) {
         let key = self.definition_of(entry.key).map(|definition| definition.key);
         let problem = self.record(cause, key, &[], impact);
-        (problem.part, problem.entry) = (Some(entry.key.into()), Some(entry));
+        problem.part = Some(entry.key.into());
+        problem.entry = Some(entry);
     }
 }
 

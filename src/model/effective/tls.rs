@@ -67,8 +67,8 @@ impl Resolution<'_> {
     /// Checks the provider, if one is set, and then the protocol, like `SSLContext.getInstance`.
     fn check_ssl_context(&mut self) {
         let provider = self.text(key::SSL_PROVIDER);
-        let (blank, other) =
-            (provider == Some(""), provider.is_some_and(|provider| !matches!(provider, "" | "SunJSSE")));
+        let blank = provider == Some("");
+        let other = provider.is_some_and(|provider| !matches!(provider, "" | "SunJSSE"));
         if blank {
             self.reject(
                 Reason::SslAlgorithm,

@@ -43,8 +43,8 @@ impl<'f> SettingsMerger<'f> {
         state: ConditionState,
         complete: bool,
     ) -> Self {
-        let (release, capacity) =
-            (VersionSet::one(version), client.settings.len() + file.client_settings.len());
+        let release = VersionSet::one(version);
+        let capacity = client.settings.len() + file.client_settings.len();
         let mut merger = Self {
             slots: Vec::with_capacity(capacity),
             slot_by_key: HashMap::with_capacity(capacity),

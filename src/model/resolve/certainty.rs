@@ -47,7 +47,8 @@ pub(super) fn apply_optional_transactional_id(
 ) {
     for setting in &mut effective.settings {
         if without.value(setting.definition.key).map(Value::to_string) != Some(setting.value.to_string()) {
-            (setting.value, setting.declared) = (Value::Unknown, None);
+            setting.value = Value::Unknown;
+            setting.declared = None;
             setting.because = Some(Setting::OPTIONAL_ID);
         }
     }
@@ -60,7 +61,8 @@ pub(super) fn apply_optional_transactional_id(
                 .any(|other| (other.reason, other.key) == (refusal.reason, refusal.key));
         }
     }
-    let (current, other) = (&mut effective.guarantees, without.guarantees);
+    let current = &mut effective.guarantees;
+    let other = without.guarantees;
     current.idempotent.take_if(|current| other.idempotent != Some(*current));
     current.transactional.take_if(|current| other.transactional != Some(*current));
     current.ordered.take_if(|current| other.ordered != Some(*current));
@@ -72,7 +74,8 @@ pub(super) fn apply_optional_transactional_id(
 /// order.
 pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effective<'_>) {
     let fails = other.refusals.iter().any(|refusal| refusal.certain);
-    let (own, other) = (&mut effective.guarantees, other.guarantees);
+    let own = &mut effective.guarantees;
+    let other = other.guarantees;
     for (own, other, wanted) in [
         (&mut own.idempotent, other.idempotent, true),
         (&mut own.transactional, other.transactional, true),
@@ -121,7 +124,8 @@ pub(super) fn apply_open_layers<'a>(
         }
         effective.overridable.push(setting.clone());
         if !matches!(setting.by, Some(SetBy::Entry(_))) {
-            (setting.value, setting.declared) = (Value::Unknown, None);
+            setting.value = Value::Unknown;
+            setting.declared = None;
             setting.because = Some(Setting::NOT_READ);
         }
     }

@@ -47,7 +47,8 @@ pub(crate) struct PairingKey<'a> {
 
 impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
     fn from(client: &ClientRef<'a>) -> Self {
-        let (document, identity) = (client.document, client.document.identity());
+        let document = client.document;
+        let identity = client.document.identity();
         let active = document.client().into_iter().flat_map(|client| &client.profiles.active);
         // One side may lack some profiles. A client without a profile therefore lists none, and can stand in for any.
         let active = active.filter(|_| document.profile(None).is_some());
@@ -280,7 +281,8 @@ pub(crate) fn take_known_matches<T: Copy, K: Eq + Hash>(
     for (index, key) in right.iter().enumerate().filter_map(|(index, item)| Some((index, key(*item)?))) {
         waiting.entry(key).or_default().push_back(index);
     }
-    let (mut remaining, mut pairs): (Vec<_>, _) = (right.drain(..).map(Some).collect(), Vec::new());
+    let mut remaining: Vec<_> = right.drain(..).map(Some).collect();
+    let mut pairs = Vec::new();
     left.retain(|item| {
         let other = key(*item).and_then(|key| remaining[waiting.get_mut(&key)?.pop_front()?].take());
         pairs.extend(other.map(|other| [*item, other]));

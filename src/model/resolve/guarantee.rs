@@ -82,7 +82,8 @@ impl GuaranteeStatus {
 impl ResolvedClient<'_> {
     pub(crate) fn guarantee_status(&self, guarantee: DeliveryGuarantee) -> GuaranteeStatus {
         let client = &self.effective;
-        let (holds, keys) = (guarantee.is_provided_by(client), guarantee.keys());
+        let holds = guarantee.is_provided_by(client);
+        let keys = guarantee.keys();
         let mut candidates = keys.iter().copied();
         let is_overridden = client.setting(keys[0]).is_some_and(|main| main.origin == ValueOrigin::Override);
         let deciding = match holds {
@@ -247,7 +248,8 @@ fn disables_idempotence(client: &Effective<'_>, key: KeyId) -> bool {
 }
 
 fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> String {
-    let (key, value) = (setting.definition.key, setting.display_value());
+    let key = setting.definition.key;
+    let value = setting.display_value();
     let name = key.name();
     match (client.certainty(key), setting.by, setting.because) {
         (Certainty::Overridable, ..) if !is_decided => {

@@ -103,7 +103,8 @@ pub fn settings_on_release<'a, 'w>(
     explicit: &'w [RawSetting<'a>],
     version: Version,
 ) -> Cow<'w, [RawSetting<'a>]> {
-    let (supplied, limited) = (document.framework_settings(), document.release_limited_entries());
+    let supplied = document.framework_settings();
+    let limited = document.release_limited_entries();
     if supplied.is_empty() && limited.is_empty() {
         return explicit.into();
     }

@@ -84,7 +84,9 @@ pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
     let between = a.source.bytes().get(start..end).filter(|_| a.source.name() == b.source.name());
     let between = between.unwrap_or_default();
     // `outermost` is the depth of the innermost block that contains everything so far.
-    let (mut depth, mut outermost, mut is_exclusive) = (0_isize, 0, false);
+    let mut depth = 0_isize;
+    let mut outermost = 0;
+    let mut is_exclusive = false;
     for offset in memchr::memchr3_iter(b'{', b'<', b'%', between) {
         match tag_at(between, offset) {
             Some(Tag::Open) => depth += 1,
@@ -155,7 +157,9 @@ fn tag_at(text: &[u8], offset: usize) -> Option<Tag> {
 /// Returns the start and end offsets of the outermost blocks, or `None` if they are unbalanced or a tag may
 /// generate arbitrary keys.
 fn block_boundaries(text: &[u8]) -> Option<Vec<usize>> {
-    let (mut found, mut depth, mut is_in_key) = (Vec::new(), 0_usize, true);
+    let mut found = Vec::new();
+    let mut depth = 0_usize;
+    let mut is_in_key = true;
     for (offset, byte) in text.iter().enumerate() {
         is_in_key = *byte == b'\n' || is_in_key && !b"=#".contains(byte);
         let Some(tag) = tag_at(text, offset) else { continue };

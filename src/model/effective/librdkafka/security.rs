@@ -45,8 +45,8 @@ pub(super) fn check_settings(config: &mut Resolution<'_>) {
 }
 
 fn check_oidc(config: &mut Resolution<'_>) {
-    let (method, unsecured) =
-        (property::SASL_OAUTHBEARER_METHOD, property::ENABLE_SASL_OAUTHBEARER_UNSECURE_JWT);
+    let method = property::SASL_OAUTHBEARER_METHOD;
+    let unsecured = property::ENABLE_SASL_OAUTHBEARER_UNSECURE_JWT;
     if config.flag(unsecured) == Some(true) {
         config.report(FAILS, Cause::MutuallyExclusive, &[unsecured, method]);
     }

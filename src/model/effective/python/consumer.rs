@@ -101,7 +101,8 @@ fn check_isolation_level(config: &mut Resolution<'_>) {
 }
 
 fn check_coordinator(config: &mut Resolution<'_>) {
-    let (heartbeat, session) = (config.number(HEARTBEAT_INTERVAL_MS), config.number(SESSION_TIMEOUT_MS));
+    let heartbeat = config.number(HEARTBEAT_INTERVAL_MS);
+    let session = config.number(SESSION_TIMEOUT_MS);
     let timeouts_differ = (config.number(MAX_POLL_INTERVAL_MS) - session).abs() > 0.0;
     if timeouts_differ && api_version_is_below(config, SEPARATE_POLL_INTERVAL) {
         let keys = [API_VERSION, MAX_POLL_INTERVAL_MS, SESSION_TIMEOUT_MS];
