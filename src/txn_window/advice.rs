@@ -83,7 +83,8 @@ impl Solution {
 
     /// Replaces the advice with a warning that explains why there is none.
     pub(crate) fn withhold_advice(&mut self, reason: &str) {
-        (self.advice, self.obstacle) = (Advice::None, Some(reason.into()));
+        self.advice = Advice::None;
+        self.obstacle = Some(reason.into());
         self.add_note(&Note::warning(format!("no advice: {reason}")));
     }
 
@@ -109,7 +110,8 @@ impl Solution {
 
     /// Returns the lowest and the highest timeout that `--check` accepts, if there are any.
     pub(crate) fn fitting_range(&self) -> Option<[Millis; 2]> {
-        let (answer, [min, max]) = (self.answer(), self.allowed);
+        let answer = self.answer();
+        let [min, max] = self.allowed;
         let [from, to] = [answer.window.required.max(min), answer.window.ceiling.min(max)];
         (from <= to && answer.has_transactions && self.obstacle.is_none()).then_some([from, to])
     }

@@ -87,7 +87,8 @@ impl Assessment {
     /// Assesses a timeout against inputs that [`Inputs::validate`] accepts.
     #[must_use]
     pub fn of(timeout: Millis, inputs: &Inputs) -> Self {
-        let (value, floor) = (timeout.wide(), inputs.floor());
+        let value = timeout.wide();
+        let floor = inputs.floor();
         let work_time = inputs.commit_interval.wide() + inputs.commit_latency.wide();
         let stall = value + inputs.sweep.wide();
         Self {

@@ -46,7 +46,8 @@ impl<'a> Decimal<'a> {
         // They are ignored, and make the result inexact.
         let (digits, rest) = self.fraction.split_at(self.fraction.len().min(18));
         let fraction: i128 = format!("{digits:0<18}").parse().ok()?;
-        let (part, divisor) = (fraction * i128::from(units), 10_i128.pow(18));
+        let part = fraction * i128::from(units);
+        let divisor = 10_i128.pow(18);
         let whole = i128::from(self.whole).checked_mul(i128::from(units))? + part.div_euclid(divisor);
         Some(Scaled { whole, exact: rest.is_empty() && part.rem_euclid(divisor) == 0 })
     }

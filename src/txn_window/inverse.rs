@@ -43,8 +43,9 @@ impl Extremes {
             let left = budget - others;
             (left >= min).then(|| Millis::from_wide(left))
         };
-        let (interval, latency, restart) =
-            (inputs.commit_interval.wide(), inputs.commit_latency.wide(), inputs.restart.wide());
+        let interval = inputs.commit_interval.wide();
+        let latency = inputs.commit_latency.wide();
+        let restart = inputs.restart.wide();
         let required = inputs.required();
         let broker_allows = required <= inputs.broker_max.wide();
         let visibility_allows = inputs.visibility_ceiling().is_none_or(|tolerated| required <= tolerated);

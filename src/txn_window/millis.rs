@@ -99,7 +99,8 @@ impl Millis {
 impl fmt::Display for Millis {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let sign = if self.0 < 0 { "−" } else { "" };
-        let (whole, rest) = (self.abs().0 / SECOND, self.abs().0 % SECOND);
+        let whole = self.abs().0 / SECOND;
+        let rest = self.abs().0 % SECOND;
         let text = match (whole, rest) {
             (0, 0) => "0 s".to_owned(),
             (0, rest) => format!("{sign}{rest} ms"),

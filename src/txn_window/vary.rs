@@ -64,10 +64,13 @@ pub fn parse_range(text: &str) -> Result<Range, RangeError> {
     }
     let (first, rest) = values.split_once("..").ok_or_else(syntax_error)?;
     let (last, by) = rest.split_once('/').ok_or_else(syntax_error)?;
-    let ((from, first_warning), (to, last_warning)) = (read(first)?, read(last)?);
+    let (from, first_warning) = read(first)?;
+    let (to, last_warning) = read(last)?;
     let (step, step_warning) =
         if input == InputName::Headroom { (parse_factor_step(by)?, None) } else { read(by)? };
-    let (from, to, step) = (from.raw(), to.raw(), step.raw());
+    let from = from.raw();
+    let to = to.raw();
+    let step = step.raw();
     if from > to {
         return Err(RangeError("the range ends before it starts".to_owned()));
     }

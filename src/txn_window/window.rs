@@ -116,7 +116,9 @@ impl Window {
     /// Computes the window. The result is meaningless unless [`Inputs::validate`] accepts the inputs.
     #[must_use]
     pub fn of(inputs: &Inputs) -> Self {
-        let (floor, ceiling, required) = (inputs.floor(), inputs.ceiling(), inputs.required());
+        let floor = inputs.floor();
+        let ceiling = inputs.ceiling();
+        let required = inputs.required();
         let visibility_binds =
             inputs.visibility_ceiling().is_some_and(|tolerated| tolerated <= inputs.broker_max.wide());
         let verdict = if required <= ceiling {

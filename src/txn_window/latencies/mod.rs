@@ -174,7 +174,8 @@ impl Latencies {
     /// Returns a warning if the sample is too small to estimate the percentile reliably.
     #[must_use]
     pub fn warning(&self, percentile: Percentile) -> Option<String> {
-        let (samples, name) = (self.samples(), percentile.name());
+        let samples = self.samples();
+        let name = percentile.name();
         let required = percentile.min_samples().filter(|required| samples < *required)?;
         let largest = self.sorted[samples - 1];
         let beyond = samples - self.rank(percentile);
@@ -232,7 +233,8 @@ impl Series {
         let mut index = None;
         let mut width = 1;
         let mut unit = unit;
-        let (mut series, mut rows) = (Self::default(), Vec::new());
+        let mut series = Self::default();
+        let mut rows = Vec::new();
         for record in reader.records() {
             let record = record.map_err(|error| LatencyError {
                 line: error.position().map(csv::Position::line),
@@ -266,7 +268,8 @@ impl Series {
                     rows.push(totals::LatencyRow::new(&record, field));
                 }
                 Err(_) if first && is_heading(field) => {
-                    (unit, series.name) = (unit.or(unit_of_heading(field)), field.to_owned());
+                    unit = unit.or(unit_of_heading(field));
+                    series.name = field.to_owned();
                 }
                 Err(problem) => return Err(invalid(problem)),
             }

@@ -46,7 +46,8 @@ pub(super) fn read_statistics(json: &Value) -> Result<Measurements, LatencyError
     let restored_at = json["latest"]["restored"]["restore_timestamp"].as_i64();
     // Only the last restore has a timestamp, so any earlier gap may also be a restore.
     let had_earlier_restore = json["counts"]["restored"].as_i64() > Some(1);
-    let (mut intervals, mut restarts) = (Vec::new(), Vec::new());
+    let mut intervals = Vec::new();
+    let mut restarts = Vec::new();
     for pair in checkpoints.windows(2) {
         let [(start, duration), (next, _)] = [pair[0], pair[1]];
         match restored_at {
@@ -71,8 +72,12 @@ pub(super) fn is_log(text: &str) -> bool {
 
 /// Reads a JobManager's log. A restart lasts from RESTARTING until the last task runs again.
 pub(super) fn read_log(text: &str) -> Result<Measurements, LatencyError> {
-    let (mut durations, mut intervals, mut restarts) = (Vec::new(), Vec::new(), Vec::new());
-    let (mut jobs, mut previous_start, mut failed_at) = (BTreeSet::new(), None, None);
+    let mut durations = Vec::new();
+    let mut intervals = Vec::new();
+    let mut restarts = Vec::new();
+    let mut jobs = BTreeSet::new();
+    let mut previous_start = None;
+    let mut failed_at = None;
     for line in text.lines() {
         let time = parse_timestamp(line);
         if let Some((_, rest)) = line.split_once(COMPLETED) {
@@ -85,10 +90,12 @@ pub(super) fn read_log(text: &str) -> Result<Measurements, LatencyError> {
                 .extend(start.zip(previous_start).map(|(start, previous)| start.saturating_sub(previous)));
             durations.push(duration);
             jobs.extend(rest.split_once(" for job ").and_then(|(_, job)| job.split(' ').next()));
-            (previous_start, failed_at) = (start, None);
+            previous_start = start;
+            failed_at = None;
         } else if line.contains(" switched from state ") && line.contains(" to RESTARTING") {
             // A job that fails again before its next checkpoint may still have the same transaction open.
-            (previous_start, failed_at) = (None, failed_at.or(time));
+            previous_start = None;
+            failed_at = failed_at.or(time);
         } else if line.contains(" switched from ") && line.contains(" to RUNNING") {
             restarts.extend(time.zip(failed_at).map(|(time, failed_at)| time - failed_at));
             previous_start = previous_start.filter(|_| !line.contains(" from state "));
@@ -120,7 +127,8 @@ fn parse_timestamp(line: &str) -> Option<i64> {
     let field =
         |offset: usize, length: usize| line.get(start + offset..start + offset + length)?.parse::<i64>().ok();
     // Count years from March, so that a leap day is the last day of its year.
-    let (year, month) = (field(0, 4)? - i64::from(field(5, 2)? < 3), (field(5, 2)? + 9) % 12);
+    let year = field(0, 4)? - i64::from(field(5, 2)? < 3);
+    let month = (field(5, 2)? + 9) % 12;
     let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + field(8, 2)?;
     let seconds = ((days * 24 + field(11, 2)?) * 60 + field(14, 2)?) * 60 + field(17, 2)?;
     Some(seconds * 1_000 + field(20, 3).unwrap_or(0))
