@@ -38,8 +38,9 @@ pub(super) fn configured_frameworks(
 /// environment variables.
 pub(crate) fn environment_clients(container: &LayeredClient) -> Vec<LayeredClient> {
     let variables: Vec<LayerSetting> = container.settings().cloned().collect();
-    let (files, layout, versions) =
-        (LoadedFiles::new(), ResourceLayout::for_resources(Path::new("/")), Versions::default());
+    let files = LoadedFiles::new();
+    let layout = ResourceLayout::for_resources(Path::new("/"));
+    let versions = Versions::default();
     let context = LaunchContext {
         files: &files,
         layout: &layout,

@@ -27,8 +27,10 @@ pub(crate) fn bind_applications(
     deployment: &Deployment,
     neighbours: &[&Deployment],
 ) -> (Document, Vec<LayeredClient>) {
-    let (mut clients, mut gaps) = (Vec::new(), Vec::new());
-    let (mut embedded, mounted) = (Vec::new(), mount_usages(deployment, neighbours));
+    let mut clients = Vec::new();
+    let mut gaps = Vec::new();
+    let mut embedded = Vec::new();
+    let mounted = mount_usages(deployment, neighbours);
     for (index, client) in deployment.clients.iter().enumerate() {
         let start =
             client.embedded_file().and_then(Document::embedded_text).map(|text| text.outside(Span::at(0)));
@@ -95,10 +97,12 @@ fn mount_usages(
     deployment: &Deployment,
     neighbours: &[&Deployment],
 ) -> HashMap<Span, (MountUsage, Vec<PathBuf>)> {
-    let (mut usages, name) = (HashMap::new(), deployment.document.source().name());
+    let mut usages = HashMap::new();
+    let name = deployment.document.source().name();
     for manifest in neighbours.iter().chain([&deployment]) {
         for (index, mounts) in &manifest.mounts {
-            let (container, mut has_clients) = (&manifest.clients[*index], None);
+            let container = &manifest.clients[*index];
+            let mut has_clients = None;
             for file in mounts
                 .files
                 .iter()

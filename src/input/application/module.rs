@@ -283,8 +283,8 @@ impl Application {
                 document.source(),
                 vec![ClientLayer { document: Some(document.shared_copy()), ..ClientLayer::default() }],
             );
-            (client.metadata.holder, client.metadata.reader) =
-                (Some(self.framework.host().name()), Some(ClientKind::Clients));
+            client.metadata.holder = Some(self.framework.host().name());
+            client.metadata.reader = Some(ClientKind::Clients);
             client
         });
         client.collect()

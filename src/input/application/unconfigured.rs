@@ -60,10 +60,12 @@ pub(crate) fn unconfigured_clients(
     let mut clients = build_clients(&[&environment], &bind, None);
     for client in &mut clients {
         if let Some(service) = application.as_ref().and_then(|found| found.declared.as_ref()) {
-            (client.file, client.site) = (at.source.clone(), Some(at.span));
+            client.file = at.source.clone();
+            client.site = Some(at.span);
             service.mark_settings(client);
         }
-        (client.insertion, client.application) = (None, application.as_ref().map(|found| found.id.clone()));
+        client.insertion = None;
+        client.application = application.as_ref().map(|found| found.id.clone());
     }
     clients
 }

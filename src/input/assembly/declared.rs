@@ -63,7 +63,8 @@ impl DeclaredService {
             let LayerOrigin::File(location) = &mut setting.origin else { continue };
             let at = location.via.clone().unwrap_or_else(|| FileSpan::from(location.entry()));
             if at.source.name() == self.document.source().name() {
-                (setting.declared_at, location.editable) = (Some(Arc::new(at)), Editable::NONE);
+                setting.declared_at = Some(Arc::new(at));
+                location.editable = Editable::NONE;
             }
         }
     }

@@ -92,13 +92,15 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
             || ["spring", "camel.springboot"]
                 .iter()
                 .any(|prefix| !environment.definitions_under(prefix).is_empty()));
-    let (mut component, mut problems) = (Component::default(), Vec::new());
+    let mut component = Component::default();
+    let mut problems = Vec::new();
     for definition in definitions {
         let name = definition.property.name_after(PREFIX);
         let name = name.strip_prefix("configuration.").unwrap_or(name);
         match name.split_once(['.', '[']) {
             Some((map, key)) if relaxed_name(map) == "additionalproperties" => {
-                let (key, entry) = (key.trim_matches(['[', ']', '"']), definition.property.location.entry());
+                let key = key.trim_matches(['[', ']', '"']);
+                let entry = definition.property.location.entry();
                 if is_spring_boot && key.contains('.') && !entry.key.contains('[') {
                     problems.push(missing_brackets_problem(definition, key));
                 } else {
@@ -168,7 +170,8 @@ impl Component<'_> {
         let mut rows: Vec<&CamelOption> = OPTIONS.iter().filter(|option| option.role == table).collect();
         rows.retain(|option| protocol.is_none_or(|protocol| protocol.contains(option.protocol)));
         for rows in rows.chunk_by(|a, b| a.name == b.name) {
-            let (key, explicit) = (rows[0].key, option_settings(&rows[0].name, rows[0].key));
+            let key = rows[0].key;
+            let explicit = option_settings(&rows[0].name, rows[0].key);
             // Camel leaves out empty options, and `none` does not disable host name verification.
             let is_omitted = |text: &str| {
                 if key.starts_with("ssl.endpoint") {

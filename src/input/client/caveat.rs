@@ -37,7 +37,8 @@ pub(crate) enum CaveatEffect {
 impl Caveat {
     /// Creates a caveat that makes a yes unknown on every release.
     pub(crate) fn new(guarantee: DeliveryGuarantee, reason: impl Into<String>, at: Option<FileSpan>) -> Self {
-        let (effect, releases) = (CaveatEffect::MayRemove, VersionSet::ALL);
+        let effect = CaveatEffect::MayRemove;
+        let releases = VersionSet::ALL;
         Self { guarantee, effect, reason: reason.into(), at, remedy: None, releases }
     }
 

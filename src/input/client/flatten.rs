@@ -19,7 +19,8 @@ pub(crate) fn attach(document: Document, clients: Vec<LayeredClient>) -> Documen
     }
     let mut map = SourceMap::new(document.source().clone());
     clients.iter().flat_map(LayeredClient::sources).for_each(|source| map.add(source));
-    let (map, problems) = (Arc::new(map), Arc::default());
+    let map = Arc::new(map);
+    let problems = Arc::default();
     let parts = clients.into_iter().map(|client| flatten(client, &document, &map, &problems)).collect();
     document.with_parts(parts).with_source_map(map)
 }
@@ -36,7 +37,8 @@ fn flatten(
     problems: &Arc<ProblemCache>,
 ) -> Document {
     let mut place = client.metadata.clone();
-    let (mut from_files, all) = (Vec::new(), VersionSet::all_of(client.library.family()));
+    let mut from_files = Vec::new();
+    let all = VersionSet::all_of(client.library.family());
     for WinningSetting { position, setting, releases } in winning_settings(&client, all) {
         let Some(value) = setting.value.text().filter(|_| setting.explicit != Explicit::No) else { continue };
         match &setting.origin {
@@ -54,8 +56,8 @@ fn flatten(
         }
     }
     from_files.sort_by_key(|(read, position, _)| (read.key_span, read.value_span, *position));
-    let (mut draft, mut entries) =
-        (Draft::with_capacity(from_files.len()), Vec::with_capacity(from_files.len()));
+    let mut draft = Draft::with_capacity(from_files.len());
+    let mut entries = Vec::with_capacity(from_files.len());
     for (read, position, releases) in from_files {
         place.partly.extend(releases.map(|releases| (entries.len(), releases)));
         draft.entry(file.source(), read);

@@ -168,7 +168,8 @@ impl Grammar for LayeredGrammar {
         let (source, local) = self.map.local_span(span);
         let mut candidates = self.locations().filter(|(_, at)| at.source().name() == source.name());
         let found = candidates.find_map(|(index, at)| {
-            let (setting, entry) = (self.flattened.setting(index)?, at.entry());
+            let setting = self.flattened.setting(index)?;
+            let entry = at.entry();
             if entry.value_span == local
                 && matches!(&setting.value, LayerValue::Known(text) if text == entry.value)
             {

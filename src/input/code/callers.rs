@@ -27,10 +27,12 @@ pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<Path
 }
 
 fn importers(path: &Path, files: &Files) -> Option<Vec<SourceFile>> {
-    let (directory, stem) = (path.parent()?, path.file_stem()?.to_str()?);
+    let directory = path.parent()?;
+    let stem = path.file_stem()?.to_str()?;
     let module = Module::read(source_root(directory, files), files);
     let own = module.sources.iter().find(|file| file.path == path)?;
-    let (dialect, folder) = (&own.front_end.dialect, file_name(directory));
+    let dialect = &own.front_end.dialect;
+    let folder = file_name(directory);
     let package = if dialect.is_jvm { own.package() } else { folder.to_owned() };
     let imports = |file: &&SourceFile| {
         if file.path.parent() == Some(directory) {

@@ -19,7 +19,8 @@ pub(super) enum LibraryConstant {
 type Constants = HashMap<&'static str, LibraryConstant>;
 
 static CLASSES: LazyLock<HashMap<&'static str, Constants>> = LazyLock::new(|| {
-    let (mut classes, mut class) = (HashMap::<_, Constants>::new(), "");
+    let mut classes = HashMap::<_, Constants>::new();
+    let mut class = "";
     for line in include_str!("constants.tsv").lines().skip(1) {
         match line.strip_prefix('\t') {
             Some(row) => classes.entry(class).or_default().extend(parse_row(row)),

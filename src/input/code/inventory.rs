@@ -103,7 +103,8 @@ fn find_setting_writes(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> 
 /// Finds guarantee-related field assignments and options of Go client libraries, as well as unmodelled client
 /// constructions.
 fn typed_library_sites(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> {
-    let (text, mut sites) = (unit.source.bytes(), Vec::new());
+    let text = unit.source.bytes();
+    let mut sites = Vec::new();
     let site = |at: usize, word: &str, key| {
         let word = Word::from_span(text, Span::new(at, at + word.trim_end_matches(['(', '{']).len()), roots)?;
         word.is_code().then(|| word.site(key))
@@ -158,7 +159,8 @@ fn unlowered_constructions(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Si
         let mut lowered = Some(lowered);
         let mut calls = Vec::new();
         for at in memmem::find_iter(text, spelling) {
-            let (before, end) = (&text[..at], at + spelling.len());
+            let before = &text[..at];
+            let end = at + spelling.len();
             let is_declared = ["class", "def", "fun", "func"]
                 .iter()
                 .any(|word| before.trim_ascii_end().ends_with(word.as_bytes()));
@@ -310,7 +312,8 @@ impl<'a> Word<'a> {
         let Some(string) = self.nodes.iter().take_while(|node| node.kind().contains("string")).last() else {
             return false;
         };
-        let (is_first, end) = (start == string.start_byte() + 1, self.span.end);
+        let is_first = start == string.start_byte() + 1;
+        let end = self.span.end;
         if is_first && end + 1 == string.end_byte() {
             return self.has_value(end + 1, language);
         }

@@ -53,7 +53,8 @@ impl Literals {
     /// Parses a file. `None` if this build has no grammar for it.
     pub(crate) fn of(source: &Source) -> Option<Self> {
         let tree = front_end(source.file_name())?.parse(source)?;
-        let (mut found, mut cursor) = (Self::default(), tree.walk());
+        let mut found = Self::default();
+        let mut cursor = tree.walk();
         'walk: loop {
             found.add(source, cursor.node());
             if !cursor.goto_first_child() {
@@ -70,7 +71,8 @@ impl Literals {
     }
 
     fn add(&mut self, source: &Source, node: Node<'_>) {
-        let (kind, at) = (node.kind(), span(node));
+        let kind = node.kind();
+        let at = span(node);
         if node.is_error() || node.is_missing() {
             let last = at.end.saturating_sub(1).max(at.start);
             self.errors.push(source.whole_line(at.start).cover(source.whole_line(last)));
@@ -86,7 +88,8 @@ impl Literals {
     }
 
     fn add_string(&mut self, source: &Source, node: Node<'_>) {
-        let (literal, mut cursor) = (span(node), node.walk());
+        let literal = span(node);
+        let mut cursor = node.walk();
         let mut rest = without_quotes(source, literal);
         // After an error in the same line, such as Kotlin's `$$` prefix, an interpolation may be plain text.
         let is_reliable = self.errors.last().is_none_or(|line| line.end <= literal.start);

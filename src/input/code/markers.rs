@@ -123,7 +123,8 @@ fn is_library_class_use(text: &[u8], marker: Range<usize>) -> bool {
     let start = marker.start
         - text[..marker.start].iter().rev().take(32).take_while(|byte| is_word_byte(**byte)).count();
     let end = marker.end + text[marker.end..].iter().take(32).take_while(|byte| is_word_byte(**byte)).count();
-    let (prefix, suffix) = (&text[start..marker.start], &text[marker.end..end]);
+    let prefix = &text[start..marker.start];
+    let suffix = &text[marker.end..end];
     if !PREFIXES.contains(&prefix) || !SUFFIXES.contains(&suffix) {
         return false;
     }

@@ -87,7 +87,8 @@ impl<'a> Module<'a> {
     /// Returns the files of a JVM package in the other modules that this one may use.
     pub(super) fn external_files_in_package(&self, package: &str) -> Rc<[IndexedFileId]> {
         let search = || {
-            let (build, is_local) = (self.build(), !self.files_in_package(package).is_empty());
+            let build = self.build();
+            let is_local = !self.files_in_package(package).is_empty();
             // Unrelated modules often have the same package.
             let modules = build.files_in_package(package).chunk_by(|a, b| a.0 == b.0).filter(|files| {
                 let root = &build.module(files[0]).root;
@@ -114,7 +115,8 @@ impl<'a> Module<'a> {
 
     /// Finds the files in other modules that may import any of `names` from the file at `path`.
     pub(super) fn importers(&self, path: &Path, package: &str, names: &[&str]) -> Vec<IndexedFileId> {
-        let (build, is_go) = (self.build(), path.extension().is_some_and(|extension| extension == "go"));
+        let build = self.build();
+        let is_go = path.extension().is_some_and(|extension| extension == "go");
         let package = path.parent().filter(|_| is_go).map_or(package, file_name);
         let names = names.iter().chain([&package]).filter(|name| !name.is_empty());
         // A module that has a class of the same name refers to its own class.

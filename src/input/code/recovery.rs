@@ -17,7 +17,9 @@ const MAX_BROKEN: usize = 64;
 /// syntax errors.
 pub(super) fn parse_bounded(parser: &mut Parser, text: &[u8]) -> Option<Tree> {
     // The parser reports every 100 operations. Its last pass visits each node without advancing.
-    let (max_stalls, mut stalls, mut furthest) = (200 + text.len() / 20, 0, 0);
+    let max_stalls = 200 + text.len() / 20;
+    let mut stalls = 0;
+    let mut furthest = 0;
     let mut check_progress = |state: &ParseState| {
         stalls = if state.current_byte_offset() > furthest { 0 } else { stalls + 1 };
         furthest = furthest.max(state.current_byte_offset());
@@ -45,7 +47,8 @@ pub(super) fn mask_unsupported_syntax(text: &[u8]) -> Cow<'_, [u8]> {
 /// loops forever, looking for a terminating space outside parentheses.
 fn mask_unfinished_annotations(text: &[u8], masked: &mut Cow<'_, [u8]>) {
     // Whether that search reaches the end from here, outside and inside parentheses.
-    let (mut outside, mut inside) = (true, true);
+    let mut outside = true;
+    let mut inside = true;
     for (at, byte) in text.iter().enumerate().rev().take_while(|(_, byte)| **byte != b'\n') {
         match byte {
             b'(' => outside = inside,
@@ -74,7 +77,8 @@ fn start_of_type_arguments(text: &[u8]) -> Option<usize> {
 
 /// Turns each `$$"…"` into a string without interpolation.
 fn mask_dollar_prefixes(text: &[u8]) -> Cow<'_, [u8]> {
-    let (mut masked, mut done) = (Cow::Borrowed(text), 0);
+    let mut masked = Cow::Borrowed(text);
+    let mut done = 0;
     for quote in memmem::find_iter(text, "$$\"").map(|at| at + 2) {
         let line = text[done.min(quote)..quote].rsplit(|byte| *byte == b'\n').next().unwrap_or_default();
         let quotes = (0..line.len()).filter(|at| line[*at] == b'"' && !line[..*at].ends_with(b"\\")).count();
@@ -135,7 +139,8 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
     }
     let rest = parse_bounded(parser, &rest).filter(|tree| !tree.root_node().has_error())?;
     let parse_alone = |span: &Span| {
-        let (start_point, end_point) = (Point::new(0, 0), Point::new(span.len(), 0));
+        let start_point = Point::new(0, 0);
+        let end_point = Point::new(span.len(), 0);
         parser
             .set_included_ranges(&[Range {
                 start_byte: span.start,
@@ -151,10 +156,13 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
 
 /// Splits a span before each declaration at the outermost indentation. Annotations stay with their declaration.
 fn split_declarations(text: &[u8], span: Span, root: Node<'_>) -> Vec<Span> {
-    let (mut starts, mut at, mut outermost, mut has_declaration) =
-        (vec![span.start], span.start, None, false);
+    let mut starts = vec![span.start];
+    let mut at = span.start;
+    let mut outermost = None;
+    let mut has_declaration = false;
     for line in text[span.start..span.end].split_inclusive(|byte| *byte == b'\n') {
-        let (code, indent) = (line.trim_ascii(), line.len() - line.trim_ascii_start().len());
+        let code = line.trim_ascii();
+        let indent = line.len() - line.trim_ascii_start().len();
         let is_outermost = !code.is_empty() && *outermost.get_or_insert(indent) == indent;
         let is_in_literal = || {
             root.descendant_for_byte_range(at.saturating_sub(1), at + indent + 1)

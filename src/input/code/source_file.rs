@@ -73,7 +73,9 @@ impl SourceFile {
     /// Returns the names in the file's imports. On the JVM, these are classes, members and wildcard-imported
     /// packages.
     pub(super) fn imported_names(&self) -> Vec<&[u8]> {
-        let (text, is_jvm, mut names) = (self.source.bytes(), self.front_end.dialect.is_jvm, Vec::new());
+        let text = self.source.bytes();
+        let is_jvm = self.front_end.dialect.is_jvm;
+        let mut names = Vec::new();
         for at in self.occurrences("import") {
             let near = &text[at.saturating_sub(128)..at];
             let start = at - near.iter().rev().take_while(|byte| **byte != b'\n').count();

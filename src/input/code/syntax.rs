@@ -136,7 +136,8 @@ impl<'a> Lowering<'a> {
     }
 
     pub(crate) fn name(&self, node: Node<'_>) -> Name {
-        let (text, mut names) = (self.text(node), self.names.borrow_mut());
+        let text = self.text(node);
+        let mut names = self.names.borrow_mut();
         let text = text.trim_matches('`');
         names.get(text).cloned().unwrap_or_else(|| {
             let name = Name::from(text);
@@ -229,7 +230,8 @@ impl<'a> Lowering<'a> {
 
     /// Lowers `"a" + b + c` without nesting, since SQL statements are joined from hundreds of parts.
     pub(crate) fn lower_concatenation(&mut self, node: Node<'_>) -> Option<Expr> {
-        let (mut first, mut parts) = (node, Vec::new());
+        let mut first = node;
+        let mut parts = Vec::new();
         while first.kind() == node.kind() && &*self.field_text(first, "operator")? == "+" {
             parts.push(first.child_by_field_name("right")?);
             first = first.child_by_field_name("left")?;
@@ -254,7 +256,8 @@ impl<'a> Lowering<'a> {
 
     /// Returns all identifiers in a node, in source order.
     pub(crate) fn identifiers(&self, node: Node<'_>) -> Vec<Name> {
-        let (mut names, mut pending) = (Vec::new(), vec![node]);
+        let mut names = Vec::new();
+        let mut pending = vec![node];
         while let Some(next) = pending.pop() {
             if next.kind() == "identifier" {
                 names.push(self.name(next));
@@ -335,7 +338,8 @@ pub(crate) fn decoded_string(raw: &str, at: Span) -> Expr {
 }
 
 fn decode_escapes(raw: &str) -> Option<String> {
-    let (mut text, mut chars) = (String::new(), raw.chars());
+    let mut text = String::new();
+    let mut chars = raw.chars();
     while let Some(next) = chars.next() {
         if next != '\\' {
             text.push(next);

@@ -127,7 +127,8 @@ impl ModuleView<'_> {
         name: &str,
         is_wanted: impl Fn(&str) -> bool,
     ) -> Option<Vec<Arc<CompilationUnit>>> {
-        let (files, declares) = (self.module.files, |file: &SourceFile| file.may_declare(name));
+        let files = self.module.files;
+        let declares = |file: &SourceFile| file.may_declare(name);
         let is_candidate = |path: &Path| path.parent() == Some(directory) && is_wanted(file_name(path));
         let root = source_root(directory, files);
         if root == self.module.root {
@@ -147,8 +148,8 @@ impl ModuleView<'_> {
     }
 
     fn search_jvm_package(&self, package: &str, name: &str) -> Option<Vec<Arc<CompilationUnit>>> {
-        let (local, declares) =
-            (self.module.files_in_package(package), |file: &SourceFile| file.may_declare(name));
+        let local = self.module.files_in_package(package);
+        let declares = |file: &SourceFile| file.may_declare(name);
         let found = self.parse_matching(self.local_files(local), DECLARATION_LIMITS, declares)?;
         // A repository may have the source of a client library.
         let is_library =
@@ -169,7 +170,8 @@ impl ModuleView<'_> {
     /// Returns the directory from which Python imports a top-level name: the importer's nearest ancestor that
     /// contains it.
     fn python_root(&self, directory: &Path, name: &str) -> Option<PathBuf> {
-        let (files, file) = (self.module.files, format!("{name}.py"));
+        let files = self.module.files;
+        let file = format!("{name}.py");
         let has =
             |directory: &Path, name: &str| files.list(directory).iter().any(|entry| entry.name() == name);
         let has_code = |package: &Path| {
@@ -204,7 +206,8 @@ impl EvalEnvironment for ModuleView<'_> {
         let mut directory = importer.parent()?;
         if let Some(mut rest) = path.strip_prefix(THIS_PACKAGE) {
             while let Some(further) = rest.strip_prefix(PARENT_PACKAGE) {
-                (directory, rest) = (directory.parent()?, further);
+                directory = directory.parent()?;
+                rest = further;
             }
             return Some(encode_directory(directory) + rest);
         }
@@ -259,7 +262,8 @@ impl EvalEnvironment for ModuleView<'_> {
         }
         self.module.build().is_complete.then_some(())?;
         let outermost = class.split('.').next().filter(|name| !name.is_empty()).or(member.as_deref())?;
-        let (class, path) = (simple_name(class), self.path_of(file));
+        let class = simple_name(class);
+        let path = self.path_of(file);
         let uses = |file: &SourceFile| {
             (class.is_empty() || file.mentions(class, |_| true))
                 && (is_jvm || may_import(file, &path))

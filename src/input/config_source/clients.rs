@@ -46,7 +46,8 @@ pub(crate) fn build_clients(
     let known: Arc<[String]> = known.into_iter().collect();
     let unmentioned: Arc<[String]> =
         environments.iter().filter_map(|one| one.unmentioned_profile.clone()).collect();
-    let (mut clients, mut seen) = (Vec::<LayeredClient>::new(), HashMap::new());
+    let mut clients = Vec::<LayeredClient>::new();
+    let mut seen = HashMap::new();
     for (environment, bound) in bound {
         let profile = is_specific(environment, &bound).then(|| environment.profiles.join(","));
         // The profiles in a request replace those that a served file activates.
@@ -72,8 +73,8 @@ pub(crate) fn build_clients(
                 None => new_client_for_file(&draft, environment, assignments),
             };
             client.metadata.profile.clone_from(&profile);
-            (client.profiles.active, client.profiles.known) =
-                (profile_names(environment), Arc::clone(&known));
+            client.profiles.active = profile_names(environment);
+            client.profiles.known = Arc::clone(&known);
             client.profiles.is_default_launch = is_default_launch;
             client.profiles.unmentioned = Arc::clone(&unmentioned);
             let mut client = finish_client(client, draft, environment);
@@ -95,7 +96,8 @@ fn bind_all<'a>(
     environments: &[&'a Environment],
     bind: &dyn Fn(&Environment) -> BoundClients,
 ) -> Vec<(&'a Environment, BoundClients)> {
-    let (mut all, mut size) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut size = 0;
     for &environment in environments {
         let mut bound = bind(environment);
         let imported = environment.if_imported.as_deref().map(bind).unwrap_or_default();
@@ -322,14 +324,16 @@ fn finish_client(
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);
     if draft.framework == Host::Application {
-        (client.inference, client.metadata.is_completed) = (Some(Inference::CustomMap), true);
+        client.inference = Some(Inference::CustomMap);
+        client.metadata.is_completed = true;
         client.insertion = Some(Arc::new(OwnNames::of(client.settings(), draft.map.join(".") + ".")));
     }
     client.name = client.nested_name(draft.name);
     client.problems.extend(draft.problems);
     client.depends_on.extend(environment.sources().cloned());
     client.depends_on.dedup_by(|next, previous| next.name() == previous.name());
-    (client.metadata.holder, client.metadata.reader) = (Some(draft.framework.name()), Some(draft.role));
+    client.metadata.holder = Some(draft.framework.name());
+    client.metadata.reader = Some(draft.role);
     client
 }
 

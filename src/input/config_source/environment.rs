@@ -229,7 +229,8 @@ impl Environment {
             None => PlaceholderLookup::Absent,
         };
         let mut expansion = Expansion::new(&mut lookup, self.dialect == ConfigDialect::Micronaut);
-        let (value, unset_names) = (expansion.evaluate(text), expansion.unset_names);
+        let value = expansion.evaluate(text);
+        let unset_names = expansion.unset_names;
         (value, references, unset_names)
     }
 

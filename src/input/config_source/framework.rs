@@ -97,7 +97,8 @@ impl LaunchContext<'_> {
         else {
             return Vec::new();
         };
-        let (prefix, suffix) = (format!("{stem}-"), format!(".{extension}"));
+        let prefix = format!("{stem}-");
+        let suffix = format!(".{extension}");
         let names = self.files.file_names(directory);
         names
             .iter()

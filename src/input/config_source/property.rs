@@ -39,7 +39,8 @@ impl Property {
 
     /// Converts an environment variable to a property with the same name.
     pub(crate) fn from_variable(variable: &LayerSetting) -> Option<Self> {
-        let (text, mut location) = (variable.value.text()?, variable.location()?.clone());
+        let text = variable.value.text()?;
+        let mut location = variable.location()?.clone();
         location.raw_key.clone_from(&variable.key);
         Some(Self { name: variable.key.clone(), text, shape: Shape::Text, location })
     }

@@ -11,7 +11,8 @@ pub(super) fn profiles(layout: &ResourceLayout, files: &Files) -> BTreeSet<Strin
     let Some(names) = files.project().required_profiles(&first).filter(|_| layout.inherited.is_none()) else {
         return BTreeSet::new();
     };
-    let (mut names, sources) = (BTreeSet::from_iter(names), layout.module.join(MAIN_SOURCES));
+    let mut names = BTreeSet::from_iter(names);
+    let sources = layout.module.join(MAIN_SOURCES);
     if let Some(repository) = &layout.repository {
         let served = repository.files.iter().filter(|(_, owner)| {
             layout.served_name.is_none() || owner.is_none() || **owner == layout.served_name

@@ -43,7 +43,8 @@ pub(super) fn find_config_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
 
 /// Drops maps that are merged into others with YAML's `<<`. Their settings are checked at the merge site.
 fn drop_merged_maps<'a>(mut parts: Vec<Part<'a>>, root: &Node<'_>) -> Vec<Part<'a>> {
-    let (mut inherited, mut pending): (HashSet<Span>, _) = (HashSet::new(), vec![root]);
+    let mut inherited: HashSet<Span> = HashSet::new();
+    let mut pending = vec![root];
     while let Some(node) = pending.pop().filter(|_| !parts.is_empty()) {
         let names = node.members().iter().map(|member| member.name_span);
         inherited.extend(names.filter(|name| name.start < node.span.start));

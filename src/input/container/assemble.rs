@@ -95,12 +95,15 @@ impl Contents<'_> {
     pub(crate) fn assemble(mut self, source: &Source, grammars: GrammarFactory<'_>) -> Deployment {
         self.separate_parts();
         let whole = self.whole_document(source, &|context| grammars(None, context));
-        let (mut clients, mut env_files, mut gaps) = (Vec::new(), Vec::new(), Vec::new());
+        let mut clients = Vec::new();
+        let mut env_files = Vec::new();
+        let mut gaps = Vec::new();
         let mut parts: Vec<(usize, Part<'_>)> =
             self.parts.into_iter().enumerate().filter(|(_, part)| !part.is_checked_elsewhere).collect();
         parts.sort_by_key(|(_, part)| part.metadata.reader != Some(ClientKind::Broker));
         let new_indices: HashMap<usize, usize> = parts.iter().map(|(index, _)| *index).zip(0..).collect();
-        let (mut modules, mut mounts) = (BTreeMap::new(), BTreeMap::new());
+        let mut modules = BTreeMap::new();
+        let mut mounts = BTreeMap::new();
         let broker_hosts = brokers_by_host(parts.iter().map(|(_, part)| part));
         let clusters = parts.iter_mut().map(|(_, part)| part.worker.take()).collect();
         for (_, mut part) in parts {

@@ -30,7 +30,8 @@ pub(crate) fn find_clients_with_neighbours<'a>(
     neighbours: &dyn Neighbours,
 ) -> Vec<Part<'a>> {
     let context = ManifestContext::of(documents, neighbours);
-    let (mut parts, mut settings): (Vec<Part<'a>>, usize) = (Vec::new(), 0);
+    let mut parts: Vec<Part<'a>> = Vec::new();
+    let mut settings: usize = 0;
     for document in documents {
         // YAML aliases can expand a small file enormously.
         let counts = [(SETTINGS, settings), (Limit::CLIENTS, parts.len())];

@@ -46,8 +46,8 @@ impl ConnectCluster {
 
     fn of(worker: &Part<'_>) -> Option<Self> {
         let is_worker = worker.metadata.reader == Some(ClientKind::Worker);
-        let ((namespace, name), brokers) =
-            (worker.worker.as_ref().filter(|_| is_worker)?, worker.value("bootstrap.servers")?);
+        let (namespace, name) = worker.worker.as_ref().filter(|_| is_worker)?;
+        let brokers = worker.value("bootstrap.servers")?;
         let claims = IDENTITY_FIELDS.into_iter().filter_map(|(_, key, _)| {
             let default = || {
                 worker

@@ -41,7 +41,8 @@ impl Embedded {
     /// `start`. Returns `None` if `text` does not match the file line by line.
     #[must_use]
     pub fn of(file: &str, start: usize, indent: usize, mut text: String) -> Option<Self> {
-        let (mut lines, mut at) = (Vec::new(), 0);
+        let mut lines = Vec::new();
+        let mut at = 0;
         let mut rest = start;
         let mut has_begun = false;
         for line in text.split_inclusive('\n') {
@@ -77,7 +78,9 @@ impl Embedded {
     /// across lines.
     #[must_use]
     pub fn quoted(file: &str, span: Span, text: String) -> Option<Self> {
-        let (mut lines, mut inside, mut outside) = (Vec::new(), 0, span.start);
+        let mut lines = Vec::new();
+        let mut inside = 0;
+        let mut outside = span.start;
         while outside < span.end {
             lines.push(SegmentStart { inside, outside, spaces: 0 });
             let raw = &file[outside..span.end];
@@ -107,7 +110,9 @@ impl Embedded {
     /// appear verbatim in `text`.
     #[must_use]
     pub fn folded(file: &str, span: Span, text: String) -> Option<Self> {
-        let (mut lines, mut inside, mut outside) = (Vec::new(), 0, span.start);
+        let mut lines = Vec::new();
+        let mut inside = 0;
+        let mut outside = span.start;
         for raw in file[span.start..span.end].split_inclusive('\n') {
             let bare = raw.trim();
             let spaces = raw.len() - raw.trim_start().len();

@@ -34,7 +34,8 @@ pub(crate) struct EnvVar {
 
 impl EnvVar {
     pub(crate) fn new(name: &str, name_span: Span, value: Option<&str>, value_span: Span) -> Self {
-        let (key, value) = (name.to_owned(), value.map(str::to_owned));
+        let key = name.to_owned();
+        let value = value.map(str::to_owned);
         Self {
             name: key.clone(),
             key,
@@ -137,7 +138,8 @@ impl ContainerEnv {
 
     /// Returns the variables that are not overridden by a later layer.
     pub(super) fn effective_variables(&self) -> Vec<&EnvVar> {
-        let (mut keys, mut found) = (HashSet::new(), Vec::new());
+        let mut keys = HashSet::new();
+        let mut found = Vec::new();
         for layer in self.layers.iter().rev() {
             found.extend(layer.variables.iter().filter(|variable| !keys.contains(&variable.key)));
             keys.extend(layer.variables.iter().map(|variable| &variable.key));

@@ -90,7 +90,8 @@ fn string_field<'a>(node: &'a Node<'_>, name: &str) -> &'a str {
 }
 
 fn read_resource<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<Part<'a>> {
-    let (api_version, kind) = (string_field(root, "apiVersion"), string_field(root, "kind"));
+    let api_version = string_field(root, "apiVersion");
+    let kind = string_field(root, "kind");
     // IBM ships the same operator under its own name.
     if ["kafka.strimzi.io/", "eventstreams.ibm.com/"].iter().any(|known| api_version.starts_with(known)) {
         return read_strimzi_resource(

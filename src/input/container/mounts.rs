@@ -50,7 +50,8 @@ pub(super) fn mounted_files(
     may_define: &dyn Fn(&ResourceRef) -> bool,
 ) -> (Vec<MountedFile>, Vec<(String, bool)>) {
     let volumes: Vec<_> = pod_items(workload, "volumes").collect();
-    let (mut files, mut unread) = (Vec::new(), Vec::new());
+    let mut files = Vec::new();
+    let mut unread = Vec::new();
     for mount in items(container, "volumeMounts") {
         let volume = volumes.iter().copied().find(|volume| text(volume, "name") == text(mount, "name"));
         let Some((volume, target)) = volume.zip(text(mount, "mountPath")) else { continue };

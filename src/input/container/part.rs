@@ -378,7 +378,8 @@ pub(super) fn split_assignment<'a>(node: &'a Node<'_>) -> Option<(&'a str, Span,
     let (key, value) = text.split_once('=')?;
     // As in a properties file, the spaces around the key and before the value belong to neither.
     let (start, end) = (node.span.start + key.len() - key.trim_ascii_start().len(), node.span.end);
-    let (key, value) = (key.trim_ascii(), value.trim_ascii_start());
+    let key = key.trim_ascii();
+    let value = value.trim_ascii_start();
     Some((key, Span::new(start, start + key.len()), value, Span::new(end - value.len(), end)))
 }
 

@@ -124,8 +124,8 @@ impl GeneratedSecret {
                     let key = item.get("secretKey")?;
                     Some(EnvVar::new(key.text()?, key.span, None, Span::at(key.span.end)))
                 };
-                let (target, items) =
-                    (spec.get("target"), spec.get("data").into_iter().flat_map(Node::items));
+                let target = spec.get("target");
+                let items = spec.get("data").into_iter().flat_map(Node::items);
                 (
                     target,
                     target.and_then(|target| target.get("template")),

@@ -47,7 +47,8 @@ pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
 /// runs.
 fn constant_value<'a>(client: &'a LayeredClient, key: &str) -> Option<(&'a str, &'a SettingLocation)> {
     let setting = client.settings().rfind(|setting| setting.key == key)?;
-    let (LayerValue::Known(text), at) = (&setting.value, setting.location()?) else { return None };
+    let LayerValue::Known(text) = &setting.value else { return None };
+    let at = setting.location()?;
     let may_vary = at.entry().value.contains(['$', '{', '<']) || client.may_override(key);
     (!may_vary && !text.trim().is_empty()).then_some((text, at))
 }

@@ -16,7 +16,9 @@ const BLOCKS_WITH_COMMENTS: [&str; 4] = ["patch", ".properties", ".yaml", ".yml"
 
 /// Returns a document with one entry for each line. A variable's `name` and `value` lines are one entry.
 pub(crate) fn read_by_line(source: &Source) -> Document {
-    let (mut draft, mut entries, mut joined) = (Draft::default(), Vec::<ParsedEntry<'_>>::new(), Vec::new());
+    let mut draft = Draft::default();
+    let mut entries = Vec::<ParsedEntry<'_>>::new();
+    let mut joined = Vec::new();
     // The offset and the column of the key whose value may continue on the next line.
     let mut open_value: Option<(usize, usize)> = None;
     for (line, span) in (1..=source.line_count()).filter_map(|line| Some((line, source.line_span(line)?))) {
@@ -69,7 +71,8 @@ fn split_line(code: &str, offset: usize) -> ParsedEntry<'_> {
     let pair =
         item.split_once([':', '=']).map(|(key, value)| (key.trim_end_matches([' ', '"', '\'']), value));
     let (key, value) = pair.filter(|(key, _)| is_name(key)).unwrap_or_default();
-    let (end, value) = (offset + code.len(), value.trim_start());
+    let end = offset + code.len();
+    let value = value.trim_start();
     let key_span = Span::new(end - item.len(), end - item.len() + key.len());
     ParsedEntry::new(key, key_span, value.trim_matches(['"', '\'']), Span::new(end - value.len(), end))
 }
@@ -96,8 +99,10 @@ impl Grammar for Lines {
     }
 
     fn with_comment(&self, document: &Document, target: Option<Entry<'_>>, text: &str) -> Option<Change> {
-        let (source, line) = (document.source(), self.0.run_start(target.map_or(1, |entry| entry.line)));
-        let (extension, span) = (source.file_name().rsplit('.').next()?, source.line_span(line)?);
+        let source = document.source();
+        let line = self.0.run_start(target.map_or(1, |entry| entry.line));
+        let extension = source.file_name().rsplit('.').next()?;
+        let span = source.line_span(line)?;
         // A template action can remove the line break before or after the comment.
         let is_safe = ["yaml", "yml", "properties", "env", "Kustomization"].contains(&extension)
             && !source.text(span).trim_start().starts_with(['{', '\u{feff}'])

@@ -19,7 +19,8 @@ use crate::base::source::{Source, Span};
 pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>, application: usize) -> Document {
     let mut draft = Draft::with_capacity(inner.entries().len());
     for entry in inner.entries() {
-        let (key_span, value_span) = (text.outside(entry.key_span), text.outside(entry.value_span));
+        let key_span = text.outside(entry.key_span);
+        let value_span = text.outside(entry.value_span);
         let raw_key = (entry.raw_key() != entry.key).then(|| entry.raw_key().into());
         draft.entry(
             source,

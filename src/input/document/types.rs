@@ -246,7 +246,8 @@ impl Document {
     pub fn entry(&self, index: usize) -> Entry<'_> {
         crate::base::source::steps::count(1);
         let record = &self.records[index];
-        let (key_span, value_span) = (record.key.span(), record.value.span());
+        let key_span = record.key.span();
+        let value_span = record.value.span();
         let value = self.decoded_text(index).and_then(|decoded| decoded.value.as_deref());
         Entry {
             index,

@@ -6,7 +6,8 @@ use crate::{base::source::Span, input::container::EnvVar};
 
 /// Parses an environment file. Returns its variables, and the spans of comments and unparsable lines.
 pub(super) fn parse(text: &str, is_raw: bool) -> (Vec<EnvVar>, Vec<Span>) {
-    let (mut variables, mut comments) = (Vec::new(), Vec::new());
+    let mut variables = Vec::new();
+    let mut comments = Vec::new();
     let mut rest = text.trim_start_matches('\u{feff}').trim_start();
     while !rest.is_empty() {
         let start = text.len() - rest.len();

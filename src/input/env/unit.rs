@@ -15,7 +15,9 @@ pub(super) fn parse_image(line: &str) -> Option<&str> {
 
 /// Returns the variables of a unit, and the spans of its other lines.
 pub(super) fn parse(text: &str) -> (Vec<EnvVar>, Vec<Span>) {
-    let (mut found, mut others, mut start) = (Vec::new(), Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut others = Vec::new();
+    let mut start = 0;
     for line in text.split_inclusive('\n') {
         let on_line = parse_variables(line.trim_end(), start);
         if on_line.is_empty() && !line.trim().is_empty() {

@@ -48,7 +48,9 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
     let is_code = is_source_code(source.file_name()) && !is_module_file(source.file_name());
     let text = without_comments(source.file_name(), source.bytes());
     let text = if is_code { text } else { settings_text(&text) };
-    let (outline, squashed, mut found) = (Outline::new(&text), squash(wanted), Vec::new());
+    let outline = Outline::new(&text);
+    let squashed = squash(wanted);
+    let mut found = Vec::new();
     let last_word = squash(wanted.rsplit(['.', '-']).next().unwrap_or(wanted));
     let is_candidate = |name: &str| strip_ending(name, &last_word).is_some();
     for (index, line) in outline.lines.iter().enumerate() {
@@ -60,7 +62,8 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
             }
             let Some(value) = assigned_value(name, is_code, &outline) else { return };
             let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
-            let (at, section) = (FileSpan { source: source.clone(), span }, outline.section(index).into());
+            let at = FileSpan { source: source.clone(), span };
+            let section = outline.section(index).into();
             found.push(Assignment { at, value: value.into(), has_prefix, section });
         });
     }

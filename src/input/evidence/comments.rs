@@ -32,7 +32,9 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
     if let Some(mark) = text.get_mut(..3).filter(|start| *start == "\u{feff}".as_bytes()) {
         mark.fill(b' ');
     }
-    let (mut at, mut is_line_start, mut quote) = (0, true, None);
+    let mut at = 0;
+    let mut is_line_start = true;
+    let mut quote = None;
     // A block without an end is not a comment. Remembering that keeps the time linear.
     let mut missing_ends = Vec::new();
     while let Some(&byte) = text.get(at) {

@@ -16,7 +16,8 @@ use crate::{
 /// Returns each delivery key that a file writes. One that Kafka code sets to a constant has the guarantee that it decides.
 pub(crate) fn written_keys(source: &Source) -> Vec<(&'static str, Span, Option<DeliveryGuarantee>)> {
     let is_kafka_code = is_source_code(source.file_name()) && source.contains_any(&["afka"]);
-    let (text, mut found) = (without_comments(source.file_name(), source.bytes()), Vec::new());
+    let text = without_comments(source.file_name(), source.bytes());
+    let mut found = Vec::new();
     for (index, line) in Outline::new(&text).lines.iter().enumerate() {
         for_each_name(
             line.code,

@@ -34,7 +34,8 @@ pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<
             || line.key() == "groupId"
             || enclosing.any(|code| words(code).next().is_some_and(|key| mentions(key, OTHER_SECTIONS)));
         let start = line.span.start + line.code.rfind(name)?;
-        let (span, subject) = (Span::new(start, start + name.len()), Subject::Dependency(name.into()));
+        let span = Span::new(start, start + name.len());
+        let subject = Subject::Dependency(name.into());
         (!is_other).then(|| Evidence { span, subject, role: None, section: Arc::default() })
     });
     all.min_by_key(|one| !matches!(&one.subject, Subject::Dependency(name) if is_camel_component(name)))

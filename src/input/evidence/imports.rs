@@ -25,7 +25,9 @@ pub(super) fn is_identifier_char(next: char) -> bool {
 
 /// Returns the imports of a text without comments, in order.
 pub(super) fn find_imports(text: &str, is_go: bool) -> Vec<Import<'_>> {
-    let (mut imports, mut at, mut is_in_go_block) = (Vec::new(), 0, false);
+    let mut imports = Vec::new();
+    let mut at = 0;
+    let mut is_in_go_block = false;
     while at < text.len() {
         let rest = &text[at..];
         let mut length = rest.find(['\n', ';']).map_or(rest.len(), |end| end + 1);
@@ -57,7 +59,8 @@ fn statement_length(text: &str) -> usize {
 
 fn go_import(line: &str, span: Span) -> Option<Import<'_>> {
     let mut parts = line.split(['"', '`']);
-    let (before, path) = (parts.next()?, parts.next()?);
+    let before = parts.next()?;
+    let path = parts.next()?;
     let alias = before.split(|next| !is_identifier_char(next)).rfind(|word| !matches!(*word, "" | "import"));
     let is_version = |part: &&str| part.strip_prefix('v').is_some_and(|number| number.parse::<u32>().is_ok());
     let last = path.rsplit('/').find(|part| !is_version(part))?;

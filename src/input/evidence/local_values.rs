@@ -130,7 +130,8 @@ impl Outline<'_> {
         }) {
             return false;
         }
-        let (job, mut has_tests) = (self.group_span(block), false);
+        let job = self.group_span(block);
+        let mut has_tests = false;
         for line in self.lines[block.group..].iter().take_while(|line| line.span.start < job.end) {
             let is_action = line
                 .value_of("uses")

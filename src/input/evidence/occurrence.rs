@@ -113,7 +113,8 @@ impl Outline<'_> {
     pub(super) fn value<'n>(&'n self, name: &Name<'n>) -> Option<&'n str> {
         let unquoted = |text: &'n str| text.trim_start_matches([' ', '\t', '"', '\'', '`', '\\']);
         let after = unquoted(name.after.trim_start_matches(['"', '\'', '\\', ']']));
-        let (lines, own) = (&self.lines, &self.lines[name.line]);
+        let lines = &self.lines;
+        let own = &self.lines[name.line];
         let distances = 1..=MAX_FIELD_DISTANCE;
         let neighbours = distances.flat_map(|far| [Some(name.line + far), name.line.checked_sub(far)]);
         let mut neighbours = neighbours.filter_map(|index| lines.get(index?));
@@ -230,7 +231,9 @@ pub(crate) fn for_each_name<'a>(
     const MAX_BRACKETS: usize = 32;
     let near = |start: usize, end: usize| &code[start.max(end.saturating_sub(MAX_CONTEXT_BYTES))..end];
     let mut name = Name { text: "", line, before: Vec::new(), after: "", lead: "" };
-    let (mut at, mut start, mut outer_starts) = (0, 0, Vec::new());
+    let mut at = 0;
+    let mut start = 0;
+    let mut outer_starts = Vec::new();
     while let Some(&byte) = code.as_bytes().get(at) {
         let length = code[at..].bytes().take_while(|next| is_key_char(char::from(*next))).count();
         match byte {

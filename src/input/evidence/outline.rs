@@ -105,18 +105,25 @@ impl<'a> Outline<'a> {
     /// Builds the outline of a text without comments.
     pub(crate) fn new(text: &'a str) -> Self {
         let mut outline = Self { lines: Vec::new(), text, groups: Vec::new() };
-        let (mut open, mut top_group, mut document, mut end) = (Vec::<OpenBlock>::new(), None, 0, 0);
+        let mut open = Vec::<OpenBlock>::new();
+        let mut top_group = None;
+        let mut document = 0;
+        let mut end = 0;
         for whole in text.split_inclusive('\n') {
-            let (start, index) = (end, outline.lines.len());
+            let start = end;
+            let index = outline.lines.len();
             end += whole.len();
             if whole.starts_with("---") {
                 outline.close(&mut open, 0, start);
-                (top_group, document) = (None, index);
+                top_group = None;
+                document = index;
                 continue;
             }
-            let (mut rest, mut is_item) = (whole.trim_start(), false);
+            let mut rest = whole.trim_start();
+            let mut is_item = false;
             while let Some(item) = rest.strip_prefix("- ") {
-                (rest, is_item) = (item.trim_start(), true);
+                rest = item.trim_start();
+                is_item = true;
             }
             let code = rest.trim_end();
             if code.is_empty() {
@@ -124,10 +131,8 @@ impl<'a> Outline<'a> {
             }
             let span = Span::new(end - rest.len(), end - rest.len() + code.len());
             let mut line = Line { code, span, block_end: end, document, parent: None, group: index };
-            let (encloses, depth) = (
-                is_item || !line.is_template_action(),
-                2 * (span.start - start) + usize::from(!code.starts_with('[')),
-            );
+            let encloses = is_item || !line.is_template_action();
+            let depth = 2 * (span.start - start) + usize::from(!code.starts_with('['));
             if encloses {
                 outline.close(&mut open, depth, start);
             }
@@ -177,7 +182,8 @@ impl<'a> Outline<'a> {
 
     /// Returns the nearest container or resource around a line, or else its document.
     pub(super) fn section(&self, index: usize) -> Section {
-        let (own, groups) = (&self.lines[index], self.path(index).map(|line| self.groups[line.group]));
+        let own = &self.lines[index];
+        let groups = self.path(index).map(|line| self.groups[line.group]);
         let label = groups.clone().find_map(|group| group.label).map(|line| &self.lines[line]);
         let described = groups
             .clone()

@@ -44,7 +44,8 @@ impl ReplicaSettings {
 
     pub(crate) fn of(source: &Source) -> Self {
         let text = without_comments(source.file_name(), source.bytes());
-        let (outline, mut found) = (Outline::new(&text), Self::default());
+        let outline = Outline::new(&text);
+        let mut found = Self::default();
         for (index, line) in outline.lines.iter().enumerate() {
             let path = key_path(&outline, index);
             found.paths.extend((1..=path.len()).map(|length| path[..length].to_vec()));

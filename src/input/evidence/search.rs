@@ -46,7 +46,8 @@ pub(crate) fn search(
     scope: SearchScope,
     other_keys: &[&'static str],
 ) -> Vec<Evidence> {
-    let (name, bytes) = (source.file_name(), source.bytes());
+    let name = source.file_name();
+    let bytes = source.bytes();
     if only_quotes_settings(bytes) {
         return Vec::new();
     }
@@ -66,7 +67,8 @@ fn search_part(
     other_keys: &[&'static str],
 ) -> Vec<Evidence> {
     let is_read_as_code = scope == SearchScope::BesideCodeReader;
-    let (mut text, is_build) = (without_comments(name, bytes), is_module_file(name));
+    let mut text = without_comments(name, bytes);
+    let is_build = is_module_file(name);
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;
     let mut found = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };

@@ -58,7 +58,8 @@ pub(super) struct SettingSearch<'a> {
 
 impl SettingSearch<'_> {
     pub(super) fn run(&self) -> Vec<Evidence> {
-        let (mut found, mut last_section) = (Vec::new(), None::<(_, Arc<Section>)>);
+        let mut found = Vec::new();
+        let mut last_section = None::<(_, Arc<Section>)>;
         let mut groups_with_address = HashSet::new();
         for (index, line) in self.outline.lines.iter().enumerate() {
             let has_port = self.names_kafka && line.code.contains(":909");
@@ -347,6 +348,7 @@ fn spelling(name: &str, path: &str) -> Spelling {
 /// Returns the role whose words come last in a key path.
 fn role_named_last(path: &str, producers: &[&str], consumers: &[&str]) -> Option<Role> {
     let last = |words: &[&str]| words.iter().filter_map(|word| path.rfind(word)).max();
-    let (producer, consumer) = (last(producers), last(consumers));
+    let producer = last(producers);
+    let consumer = last(consumers);
     (producer != consumer).then_some(if producer > consumer { Role::Producer } else { Role::Consumer })
 }

@@ -27,8 +27,9 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
     };
     let tools: Vec<&Tool> =
         Tool::all().filter(|tool| lowercase.contains(tool.marker) && has_words(tool.pattern)).collect();
-    let (mut found, mut blocks, mut disabled) =
-        (Vec::<(usize, Span, Evidence)>::new(), Vec::new(), Vec::new());
+    let mut found = Vec::<(usize, Span, Evidence)>::new();
+    let mut blocks = Vec::new();
+    let mut disabled = Vec::new();
     // The words of the current line and of those that enclose it, each with the index of its line.
     let mut path = Vec::<(usize, &str)>::new();
     for (index, line) in outline.lines.iter().enumerate().take_while(|_| !tools.is_empty()) {
@@ -59,7 +60,8 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
                     && matches!(other.subject, Subject::Tool(known) if known.name == tool.name)
             };
             if !earlier.any(|(.., other)| is_same(other)) {
-                let (span, section) = (line.first_word(), Arc::default());
+                let span = line.first_word();
+                let section = Arc::default();
                 found.push((
                     line.document,
                     block,

@@ -239,15 +239,19 @@ fn role_of(name: &str) -> Option<Role> {
 
 /// Returns the identifiers outside the imports and outside strings on one line.
 fn identifiers<'a>(text: &'a str, imports: &'a [Import<'a>]) -> impl Iterator<Item = Identifier<'a>> {
-    let (mut at, mut skipped) = (0, imports.iter().map(|import| import.span).peekable());
-    let (mut previous, mut chain_start, mut is_in_string) = (None::<Span>, 0, false);
+    let mut at = 0;
+    let mut skipped = imports.iter().map(|import| import.span).peekable();
+    let mut previous = None::<Span>;
+    let mut chain_start = 0;
+    let mut is_in_string = false;
     std::iter::from_fn(move || {
         loop {
             if let Some(import) = skipped.next_if(|import| import.start <= at) {
                 at = at.max(import.end);
                 continue;
             }
-            let (start, byte) = (at, *text.as_bytes().get(at)?);
+            let start = at;
+            let byte = *text.as_bytes().get(at)?;
             let length = text[at..].find(|next| !is_identifier_char(next)).unwrap_or(text.len() - at);
             at += length.max(1 + usize::from(is_in_string && byte == b'\\')).min(text.len() - at);
             is_in_string = byte != b'\n' && is_in_string != (byte == b'"');
@@ -261,7 +265,8 @@ fn identifiers<'a>(text: &'a str, imports: &'a [Import<'a>]) -> impl Iterator<It
             if qualifier.is_none() {
                 chain_start = start;
             }
-            let (name, after) = (&text[start..at], skip_type_arguments(&text[at..]));
+            let name = &text[start..at];
+            let after = skip_type_arguments(&text[at..]);
             // In `KafkaIO.<K, V>write()`, the type arguments are not part of the chain.
             if let Some(arguments) =
                 text[at..].trim_start().strip_prefix('.').filter(|rest| rest.starts_with('<'))

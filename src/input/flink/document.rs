@@ -61,7 +61,8 @@ impl Grammar for SqlGrammar {
     }
 
     fn with_comment(&self, document: &Document, target: Option<Entry<'_>>, text: &str) -> Option<Change> {
-        let (source, entry) = (document.source(), target.or_else(|| document.entries().next())?);
+        let source = document.source();
+        let entry = target.or_else(|| document.entries().next())?;
         self.joined_lines(source).insert_above(source, entry.line, &format!("-- {text}"))
     }
 

@@ -62,7 +62,8 @@ impl SqlScript {
     pub(crate) fn parse(sql: &str) -> Self {
         /// The maximum number of tokens in a statement. Only data dumps have more.
         const MAX_TOKENS: usize = 1_000_000;
-        let (mut script, mut statement) = (Self::default(), Vec::new());
+        let mut script = Self::default();
+        let mut statement = Vec::new();
         for token in tokenize(sql) {
             // Scripts for notebooks often omit semicolons.
             let is_next_set =
@@ -139,7 +140,8 @@ impl SqlScript {
         self.record_table_references(tail);
         let name = parse_table_name(tokens).map_or("", |(name, _)| name).to_owned();
         self.by_name.insert(name.clone(), self.tables.len());
-        let (options, write_session) = (start..self.assignments.len(), is_query.then_some(self.session));
+        let options = start..self.assignments.len();
+        let write_session = is_query.then_some(self.session);
         let syntax_error = find_syntax_error(&tokens[with + 1..]);
         self.tables.push(Table {
             name,
@@ -235,7 +237,8 @@ fn starts_placeholder(token: &SqlToken<'_>) -> bool {
 
 fn table_option(tokens: &[SqlToken<'_>]) -> Option<SqlOption> {
     let [key, equals, value] = tokens else { return None };
-    let (key_span, value_span) = (key.span, value.span);
+    let key_span = key.span;
+    let value_span = value.span;
     equals.is("=").then_some(SqlOption {
         key: key.string_value()?,
         value: value.string_value()?,

@@ -71,7 +71,8 @@ struct Includers(HashMap<PathBuf, Vec<PathBuf>>);
 
 impl Includers {
     fn of(directory: &Path, files: &Files) -> Self {
-        let (mut index, mut pending) = (Self(HashMap::new()), vec![files.list(directory)]);
+        let mut index = Self(HashMap::new());
+        let mut pending = vec![files.list(directory)];
         while let Some(entries) = pending.pop() {
             for entry in entries.iter() {
                 if entry.kind == FileKind::Directory && directory.ends_with("resources") {
@@ -120,8 +121,8 @@ fn resolve_include(target: &str, includer: &Path, files: &Files) -> Option<PathB
     });
     let exists = |path: &PathBuf| files.file_system().is_file(path);
     [path.clone()].into_iter().chain(inherited).find(exists).or_else(|| {
-        let (name, modules) =
-            (path.strip_prefix(root?).ok()?, ModuleResources::for_enclosing_build(root?, files));
+        let name = path.strip_prefix(root?).ok()?;
+        let modules = ModuleResources::for_enclosing_build(root?, files);
         // The order of the class path is not known, so only one module may have the file.
         let mut found = modules.0.iter().map(|resources| resources.join(name)).filter(exists);
         found.next().filter(|_| found.next().is_none())
@@ -178,7 +179,8 @@ impl ExpandedHocon {
     fn add(&mut self, assignments: Vec<Assignment>, path: &Path, files: &Files) {
         self.stack.push(path.into());
         for assignment in assignments {
-            let (position, first_gap) = (self.assignments.len(), self.gaps.len());
+            let position = self.assignments.len();
+            let first_gap = self.gaps.len();
             let Some(target) = assignment.include_target() else {
                 self.assignments.push(assignment);
                 continue;

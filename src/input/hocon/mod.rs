@@ -33,7 +33,8 @@ const INHERITS: &str = "it inherits from another HOCON file";
 
 /// Reads the clients in a HOCON file. Returns `None` if the file has another syntax, or contains none.
 pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
-    let (name, path) = (source.file_name().to_ascii_lowercase(), files.path(source));
+    let name = source.file_name().to_ascii_lowercase();
+    let path = files.path(source);
     let (stem, extension) = name.rsplit_once('.')?;
     let mentions = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
     let is_included = !find_includers(&path, files).is_empty();

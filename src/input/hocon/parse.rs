@@ -88,7 +88,8 @@ impl<'a> Parser<'a> {
     }
 
     fn parse_field(&mut self, prefix: &str, depth: usize) -> Result<(), Gap> {
-        let (start, mut key) = (self.at, String::new());
+        let start = self.at;
+        let mut key = String::new();
         let is_include = self.eat("include ");
         let mut end = self.at;
         while let Some(text) = self.parse_string()? {
@@ -120,7 +121,8 @@ impl<'a> Parser<'a> {
             return Err(self.syntax_error("a key followed by `=`, `:` or `{`"));
         }
         self.skip_separators();
-        let (first, start) = (self.file.assignments.len(), self.at);
+        let first = self.file.assignments.len();
+        let start = self.at;
         let end = self.parse_value(&path, depth, &mut value)?;
         if !value.is_empty() {
             // In `${base} { … }` the fields override the substitution, and in `{ … } ${base}` they do not.

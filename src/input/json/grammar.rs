@@ -20,7 +20,9 @@ impl Grammar for Json {
 
     fn locate(&self, source: &Source, span: Span, part: Range<usize>) -> Span {
         let raw = source.text(span);
-        let (mut start, mut end, mut decoded) = (None, raw.len(), 0);
+        let mut start = None;
+        let mut end = raw.len();
+        let mut decoded = 0;
         for (at, length) in character_offsets(&raw) {
             if decoded >= part.end {
                 end = at;
@@ -80,8 +82,8 @@ impl Grammar for Json {
         let bytes = document.source().bytes();
         let before = bytes[..member.start].iter().rposition(|byte| !byte.is_ascii_whitespace())?;
         let text = |start, end| document.source().text(Span::new(start, end)).into_owned();
-        let (indent, colon) =
-            (text(before + 1, member.start), text(neighbour.key_span.end + 1, neighbour.value_span.start));
+        let indent = text(before + 1, member.start);
+        let colon = text(neighbour.key_span.end + 1, neighbour.value_span.start);
         let colon = colon.trim_end_matches('"');
         Some(Change {
             span: Span::at(member.end),

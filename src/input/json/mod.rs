@@ -84,7 +84,9 @@ pub(crate) fn parse_embedded(text: &str) -> Result<Node<'_>, (Span, String)> {
 /// Whether the text is a shell template: it has both a shell variable and `\$`, which is not a valid JSON
 /// escape.
 fn is_shell_template(text: &str) -> bool {
-    let (mut has_variable, mut has_escaped_dollar, mut at) = (false, false, 0);
+    let mut has_variable = false;
+    let mut has_escaped_dollar = false;
+    let mut at = 0;
     while let Some(found) = memchr2(b'$', b'\\', &text.as_bytes()[at..]) {
         at += found;
         let next = text.as_bytes().get(at + 1);

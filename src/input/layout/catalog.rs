@@ -46,10 +46,8 @@ impl Catalog {
         });
         let mut found: Vec<_> = libraries.collect();
         for (bundle, keys) in &self.bundles {
-            let (names, accessor) = (
-                keys.iter().map(|key| Self::accessor(key)).collect::<Vec<_>>(),
-                format!("bundles.{}", Self::accessor(bundle)),
-            );
+            let names = keys.iter().map(|key| Self::accessor(key)).collect::<Vec<_>>();
+            let accessor = format!("bundles.{}", Self::accessor(bundle));
             let members = found.iter().filter(|library| names.contains(&library.accessor));
             let members: Vec<_> = members
                 .map(|library| CatalogLibrary { accessor: accessor.clone(), ..library.clone() })

@@ -69,8 +69,8 @@ impl Dependencies {
     pub(crate) fn transitive(module: &Path, files: &Files) -> Arc<Self> {
         files.cached(module, || {
             let has_outside_parent = Self::direct(module, files).has_outside_parent;
-            let (mut all, mut pending) =
-                (Self { has_outside_parent, ..Self::default() }, vec![module.to_owned()]);
+            let mut all = Self { has_outside_parent, ..Self::default() };
+            let mut pending = vec![module.to_owned()];
             while let Some(user) = pending.pop() {
                 for dependency in &Self::direct(&user, files).libraries {
                     let providers = providers(dependency, &user, files);

@@ -72,7 +72,8 @@ impl Dependency {
         let is_name =
             |name: &&str| !name.is_empty() && !name.contains(|c: char| c.is_whitespace() || c == '/');
         let mut names = text.split(':');
-        let (group, artifact) = (names.next().filter(is_name)?, names.next().filter(is_name)?);
+        let group = names.next().filter(is_name)?;
+        let artifact = names.next().filter(is_name)?;
         Some(Self::Library { group: group.into(), artifact: artifact.into() })
     }
 

@@ -71,7 +71,9 @@ impl<'a> GradleProject<'a> {
     }
 
     fn add(&mut self, applied: AppliedScript) {
-        let (module, files, script) = (self.module, self.files, &applied.script);
+        let module = self.module;
+        let files = self.files;
+        let script = &applied.script;
         if !self.visited.insert((applied.path.clone(), applied.is_own)) {
             return;
         }

@@ -99,7 +99,8 @@ impl GradleScript {
 
     pub(crate) fn parse(text: &str) -> Self {
         let script = Script::new(text, Comments::Slashes);
-        let (statements, literals) = (Statements::new(script.masked_text()), script.literals());
+        let statements = Statements::new(script.masked_text());
+        let literals = script.literals();
         let mut found = Self::default();
         for statement in statements.iter() {
             let call = Call::new(statement, &literals);
@@ -149,7 +150,8 @@ fn is_control_flow(statement: GradleStatement<'_>) -> bool {
 /// Returns the projects that a statement configures, and whether that depends on a condition. Returns `None` if it
 /// configures the build itself. `text` is the script with its strings.
 fn configured_projects(statement: GradleStatement<'_>, text: &str) -> Option<(Projects, bool)> {
-    let (mut innermost, mut is_conditional) = (None, false);
+    let mut innermost = None;
+    let mut is_conditional = false;
     for block in statement.ancestors() {
         // In a resolution rule, the condition only selects the dependency.
         is_conditional |= matches!(first_word(block), "else" | "when" | "switch")
@@ -190,8 +192,8 @@ fn accessor_path(accessor: &str) -> String {
 
 impl<'a> Call<'a> {
     fn new(statement: GradleStatement<'a>, all: &'a [ScriptLiteral<'a>]) -> Self {
-        let (span, position) =
-            (statement.head_span(), |at| all.partition_point(|literal| literal.start < at));
+        let span = statement.head_span();
+        let position = |at| all.partition_point(|literal| literal.start < at);
         Self { statement, literals: &all[position(span.start)..position(span.end)] }
     }
 

@@ -22,7 +22,8 @@ pub(crate) struct JvmModules(pub(crate) Vec<PathBuf>);
 impl JvmModules {
     pub(crate) fn below(root: &Path, files: &Files) -> Arc<Self> {
         let is_module = |directory: &PathBuf| {
-            let (entries, sources) = (files.list(directory), directory.join("src"));
+            let entries = files.list(directory);
+            let sources = directory.join("src");
             has_jvm_build_file(&entries)
                 || entries.iter().any(|entry| entry.name() == "src")
                     && (is_source_tree(&sources, files)

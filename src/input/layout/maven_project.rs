@@ -59,7 +59,8 @@ impl MavenProject {
             .ancestors(pom.parent()?)
             .map(|above| above.join(".mvn"))
             .find(|own| files.file_system().is_directory(own))?;
-        let (path, text) = (directory.join("maven.config"), read_text(&directory, "maven.config", files)?);
+        let path = directory.join("maven.config");
+        let text = read_text(&directory, "maven.config", files)?;
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim_start().starts_with('#'));
         let words = lines.flat_map(|(line, text)| text.split_whitespace().map(move |word| (line, word)));
         let properties = words.filter_map(|(line, word)| {
@@ -182,7 +183,9 @@ impl MavenProject {
             }
             let (owner, value) = self.property(&name).or_else(|| self.builtin_version_property(&name))?;
             result.text.replace_range(start..=end, &value.text);
-            (result.path, result.line, result.property) = (&owner.path, value.line, Some(name));
+            result.path = &owner.path;
+            result.line = value.line;
+            result.property = Some(name);
         }
         None
     }

@@ -180,7 +180,8 @@ impl Pom {
 
 /// Removes duplicate dependencies. As in Maven, a later declaration of an artifact replaces an earlier one.
 fn without_duplicates(declared: Vec<PomDependency>) -> Vec<PomDependency> {
-    let (mut unique, mut positions) = (Vec::new(), foldhash::HashMap::default());
+    let mut unique = Vec::new();
+    let mut positions = foldhash::HashMap::default();
     for dependency in declared {
         let name = (dependency.group.clone(), dependency.artifact.clone(), dependency.is_variant);
         let position = *positions.entry(name).or_insert(unique.len());

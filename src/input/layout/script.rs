@@ -118,7 +118,8 @@ impl Script {
 
     fn find_literals(&self) -> Vec<(Range<usize>, usize)> {
         let bytes = self.text.as_bytes();
-        let (mut found, mut at) = (Vec::new(), 0);
+        let mut found = Vec::new();
+        let mut at = 0;
         while let Some(start) = memchr::memchr2(b'"', b'\'', &bytes[at..]).map(|next| at + next) {
             let length = literal_length(&bytes[start..], bytes[start]);
             at = start + length;

@@ -33,7 +33,9 @@ impl Statements {
         let mut nodes: Vec<StatementNode> = Vec::new();
         // The statements whose blocks are open, each with its number of open brackets.
         let mut outer: Vec<(usize, usize)> = Vec::new();
-        let (mut current, mut brackets, mut last) = (None, 0_usize, b' ');
+        let mut current = None;
+        let mut brackets = 0_usize;
+        let mut last = b' ';
         for (at, byte) in code.bytes().enumerate() {
             if byte == b';' || byte == b'\n' && brackets == 0 && !b",+=".contains(&last) {
                 current = None;
@@ -44,7 +46,8 @@ impl Statements {
             if byte == b'}'
                 && let Some((statement, open)) = outer.pop()
             {
-                (current, brackets) = (Some(statement), open);
+                current = Some(statement);
+                brackets = open;
             }
             let index = *current.get_or_insert_with(|| {
                 nodes.push(StatementNode {
@@ -54,14 +57,16 @@ impl Statements {
                 });
                 nodes.len() - 1
             });
-            (nodes[index].span.end, last) = (at + 1, byte);
+            nodes[index].span.end = at + 1;
+            last = byte;
             match byte {
                 b'(' | b'[' => brackets += 1,
                 b')' | b']' => brackets = brackets.saturating_sub(1),
                 b'{' => {
                     nodes[index].block.get_or_insert(at);
                     outer.push((index, brackets));
-                    (current, brackets) = (None, 0);
+                    current = None;
+                    brackets = 0;
                 }
                 _ => {}
             }

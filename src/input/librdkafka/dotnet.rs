@@ -62,7 +62,8 @@ fn names_match(one: &str, other: &str) -> bool {
 /// application-defined.
 fn to_librdkafka_value(key: KeyId, text: &str) -> Option<LayerValue> {
     let definition = key.definitions(kafka::Client::Producer).last()?;
-    let (lower, is_number) = (text.to_ascii_lowercase(), text.parse::<f64>().is_ok());
+    let lower = text.to_ascii_lowercase();
+    let is_number = text.parse::<f64>().is_ok();
     let members = match (key, definition.validator) {
         (property::LOG_LEVEL, _) => return None,
         (property::DEBUG, _) if matches!(&*lower, "true" | "false") => return None,

@@ -62,7 +62,8 @@ fn environment_name(name: &str) -> Option<&str> {
 /// Builds a client for each section of an environment file, merged over `base`. Returns none if the file uses
 /// native librdkafka keys, because such a file is read separately.
 fn merged_clients(base: &Document, overlay: &Document) -> Vec<LayeredClient> {
-    let (lower, upper) = (Section::from_maps(base), Section::from_maps(overlay));
+    let lower = Section::from_maps(base);
+    let upper = Section::from_maps(overlay);
     let is_native = |key: &str| key.contains('.') && KeyId::named_in(Family::Librdkafka, key).is_some();
     if overlay.has_parse_error()
         || base.has_parse_error()

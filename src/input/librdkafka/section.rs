@@ -110,7 +110,8 @@ fn infer_role_from_keys(client: &LayeredClient) -> Option<Role> {
             client.settings().filter_map(|setting| KeyId::named_in(client.library.family(), &setting.key));
         keys.any(|key| is_used(key, own) && !is_used(key, other))
     };
-    let (producer, consumer) = (kafka::Client::Producer, kafka::Client::Consumer);
+    let producer = kafka::Client::Producer;
+    let consumer = kafka::Client::Consumer;
     role_from_usage(has_key_only_of(producer, consumer), has_key_only_of(consumer, producer))
 }
 

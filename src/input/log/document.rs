@@ -43,7 +43,10 @@ pub(crate) fn read(source: &Source) -> Option<Document> {
 }
 
 fn build_document<'a>(name: &str, settings: impl Iterator<Item = &'a LoggedSetting>) -> Document {
-    let (mut text, mut lines, mut entries, mut width) = (String::new(), Vec::new(), Vec::new(), 0);
+    let mut text = String::new();
+    let mut lines = Vec::new();
+    let mut entries = Vec::new();
+    let mut width = 0;
     for LoggedSetting { key, value, line, column } in settings {
         if lines.last() != Some(line) {
             text.extend(lines.last().map(|_| '\n'));

@@ -61,8 +61,10 @@ pub(super) fn plain_text(line: &str) -> Cow<'_, str> {
 ///
 /// An event starts at its log level, or at the timestamps and bracketed words before the level.
 fn split_events(text: &str) -> String {
-    let (mut lines, mut starts) = (String::with_capacity(text.len()), None);
-    let (mut previous, mut in_brackets) = ("", false);
+    let mut lines = String::with_capacity(text.len());
+    let mut starts = None;
+    let mut previous = "";
+    let mut in_brackets = false;
     for word in text.split_inclusive(' ') {
         let bare = word.trim();
         let is_value = previous == "=";
@@ -129,7 +131,8 @@ pub(super) fn pairs(text: &str) -> Vec<Pair<'_>> {
         let is_separate = text[equals + 1..].chars().next().is_none_or(char::is_whitespace);
         (is_separate && before[start..].starts_with(char::is_lowercase)).then_some((start, equals))
     });
-    let (mut keys, mut pairs) = (keys.peekable(), Vec::new());
+    let mut keys = keys.peekable();
+    let mut pairs = Vec::new();
     while let Some((start, equals)) = keys.next() {
         let end = keys.peek().map_or(text.len(), |(next, _)| *next);
         pairs.push(Pair {

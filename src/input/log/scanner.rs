@@ -32,7 +32,8 @@ pub(crate) fn has_dump_header(bytes: &[u8]) -> bool {
 pub(crate) fn condense(log: impl Read) -> io::Result<Option<Vec<u8>>> {
     let mut log = BufReader::with_capacity(1 << 16, log);
     let openers = [HEADER, DOWNGRADE].map(Finder::new);
-    let (mut scanner, mut bytes) = (Scanner::default(), Vec::new());
+    let mut scanner = Scanner::default();
+    let mut bytes = Vec::new();
     for number in 1.. {
         bytes.clear();
         if log.by_ref().take(LINE_BYTES.max as u64).read_until(b'\n', &mut bytes)? == 0 {
@@ -213,7 +214,8 @@ impl Scanner {
             || self.pending.front().is_some_and(|oldest| line - oldest.dump.line > PENDING_LINES))
             && let Some(pending) = self.pending.pop_front()
         {
-            let (fingerprint, size) = (pending.dump.fingerprint(), pending.dump.size());
+            let fingerprint = pending.dump.fingerprint();
+            let size = pending.dump.size();
             if pending.dump.settings.is_empty() || self.fingerprints.contains(&fingerprint) {
                 continue;
             }
@@ -259,7 +261,8 @@ impl PendingDump {
             cursor.column += cursor.rest[..start].chars().count();
             cursor.rest = &cursor.rest[start..];
         }
-        let (line, column) = (cursor.line, cursor.column);
+        let line = cursor.line;
+        let column = cursor.column;
         self.dump.settings.push(LoggedSetting {
             key: key.to_owned(),
             value: value.map(str::to_owned),

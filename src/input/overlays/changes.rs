@@ -88,8 +88,8 @@ impl ChangeIndex {
                 continue;
             }
             let used = overlay.closure(|purpose| purpose != Purpose::Configuration, files);
-            let (all, lists) =
-                (steps_in(&used), used.iter().map(|one| resources(one, files)).collect::<Vec<_>>());
+            let all = steps_in(&used);
+            let lists = used.iter().map(|one| resources(one, files)).collect::<Vec<_>>();
             let resources: Vec<_> = lists.iter().flat_map(|list| list.iter()).collect();
             for step in own.iter().flat_map(|steps| steps.iter()) {
                 let change = Arc::new(step.change(&resources, &all));
@@ -283,7 +283,8 @@ fn add_patch_steps(
 
 impl Step {
     fn may_select(&self, resource: &Resource) -> bool {
-        let (kind, name) = (self.target.string("kind"), self.target.name());
+        let kind = self.target.string("kind");
+        let name = self.target.name();
         let has_kind = match &self.edit {
             Edit::Image(name) => text_of(&resource.places).contains(name),
             Edit::Generate { .. } => resource.holds_data() && !Arc::ptr_eq(&self.target, &resource.tree),

@@ -75,7 +75,8 @@ pub(super) fn resolve_copies(
     file_system: &dyn FileSystem,
     resolve: &dyn Fn(&Path, &str) -> Result<PathBuf, &'static str>,
 ) -> Result<Vec<ChartCopy>, (PathBuf, &'static str)> {
-    let (mut copies, mut next) = (vec![(chart.to_owned(), PathBuf::new())], 0);
+    let mut copies = vec![(chart.to_owned(), PathBuf::new())];
+    let mut next = 0;
     while let Some((user, place)) = copies.get(next).cloned() {
         for Dependency { file, name, repository, .. } in declared_dependencies(&user, file_system) {
             let Some(path) = repository.strip_prefix(LOCAL) else { continue };

@@ -55,7 +55,8 @@ impl Edit {
 
     /// Reads the field path of a replacement, such as `env.[name=ACKS].value`.
     pub(super) fn from_field_path(text: &str) -> Self {
-        let (mut is_in_brackets, mut previous) = (false, ' ');
+        let mut is_in_brackets = false;
+        let mut previous = ' ';
         let parts = text.trim_start_matches('.').split(|c| {
             is_in_brackets = c == '[' || is_in_brackets && c != ']';
             std::mem::replace(&mut previous, c) != '\\' && c == '.' && !is_in_brackets
@@ -159,7 +160,8 @@ impl Touched {
         if path.iter().any(|part| is_listed(part, UNRELATED_FIELDS)) {
             return;
         }
-        let (mut nodes, mut list) = (vec![root], "");
+        let mut nodes = vec![root];
+        let mut list = "";
         for (position, part) in path.iter().enumerate() {
             self.add_text(part);
             let index = part.parse::<usize>().ok();

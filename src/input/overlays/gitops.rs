@@ -75,7 +75,8 @@ pub(crate) fn find_overrides(source: &Source, evidence: &mut Vec<Evidence>, file
         return;
     }
     let text = without_comments(source.file_name(), source.bytes()).replace("\\n", " \n");
-    let (outline, mut overrides) = (Outline::new(&text), Vec::new());
+    let outline = Outline::new(&text);
+    let mut overrides = Vec::new();
     let within = |span: Span| {
         let first = evidence.partition_point(|one| one.span.start < span.start);
         evidence[first..].iter().take_while(move |one| one.span.start < span.end)

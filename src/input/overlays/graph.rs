@@ -80,7 +80,8 @@ impl Overlay {
 
     /// Returns this kustomization, followed by those that it uses, directly or indirectly.
     pub(super) fn closure(self: &Arc<Self>, follows: fn(Purpose) -> bool, files: &Files) -> Vec<Arc<Self>> {
-        let (mut found, mut next) = (vec![Arc::clone(self)], 0);
+        let mut found = vec![Arc::clone(self)];
+        let mut next = 0;
         let mut seen = HashSet::from([self.directory.clone()]);
         while next < found.len().min(MAX_LINKED) {
             let children = found[next].children(follows, files);

@@ -115,7 +115,8 @@ impl InputSearch<'_> {
             others.extend(entries.into_iter().filter(|entry| !is_standard_entry(entry.name())));
         }
         // Only `.Files` reads the other files. A packaged library chart may use it too.
-        let (mut reads_files, mut reads_values) = (false, false);
+        let mut reads_files = false;
+        let mut reads_values = false;
         for path in &self.found {
             let source = Source::new("", self.file_system.read(path).unwrap_or_default());
             reads_files |= source.contains_any(&[".Files", "\"Files\""])
@@ -184,7 +185,8 @@ impl InputSearch<'_> {
             ));
         }
         for reference in &contents.references {
-            let (at, is_configuration) = (Some(reference.span), reference.purpose == Purpose::Configuration);
+            let at = Some(reference.span);
+            let is_configuration = reference.purpose == Purpose::Configuration;
             let Some(relative) = &reference.path else {
                 if is_configuration && self.file_system.kind(&directory.join(&reference.node.text)).is_some()
                 {

@@ -82,7 +82,8 @@ impl Kustomization {
         let mut read = Self::read_with(bytes, Self::add_fields);
         if read.is_unparsed() {
             // Any word may name a resource, and the file may hold settings itself.
-            let (text, node) = (String::from_utf8_lossy(bytes), Arc::default());
+            let text = String::from_utf8_lossy(bytes);
+            let node = Arc::default();
             let words = text.split(|c: char| c.is_whitespace() || ",=[]{}'\"".contains(c));
             for word in sorted_unique(words.chain(FILE_NAMES)) {
                 read.add_path(Purpose::Resource, word, &node, &node);

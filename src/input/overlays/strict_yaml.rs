@@ -69,7 +69,8 @@ impl Tree {
 
     /// Converts a list of alternating keys and values to a map.
     fn into_map(mut self) -> Self {
-        let (mut items, mut own) = (std::mem::take(&mut self.items).into_iter(), Vec::new());
+        let mut items = std::mem::take(&mut self.items).into_iter();
+        let mut own = Vec::new();
         while let Some((key, value)) = items.next().zip(items.next()) {
             if key.text == "<<" {
                 self.members.extend(value.items.iter().chain([&value]).flat_map(|map| map.members.clone()));
@@ -88,7 +89,8 @@ pub(super) fn parse(bytes: &[u8]) -> Option<Vec<Arc<Tree>>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     // YAML 1.1 has more line breaks, which also end a comment.
     (!text.contains(['\0', '\u{85}', '\u{2028}', '\u{2029}', '\u{feff}'])).then_some(())?;
-    let (offset, mut parser) = (bytes.len() - text.len(), Parser::new_from_str(text));
+    let offset = bytes.len() - text.len();
+    let mut parser = Parser::new_from_str(text);
     let mut open = vec![(Tree::default(), 0)];
     let mut anchors: HashMap<usize, Arc<Tree>> = HashMap::new();
     while let Some(next) = parser.next_event() {
@@ -115,7 +117,8 @@ pub(super) fn parse(bytes: &[u8]) -> Option<Vec<Arc<Tree>>> {
         anchors.extend((anchor > 0).then(|| (anchor, Arc::clone(&node))));
         let (parent, _) = open.last_mut()?;
         parent.size += node.size + 1;
-        (parent.end, parent.depth) = (parent.end.max(node.end), parent.depth.max(node.depth + 1));
+        parent.end = parent.end.max(node.end);
+        parent.depth = parent.depth.max(node.depth + 1);
         (parent.size < MAX_SIZE && parent.depth < MAX_DEPTH).then(|| parent.items.push(node))?;
     }
     (anchors.is_empty() || !has_ambiguous_anchor(text)).then_some(())?;

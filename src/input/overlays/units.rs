@@ -159,7 +159,8 @@ fn deployed_overlays(root: &Path, files: &Files) -> Vec<(Arc<Overlay>, Vec<PathB
     let mut all = Overlay::all_below(root, files);
     all.retain(|overlay| !overlay.contents.is_component);
     let users = all.iter().filter(|overlay| !files.project().is_excluded_or_test(&overlay.manifest));
-    let (mut links, mut bases) = (HashSet::new(), Vec::new());
+    let mut links = HashSet::new();
+    let mut bases = Vec::new();
     for user in users {
         let resources = user.closure(|purpose| purpose == Purpose::Resource, files);
         for lower in user.closure(|_| true, files) {
@@ -176,7 +177,8 @@ fn deployed_overlays(root: &Path, files: &Files) -> Vec<(Arc<Overlay>, Vec<PathB
         bases.into_iter().filter(|link| !links.contains(link)).map(|(base, _)| base).collect();
     let tops = all.into_iter().filter(|overlay| !bases.contains(&overlay.directory));
     let mut pending: Vec<_> = tops.map(|overlay| (overlay, Vec::new())).collect();
-    let (mut deployed, mut expanded) = (Vec::new(), HashSet::new());
+    let mut deployed = Vec::new();
+    let mut expanded = HashSet::new();
     while let Some((overlay, mut aggregators)) = pending.pop() {
         if aggregators.contains(&overlay.manifest) || !aggregates_environments(&overlay, root, files) {
             deployed.push((overlay, aggregators));

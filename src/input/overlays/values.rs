@@ -156,7 +156,8 @@ impl ChartValues {
             let path = chart.join(OWN_VALUES);
             let source = Source::new(files.name(&path), read(&path));
             let own = parse(source.bytes()).and_then(|roots| roots.into_iter().next()).unwrap_or_default();
-            let (mut used, mut templates) = (BTreeSet::new(), Vec::new());
+            let mut used = BTreeSet::new();
+            let mut templates = Vec::new();
             for (chart, _) in chart_copies(chart, &*file_system) {
                 used.insert(file_name(&chart).to_owned());
                 used.extend(files.list(&chart.join("charts")).iter().map(|entry| entry.name().to_owned()));
@@ -183,7 +184,8 @@ impl ChartValues {
 
     fn changes(&self, source: &Source, values: &Tree) -> Vec<Change> {
         let change = |(key, value): &(Arc<Tree>, Arc<Tree>)| {
-            let (mut touched, old) = (Touched::default(), self.own.get(&key.text));
+            let mut touched = Touched::default();
+            let old = self.own.get(&key.text);
             touched.add_merge(value, old, false).then(|| touched.add_text(&key.text))?;
             let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
             let deciding: Vec<_> = self.deciding().iter().filter(|path| path.is_subset(&touched.0)).collect();
@@ -227,9 +229,11 @@ fn value_paths(text: &str) -> impl Iterator<Item = BTreeSet<String>> {
 /// Returns the paths of the values that may decide a guarantee. A template uses such a value either in a setting that
 /// decides a guarantee, or in a condition or loop around a client.
 fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
-    let (mut deciding, mut pending) = (BTreeSet::new(), Vec::new());
+    let mut deciding = BTreeSet::new();
+    let mut pending = Vec::new();
     for template in templates.iter().filter(|text| text.contains("{{") && has_client_settings(text)) {
-        let (mut conditions, mut awaits_value) = (Vec::new(), false);
+        let mut conditions = Vec::new();
+        let mut awaits_value = false;
         for line in template.lines() {
             let has_key = words(line).any(|word| guarantee_key(word).is_some());
             if has_key || awaits_value {

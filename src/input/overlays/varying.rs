@@ -86,7 +86,9 @@ struct Template<'a> {
 
 impl<'a> Template<'a> {
     fn parse(text: &'a str) -> Self {
-        let (mut literal, mut actions, mut open) = (String::new(), Vec::<Action<'_>>::new(), Vec::new());
+        let mut literal = String::new();
+        let mut actions = Vec::<Action<'_>>::new();
+        let mut open = Vec::new();
         while let Some((before, rest)) = text[literal.len()..].split_once("{{") {
             let is_padding = |c: char| c == '-' || c.is_whitespace();
             let rest = rest.trim_start_matches(is_padding);
@@ -117,7 +119,9 @@ impl<'a> Template<'a> {
 
     /// Returns the outermost actions that vary. Adds the named templates and values keys with such a value to `helpers`.
     fn varying(&self, helpers: &mut HashSet<&'a str>) -> Vec<&Action<'a>> {
-        let (mut found, mut variables, mut helper) = (Vec::<&Action<'_>>::new(), HashSet::new(), None);
+        let mut found = Vec::<&Action<'_>>::new();
+        let mut variables = HashSet::new();
+        let mut helper = None;
         for action in &self.actions {
             if let Some(name) = action.defined_name() {
                 let has_keys =
@@ -185,7 +189,8 @@ impl<'a> Template<'a> {
 
     /// Whether an action's output may become a container's variable, argument or file.
     fn is_input(&self, action: &Action<'_>) -> bool {
-        let (key, block) = (self.key_at(action.range.start), &self.literal[action.range.clone()]);
+        let key = self.key_at(action.range.start);
+        let block = &self.literal[action.range.clone()];
         let parents: Vec<_> = self.parents(action).collect();
         let is_fragment = !self.is_values && !parents.iter().any(|key| is_listed(key, "metadata spec"));
         parents.iter().any(|key| is_listed(key, INPUT_FIELDS))
@@ -242,7 +247,8 @@ impl<'a> Template<'a> {
     fn guards_unrelated_text(&self, action: &Action<'_>) -> bool {
         let first = self.actions.partition_point(|other| other.range.start < action.range.start);
         let mut inner = self.actions[first..].iter().take_while(|other| other.range.start < action.range.end);
-        let (key, block) = (self.key_at(action.range.start), &self.literal[action.range.clone()]);
+        let key = self.key_at(action.range.start);
+        let block = &self.literal[action.range.clone()];
         action.is_block()
             && inner.all(|other| other.code.is_empty() || is_listed(other.keyword(), "if else end"))
             && words(key).all(|word| is_listed(word, "data env"))
@@ -301,7 +307,8 @@ pub(crate) fn varying_mention(text: &str, variable: &str) -> Option<usize> {
 
 pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
     let templates: Vec<_> = texts.iter().map(|text| Template::parse(text)).collect();
-    let (mut helpers, mut varying) = (HashSet::new(), Vec::new());
+    let mut helpers = HashSet::new();
+    let mut varying = Vec::new();
     for _ in 0..MAX_CALL_DEPTH {
         let known = helpers.len();
         varying = templates.iter().map(|template| template.varying(&mut helpers)).collect();
@@ -328,7 +335,10 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
     };
     let mut masked = MaskedChart::default();
     for (index, (template, actions)) in templates.iter().zip(varying).enumerate() {
-        let (text, mut parts, mut done, mut has_choice) = (template.text, Vec::new(), 0, false);
+        let text = template.text;
+        let mut parts = Vec::new();
+        let mut done = 0;
+        let mut has_choice = false;
         for action in actions.into_iter().filter(|action| !template.guards_unrelated_text(action)) {
             let key = template.key_at(action.range.start);
             let is_assignment = action.assigned_variable().is_some();
@@ -368,7 +378,8 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
                     "fail `varies` }}{{ "
                 };
                 parts.extend([(&text[done..action.range.start], true), (failure, false)]);
-                (done, has_choice) = (action.range.start, true);
+                done = action.range.start;
+                has_choice = true;
             }
         }
         parts.push((&text[done..], true));

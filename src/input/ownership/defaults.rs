@@ -22,7 +22,8 @@ use crate::{
 pub(crate) fn may_override(default: &WrittenDefault, directory: &Path, files: &Files) -> bool {
     let search = ProjectSearch::around(directory, files);
     let module = deployed_module(directory, files).unwrap_or_else(|| directory.into());
-    let (mut names, mut next) = (vec![default.name.clone()], 0);
+    let mut names = vec![default.name.clone()];
+    let mut next = 0;
     while let Some(name) = names.get(next).cloned() {
         next += 1;
         for line in search.assignments(&name, files).iter() {
@@ -48,7 +49,8 @@ fn replaces(
     search: &ProjectSearch,
     files: &Files,
 ) -> bool {
-    let (source, path) = (&line.at.source, files.path(&line.at.source));
+    let source = &line.at.source;
+    let path = files.path(&line.at.source);
     let reach = OwnedLine::of_read_name(source, line.at.span, &line.section, files).reach(module, files);
     if matches!(reach, Reach::OtherModule | Reach::NotRead) {
         return false;

@@ -101,7 +101,8 @@ fn enclosing_service(directory: &Path, files: &Files) -> Option<PathBuf> {
     if !has_cdk && files.file_system().is_directory(&module.join(MAIN_SOURCES)) {
         return Some(module);
     }
-    let (name, first_word) = (file_name(&module), file_name(&module).split(['-', '_', '.']).next());
+    let name = file_name(&module);
+    let first_word = file_name(&module).split(['-', '_', '.']).next();
     if has_cdk
         || DEPLOYING.split(' ').any(|start| name.starts_with(start))
         || DEPLOYING_WORDS.split(' ').any(|word| first_word == Some(word))
@@ -147,7 +148,8 @@ pub(crate) fn service_of(file: &Path, files: &Files) -> PathBuf {
 fn without_peers(command: &str) -> String {
     const PEERS: &str = "addr database dbname endpoint host namespace topic uri url";
     let has_namespace = command.split(' ').any(|word| matches!(word, "helm" | "kubectl" | "oc"));
-    let (mut words, mut kept) = (command.split_whitespace(), Vec::new());
+    let mut words = command.split_whitespace();
+    let mut kept = Vec::new();
     while let Some(word) = words.next() {
         if matches!(word, "-e" | "--env" | "--namespace" | "--network") || word == "-n" && has_namespace {
             words.next();

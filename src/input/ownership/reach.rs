@@ -67,7 +67,8 @@ pub(crate) struct OwnedLine {
 impl OwnedLine {
     /// Returns a line whose name the module in question reads.
     pub(crate) fn of_read_name(source: &Source, span: Span, section: &Section, files: &Files) -> Self {
-        let (owner, file) = (Owner::of(source, span, section, files), files.path(source));
+        let owner = Owner::of(source, span, section, files);
+        let file = files.path(source);
         let has_image = section.has_literal_image;
         Self { owner, file, readers: Readers::Module, has_image, is_timeout: false, weakens_framework: false }
     }

@@ -58,7 +58,8 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
 
 /// Returns a file's path in its project, unless it is documentation, test code or a copy of a library.
 pub(super) fn searched_path<'p>(path: &'p Path, files: &Files) -> Option<&'p Path> {
-    let (directory, name) = (path.parent()?, file_name(path));
+    let directory = path.parent()?;
+    let name = file_name(path);
     let relative = files.project().root(directory).and_then(|root| path.strip_prefix(root).ok());
     let is_test = is_source_code(name) && is_test_code(path, source_root(directory, files), files);
     let is_copy = path.extension().is_some_and(|extension| extension == "py")
@@ -83,7 +84,8 @@ impl ProjectSearch {
 
     pub(super) fn below(root: &Path, files: &Files) -> Arc<Self> {
         files.cached(root, || {
-            let (mut walk, mut paths) = (Walk::new(root, files, |_| true), Vec::new());
+            let mut walk = Walk::new(root, files, |_| true);
+            let mut paths = Vec::new();
             for entries in walk.by_ref().map(|directory| files.list(&directory)) {
                 let own = entries
                     .iter()
@@ -106,7 +108,8 @@ impl ProjectSearch {
 
     fn texts(&self, files: &Files) -> Arc<IndexedTexts> {
         let may_set_name = |path: &PathBuf| {
-            let (source, name) = (files.scan(path).ok()?, file_name(path));
+            let source = files.scan(path).ok()?;
+            let name = file_name(path);
             let may_set = !is_read_as_code(name)
                 || is_module_file(name)
                 || source.contains_any(&SETTERS)
@@ -170,7 +173,8 @@ fn has_words(words: &[&str]) -> impl Fn(&Source) -> bool + use<> {
 /// before 2026.6 do that only for some kinds of file.
 pub(crate) fn preset_reports_doubt(source: &Source, files: &Files) -> bool {
     const KINDS: &str = "Dockerfile bash bat cfg conf env gradle hcl ini j2 json jsonnet kts properties ps1 sh tf tfvars toml tpl xml yaml yml";
-    let (name, path) = (source.file_name(), files.path(source));
+    let name = source.file_name();
+    let path = files.path(source);
     files.project().inputs(&path).contains(InputKind::EveryOverride)
         || path.extension().is_none()
         || name.split('.').any(|part| KINDS.split(' ').any(|kind| kind == part))

@@ -71,14 +71,17 @@ impl<'a> LogicalLines<'a> {
 
     /// Reads the logical line that starts at the current position.
     fn read_logical_line(&mut self) -> LogicalLine {
-        let (start, first) = (self.at, self.line);
-        let (mut end, mut last) = (start, first);
+        let start = self.at;
+        let first = self.line;
+        let mut end = start;
+        let mut last = first;
         let mut has_backslash = false;
         loop {
             let from = self.at;
             self.at = offset_or_end(self.bytes, from, memchr3(b'\\', b'\n', b'\r', &self.bytes[from..]));
             if self.at > from {
-                (end, last) = (self.at, self.line);
+                end = self.at;
+                last = self.line;
             }
             if self.bytes.get(self.at) != Some(&b'\\') {
                 break;
@@ -86,7 +89,8 @@ impl<'a> LogicalLines<'a> {
             has_backslash = true;
             if !self.is_line_end_at(self.at + 1) {
                 self.at += 2;
-                (end, last) = (self.at, self.line);
+                end = self.at;
+                last = self.line;
             } else if self.at + 2 >= self.bytes.len() {
                 self.at = self.bytes.len();
                 break;
@@ -134,7 +138,8 @@ const END_BYTES: &[u8] = b" \t\x0c=:\\";
 
 /// Splits a logical line. Returns the end of the key, the separator and the start of the value.
 fn split_key_value(bytes: &[u8], start: usize, end: usize) -> (usize, Separator, usize) {
-    let (mut at, mut key_end) = (start, start);
+    let mut at = start;
+    let mut key_end = start;
     let mut separator = loop {
         let rest = &bytes[at..end];
         let plain = rest.iter().position(|&byte| ENDS_PLAIN[usize::from(byte)]);

@@ -41,8 +41,8 @@ fn resend_caveat(draft: &ClientDraft, prefixes: &[&str], environment: &Environme
             prefixes.iter().rev().find_map(|prefix| environment.property(&format!("{prefix}.{name}")));
         setting.map_or(Some(default.to_owned()), |setting| Some(known_text(&setting)?.trim().to_lowercase()))
     };
-    let (in_flight, waits) =
-        (value("max-inflight-messages", "1024"), value("waitForWriteCompletion", "true"));
+    let in_flight = value("max-inflight-messages", "1024");
+    let waits = value("waitForWriteCompletion", "true");
     let retries = draft.winning_setting("retries").map(known_text);
     if in_flight.as_deref() == Some("1") && waits.as_deref() == Some("true") || retries == Some(Some("0")) {
         return None;

@@ -38,7 +38,8 @@ impl Quarkus {
         versions: &Versions,
         code: &DeclaredChannels,
     ) -> BoundClients {
-        let (mut channels, shared) = (channels::find(environment), connector::shared_settings(environment));
+        let mut channels = channels::find(environment);
+        let shared = connector::shared_settings(environment);
         let ignored = problems::find(environment, &channels);
         let streams = connector::streams_client(environment);
         let has_configured_client = !channels.is_empty() || streams.is_some();

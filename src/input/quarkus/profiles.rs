@@ -203,10 +203,13 @@ impl<'a> QuarkusFiles<'a> {
                 .partition(|property| indexed.contains(&property.location.raw_key));
             lost.retain(|property| property.name.starts_with("kafka."));
             for property in &mut lost {
-                (property.text, property.location.editable) = (String::new(), Editable::NONE);
+                property.text = String::new();
+                property.location.editable = Editable::NONE;
             }
             let source = |properties| Arc::new(PropertySource::new(section.source.file.clone(), properties));
-            (section.source, section.without_values) = (source(kept), Some(source(lost)));
+            let with_values = source(kept);
+            section.without_values = Some(source(lost));
+            section.source = with_values;
         }
     }
 
@@ -236,7 +239,8 @@ impl<'a> QuarkusFiles<'a> {
     fn activate(&self, requested: &[String]) -> Environment {
         let mut profiles = Vec::new();
         for profile in self.build_environment(Vec::new()).list_value(PARENT).iter().chain(requested) {
-            let (start, mut pending) = (profiles.len(), vec![profile.clone()]);
+            let start = profiles.len();
+            let mut pending = vec![profile.clone()];
             while let Some(profile) = pending.pop() {
                 if !profiles.contains(&profile) {
                     pending.extend(self.build_environment(vec![profile.clone()]).list_value(PARENT));

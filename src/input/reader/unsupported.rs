@@ -54,7 +54,9 @@ fn looks_like_properties(source: &Source) -> bool {
     if text.starts_with("#!/") {
         return false;
     }
-    let (mut settings, mut others, mut is_continued) = (0_usize, 0_usize, false);
+    let mut settings = 0_usize;
+    let mut others = 0_usize;
+    let mut is_continued = false;
     for line in text.lines().map(str::trim) {
         let was_continued = std::mem::replace(&mut is_continued, line.ends_with('\\'));
         if was_continued || line.is_empty() || line.starts_with(['#', '!']) {

@@ -26,7 +26,8 @@ pub(crate) fn read(source: &Source) -> Option<Deployment> {
     }
     let (script, _) = source.as_utf8(MAX_OFFSET);
     let (bodies, comments) = scan(&script);
-    let (mut roots, mut gaps) = (Vec::new(), Vec::new());
+    let mut roots = Vec::new();
+    let mut gaps = Vec::new();
     for body in bodies.iter().filter(|body| body.text.contains(CONNECTOR_CLASS)) {
         match json::parse_embedded(&body.text) {
             Ok(root) => roots.push((relocate(&root, body), body)),
@@ -57,8 +58,10 @@ pub(crate) fn read(source: &Source) -> Option<Deployment> {
 
 /// Finds the quoted words and here-documents that start like a JSON object, and the comment lines.
 fn scan(script: &str) -> (Vec<ShellText>, Vec<Span>) {
-    let (mut bodies, mut comments) = (Vec::<ShellText>::new(), Vec::new());
-    let (mut end, mut delimiter) = (0, None);
+    let mut bodies = Vec::<ShellText>::new();
+    let mut comments = Vec::new();
+    let mut end = 0;
+    let mut delimiter = None;
     for line in script.split_inclusive('\n') {
         let start = end;
         end += line.len();

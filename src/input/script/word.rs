@@ -37,7 +37,8 @@ impl ShellText {
 
     /// Decodes the body of a here-document. A quoted delimiter disables expansion.
     pub(super) fn here_document(script: &str, body: Span, is_quoted: bool) -> Self {
-        let (script, mut document) = (&script[..body.end], Self::starting_at(body.start));
+        let script = &script[..body.end];
+        let mut document = Self::starting_at(body.start);
         while let Some(next) = script[document.end..].chars().next() {
             if is_quoted {
                 document.push_literal(next);

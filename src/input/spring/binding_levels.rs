@@ -84,7 +84,8 @@ impl<'a> CorrectName<'a> {
 
 /// Reports the misplaced properties of a binding.
 pub(super) fn check_levels(binder: &Binder<'_>, binding: &Binding<'_>) -> Vec<Problem> {
-    let (Some(name), environment) = (&binding.name, binder.environment) else { return Vec::new() };
+    let Some(name) = &binding.name else { return Vec::new() };
+    let environment = binder.environment;
     let mut found = Vec::new();
     for parent in [STREAM, KAFKA, "spring.cloud.stream.kafka.binder"] {
         let prefix = format!("{parent}.bindings.{name}");

@@ -71,8 +71,8 @@ pub(super) fn group_by_binder<'a>(
     // Of the two Kafka binders, only this one serves message channels.
     let serves_channels = has_binder
         && versions.stream_binders.iter().all(|name| name.starts_with("kafka") || name == STREAMS_LIBRARY);
-    let (default_binder, is_only_binder) =
-        (default_binder(environment), is_kafka_implicit_binder(environment, versions));
+    let default_binder = default_binder(environment);
+    let is_only_binder = is_kafka_implicit_binder(environment, versions);
     let mut binders: BTreeMap<Option<String>, Vec<Binding<'_>>> = BTreeMap::new();
     for ((role, name), definitions) in group_by_key(found) {
         let binder =
@@ -129,7 +129,8 @@ struct CodeBindings {
 impl CodeBindings {
     fn of(environment: &Environment, code: &RequestedClients) -> Self {
         let functions = code.bound_functions(environment);
-        let (mut channels, mut streams) = (code.bindings.clone(), Vec::new());
+        let mut channels = code.bindings.clone();
+        let mut streams = Vec::new();
         for function in functions.iter().flatten() {
             let bindings = if function.is_streams { &mut streams } else { &mut channels };
             bindings.extend(function.bindings(environment));

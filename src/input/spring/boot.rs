@@ -253,7 +253,8 @@ fn prefer_typed_security_protocol(binder: &Binder<'_>, role: ClientKind, setting
         Some(_) => binder.boot_releases(PROTOCOL_IN_DETAILS),
         None => releases!("3.9.1".."4.1.2"),
     };
-    let (own, shared) = (named(role, settings), named(ClientKind::Clients, settings));
+    let own = named(role, settings);
+    let shared = named(ClientKind::Clients, settings);
     let uses_own = binder.boot_releases(PROTOCOL_IN_DETAILS).difference(ignores_own);
     for (winner, releases) in [(own.or(shared), uses_own), (shared, ignores_own)] {
         if let Some(index) = winner {

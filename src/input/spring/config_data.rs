@@ -446,7 +446,8 @@ impl<'a> ConfigData<'a> {
         self.importers.push(section.path.clone());
         let mut scope = self.environment.clone();
         scope.levels.insert(0, Level::new(Arc::clone(&section.source), false));
-        let (mut locations, mut answer) = (Vec::new(), None);
+        let mut locations = Vec::new();
+        let mut answer = None;
         for name in split_list(&import.text.replace(';', ",")) {
             if name.contains(IMPORT_PREFIX) && self.context.layout.repository.is_some() {
                 answer.get_or_insert_with(|| std::mem::take(&mut self.answer));

@@ -44,7 +44,8 @@ impl Request {
                 doubt: repository.doubt,
             });
         }
-        let (names, is_imported) = (requested_names(own, true)?, import(own).is_some());
+        let names = requested_names(own, true)?;
+        let is_imported = import(own).is_some();
         // A placeholder lets a deployment ask for any of the profiles that are checked.
         let follows_active = |text: &str| {
             text.contains("spring.profiles.active")

@@ -23,7 +23,8 @@ const OPERATORS: [char; 6] = ['(', ')', '&', '|', '!', ','];
 /// Whether any of the comma-separated profile expressions is true for the `active` profiles.
 pub(super) fn matches(expressions: &str, active: &[String]) -> bool {
     expressions.split(',').any(|expression| {
-        let (mut outer, mut group) = (Vec::new(), OperandGroup::default());
+        let mut outer = Vec::new();
+        let mut group = OperandGroup::default();
         for piece in expression.split_inclusive(OPERATORS) {
             let name = piece.trim_end_matches(OPERATORS).trim();
             if !name.is_empty() {

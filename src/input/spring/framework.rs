@@ -61,7 +61,8 @@ impl Spring {
             ];
             code.to_mut().bindings.extend(bindings.map(|(role, name)| (role, name.into())));
         }
-        let (binder, code) = (Binder::new(environment, versions), &*code);
+        let binder = Binder::new(environment, versions);
+        let code = &*code;
         let mut clients = binder_clients(&binder, code);
         add_boot_clients(&binder, code, &mut clients);
         if versions.inputs.contains(InputKind::UnmodelledFeatures) {

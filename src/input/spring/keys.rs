@@ -97,7 +97,9 @@ pub(super) struct BootProperty {
 static PROPERTIES: LazyLock<Vec<BootProperty>> = LazyLock::new(|| {
     let row = |line: &'static str| {
         let mut columns = line.split('\t');
-        let (name, kind, key) = (columns.next()?, columns.next()?, columns.next()?);
+        let name = columns.next()?;
+        let kind = columns.next()?;
+        let key = columns.next()?;
         let (from, to) = (Version::parse(columns.next()?)?, columns.next()?);
         let to = if to == "newest" { Version::NEWEST } else { Version::parse(to)? };
         let relaxed_name = relaxed_name(name);

@@ -2,7 +2,8 @@
 
 /// Splits a property name into its elements at dots and brackets. Dots inside brackets do not split.
 pub(super) fn elements(name: &str) -> Vec<&str> {
-    let (mut found, mut rest) = (Vec::new(), name);
+    let mut found = Vec::new();
+    let mut rest = name;
     while !rest.is_empty() {
         let bracketed = rest.strip_prefix('[').and_then(|inner| inner.split_once(']'));
         let (element, after) = bracketed.unwrap_or_else(|| {

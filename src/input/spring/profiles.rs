@@ -31,7 +31,8 @@ const BOOT_3: VersionSet = releases!("3.3.1"..);
 pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     let cache = SectionCache::default();
     let data = ConfigData::load(context, &cache);
-    let (included, base) = (included_profiles(&data.environment()), data.filtered_environment(|_| true));
+    let included = included_profiles(&data.environment());
+    let base = data.filtered_environment(|_| true);
     let activator = ProfileActivator {
         context,
         problems: problems_before_activation(&data, context),
@@ -212,7 +213,8 @@ impl ProfileActivator<'_> {
         known: &mut BTreeSet<String>,
         pending: &mut VecDeque<String>,
     ) -> Option<String> {
-        let (cache, layout) = (cache.borrow(), self.context.layout);
+        let cache = cache.borrow();
+        let layout = self.context.layout;
         let mut found = BTreeSet::new();
         for (path, sections) in
             cache.iter().filter(|(path, _)| layout.inherited.is_none() || path.starts_with(&layout.resources))

@@ -20,7 +20,8 @@ pub(super) fn record_acknowledgement(
     code: &RequestedClients,
     draft: &mut ClientDraft,
 ) {
-    let (environment, binders) = (binder.environment, &binder.versions.stream_binders);
+    let environment = binder.environment;
+    let binders = &binder.versions.stream_binders;
     if binders.contains(REACTIVE_BINDER) && !binders.contains("kafka") {
         let early = ["reactive-at-most-once", "reactive-auto-commit"].into_iter().find_map(|mode| {
             let (definition, value) = binding.enabled_option(environment, mode)?;

@@ -33,7 +33,8 @@ pub(super) fn from_file(file: &Arc<ConfigFile>) -> Vec<PropertySource> {
 fn with_normalised_name(mut property: Property, name: &str) -> Property {
     let mut parts = elements(name);
     if name.ends_with(']') && parts.pop_if(|last| is_digits(last)).is_some() {
-        (property.shape, property.location.editable) = (Shape::Item, Editable::NONE);
+        property.shape = Shape::Item;
+        property.location.editable = Editable::NONE;
     }
     Property { name: parts.join("."), ..property }
 }
@@ -103,7 +104,8 @@ fn flatten(name: &str, json: &Json, variable: &Property, found: &mut Vec<Propert
     };
     let mut location = variable.location.clone();
     // The rest of the JSON may be secret, so it must not count as this property's value.
-    (location.value_span, location.editable) = (Span::at(location.value_span.start), Editable::NONE);
+    location.value_span = Span::at(location.value_span.start);
+    location.editable = Editable::NONE;
     let mut property =
         with_normalised_name(Property { name: String::new(), text, shape: Shape::Text, location }, name);
     property.location.raw_key.clone_from(&property.name);

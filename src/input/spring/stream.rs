@@ -73,7 +73,8 @@ pub(super) fn dead_letter_client(binder: &Binder<'_>, input: &Binding<'_>) -> Op
         .filter(|_| input.role == ClientKind::Consumer)?;
     let scopes: Vec<_> =
         input.scopes().iter().map(|scope| format!("{scope}.dlq-producer-properties")).collect();
-    let (role, map) = (ClientKind::Producer, format!("{}.configuration", scopes.last()?));
+    let role = ClientKind::Producer;
+    let map = format!("{}.configuration", scopes.last()?);
     let owner = input.name.as_ref().map_or_else(|| "binder".into(), |name| format!("binding {name}"));
     let mut draft = ClientDraft {
         name: Some(format!("{DEAD_LETTERS} {owner}")),
@@ -342,7 +343,8 @@ fn kept_auto_commit(binder: &Binder<'_>, setting: &LayerSetting) -> Option<Cavea
 
 /// Returns the producer with which the Streams binder sends dead letters, outside any transaction.
 pub(super) fn streams_dead_letter_client(environment: &Environment) -> Option<ClientDraft> {
-    let (streams, bindings) = (format!("{KAFKA}.streams"), format!("{KAFKA}.streams.bindings"));
+    let streams = format!("{KAFKA}.streams");
+    let bindings = format!("{KAFKA}.streams.bindings");
     let definitions = environment.definitions_under(&bindings);
     let names = definitions.iter().filter_map(|found| found.property.name_after(&bindings).split('.').next());
     let inputs = sorted_unique(names).into_iter().map(|name| format!("{bindings}.{name}.consumer"));

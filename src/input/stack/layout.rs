@@ -121,7 +121,8 @@ impl Layout {
             self.matched.files.keys().partition(|(index, _)| self.block.is_own(*index));
         let names_in =
             |files: &[&Match]| sorted_unique(files.iter().filter_map(|(_, values)| values[NAME].clone()));
-        let (shared_names, mut clients) = (names_in(&shared), Vec::new());
+        let shared_names = names_in(&shared);
+        let mut clients = Vec::new();
         for (service, files) in group_by_key(own.into_iter().map(|one| (&one.1[SERVICE], one))) {
             let own_names = names_in(&files);
             let names = if own_names.is_empty() { &shared_names } else { &own_names };

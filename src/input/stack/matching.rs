@@ -28,7 +28,8 @@ pub(crate) struct MatchedFiles {
 
 impl MatchedFiles {
     pub(super) fn of(block: &PropertiesBlock, files: &dyn FileSystem) -> Result<Self, Ambiguity> {
-        let (mut found, mut matches) = (Self::default(), Vec::new());
+        let mut found = Self::default();
+        let mut matches = Vec::new();
         for (index, pattern) in block.patterns.iter().enumerate() {
             for path in pattern.find(files) {
                 if let Some(values) = pattern.captures(&path, &block.environments) {

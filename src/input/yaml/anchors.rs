@@ -44,8 +44,8 @@ impl<'a> UsedAnchors<'a> {
     /// that block.
     fn insertion_extends_block(&self, node: Span, offset: usize, text: &str) -> bool {
         let indent = |line: &str| line.len() - line.trim_start().len();
-        let (first, last) =
-            (self.source.whole_line(node.start), self.source.whole_line(node.end.saturating_sub(1)));
+        let first = self.source.whole_line(node.start);
+        let last = self.source.whole_line(node.end.saturating_sub(1));
         let lead = self.source.text(Span::new(first.start, node.start));
         lead.trim_matches([' ', '-']).is_empty()
             && (first.start..=last.end).contains(&offset)

@@ -105,8 +105,8 @@ fn assemble<'a>(source: &Source, parsed: &'a ParsedYaml<'_>, parts: Vec<Part<'a>
     if let Some(error) = parsed.syntax_error() {
         contents.whole.problem(error);
     }
-    let (texts, uses): (Arc<[_]>, Arc<[_]>) =
-        (parsed.embedded.as_slice().into(), parsed.alias_uses.as_slice().into());
+    let texts: Arc<[_]> = parsed.embedded.as_slice().into();
+    let uses: Arc<[_]> = parsed.alias_uses.as_slice().into();
     contents.assemble(source, &|other_file, about| match other_file {
         None => Box::new(Yaml { about, embedded: Arc::clone(&texts), alias_uses: Arc::clone(&uses) }),
         Some(Syntax::Environment) => env::grammar_for(about),

@@ -15,7 +15,8 @@ pub(crate) fn is_unnamed_yaml(source: &Source) -> bool {
     let text = String::from_utf8_lossy(&bytes);
     let lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']);
     let lines = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
-    let (mut has_structure, mut opens_block) = (false, false);
+    let mut has_structure = false;
+    let mut opens_block = false;
     for line in lines.filter(|line| !line.is_empty()) {
         if line.starts_with("apiVersion:") {
             return true;

@@ -36,14 +36,16 @@ pub(crate) fn insert_nested<'a>(
             .find(|matched| join_keys(path[..*matched].iter().map(String::as_str)) == dotted)?;
         Some((depth - 1, matched))
     })?;
-    let (map, child) = (&levels[map], &levels[map + 1]);
+    let child = &levels[map + 1];
+    let map = &levels[map];
     let rest = &path[matched..];
     if contains_key(source, map, child.indent, &rest[0])? {
         return None;
     }
     let step = child.indent - map.indent;
     let lines = rest.iter().enumerate().map(|(depth, name)| {
-        let (indent, name) = (" ".repeat(child.indent + depth * step), format_scalar(name, false));
+        let indent = " ".repeat(child.indent + depth * step);
+        let name = format_scalar(name, false);
         if depth + 1 == rest.len() {
             format!("{}{indent}{name}: {}\n", new.comment(&indent), format_scalar(new.value, true))
         } else {

@@ -8,7 +8,8 @@ use memchr::memmem;
 
 /// Returns the ranges of `text` to parse: everything except the bodies of schema documents.
 pub(super) fn non_schema_ranges(text: &str) -> Vec<Range<usize>> {
-    let (mut ranges, mut start) = (Vec::new(), 0);
+    let mut ranges = Vec::new();
+    let mut start = 0;
     for schema in document_bodies(text).filter(|body| is_schema(&text[body.clone()])) {
         ranges.push(start..schema.start);
         start = schema.end;

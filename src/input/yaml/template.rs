@@ -105,7 +105,8 @@ impl MaskedTemplate {
 }
 
 fn find_actions(template: &str) -> Option<Vec<(Span, TemplateAction)>> {
-    let (mut actions, mut end) = (Vec::new(), 0);
+    let mut actions = Vec::new();
+    let mut end = 0;
     for start in memchr::memchr_iter(b'{', template.as_bytes()) {
         let close = match template.as_bytes().get(start + 1) {
             _ if start < end => continue,
@@ -140,7 +141,9 @@ fn write_placeholder(action: &mut [u8]) {
         *byte = b'_';
     }
     if let [dollar, open, .., close] = action {
-        (*dollar, *open, *close) = (b'$', b'(', b')');
+        *dollar = b'$';
+        *open = b'(';
+        *close = b')';
     }
 }
 
@@ -151,7 +154,8 @@ fn conditional_settings(template: &str, actions: &[(Span, TemplateAction)]) -> O
     let headers = HEADERS.iter().flat_map(|header| memmem::find_iter(template.as_bytes(), header));
     let mut headers: Vec<usize> = headers.collect();
     headers.sort_unstable();
-    let (mut open, mut branches) = (Vec::<Span>::new(), Vec::new());
+    let mut open = Vec::<Span>::new();
+    let mut branches = Vec::new();
     for &(span, action) in actions {
         if matches!(action, TemplateAction::Else | TemplateAction::End) {
             let first = open.pop()?;

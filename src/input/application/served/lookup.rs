@@ -50,7 +50,8 @@ fn is_spring_file_or_variant(path: &Path, files: &Files) -> bool {
         entries.binary_search_by(|entry| entry.path.file_name().cmp(&base.file_name())).is_ok()
     };
     let has_spring_variant = || {
-        let (entries, start) = (files.list(path.parent().unwrap_or(path)), format!("{stem}-"));
+        let entries = files.list(path.parent().unwrap_or(path));
+        let start = format!("{stem}-");
         let later = &entries[entries.partition_point(|entry| entry.name() < &*start)..];
         let mut variants = later.iter().take_while(|entry| entry.name().starts_with(&start));
         variants.any(|entry| {
@@ -92,7 +93,8 @@ fn applications_that_may_get<'a>(
     path: &Path,
     repository: &'a ConfigRepository,
 ) -> Vec<(&'a String, &'a PathBuf)> {
-    let (applications, stem) = (&repository.applications, file_stem(path));
+    let applications = &repository.applications;
+    let stem = file_stem(path);
     let Some(owner) = repository.owner(path) else { return applications.iter().collect() };
     let names = (1..=stem.len()).filter_map(|end| stem.get(..end)).chain([owner.as_str()]);
     sorted_unique(names.filter_map(|name| applications.get_key_value(name)))

@@ -128,7 +128,8 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
     }));
     let mut marked = BTreeSet::new();
     for (path, file) in &loaded {
-        let (stem, declared) = (file_stem(path), files.project().declared_service(path));
+        let stem = file_stem(path);
+        let declared = files.project().declared_service(path);
         let declared = declared.as_ref().map(|service| service.name.as_str());
         let directory =
             path.parent().map(file_name).filter(|name| names.stems.contains(*name) && stem.starts_with(name));

@@ -60,7 +60,8 @@ impl Dependents {
             else {
                 continue;
             };
-            let (names, build): (Vec<&str>, _) = (unit.declared_names().collect(), module.build());
+            let names: Vec<&str> = unit.declared_names().collect();
+            let build = module.build();
             for id in module.importers(&file.path, &unit.package, &names) {
                 let other = build.module(id);
                 if other.has_marker
@@ -105,7 +106,8 @@ pub(super) fn drop_superseded(scanned: &mut [ScannedFile<'_>], dependents: &Depe
             .map(|client| client.inputs.clone())
             .collect()
     };
-    let (constructed, inferred) = (inputs(false), inputs(true));
+    let constructed = inputs(false);
+    let inferred = inputs(true);
     let consumed: HashSet<FileOffset<'_>> =
         constructed.iter().flat_map(|inputs| inputs.iter().map(file_offset)).collect();
     let reaches_client = |map: &CodeClient| {

@@ -219,7 +219,8 @@ fn unused_setting_problem(
     custom: &[&LayeredClient],
     usage: &FrameworkUsage,
 ) -> Option<Problem> {
-    let (at, text) = (setting.location()?, setting.value.text()?);
+    let at = setting.location()?;
+    let text = setting.value.text()?;
     let definition = KeyId::named(&setting.key)?.definition(role.client()?, Version::NEWEST)?;
     let is_default =
         kafka::Value::parse(definition.kind, &text).is_ok_and(|value| value == definition.default.value());

@@ -210,7 +210,8 @@ fn assemble_module(
                 .map(|reason| unresolved_client_gap(&code.site, reason)),
         );
         usage.apply_wiring(&mut client, code);
-        let (profiles, label) = (&mut client.profiles, &mut client.metadata.profile);
+        let profiles = &mut client.profiles;
+        let label = &mut client.metadata.profile;
         let sharing = sorted_unique(
             profiles.evaluated.iter().filter(|(_, gives)| *gives).map(|(name, _)| name.clone()),
         );
@@ -278,7 +279,8 @@ fn build_client(
     documents: &CodeDocuments,
     variations: &Variations<'_>,
 ) -> LayeredClient {
-    let (scenario, site) = (scanned.scenario(), &code.site);
+    let scenario = scanned.scenario();
+    let site = &code.site;
     let mut client = LayeredClient {
         site: Some(site.callee_span()),
         role: Some(code.target.role),

@@ -185,7 +185,8 @@ impl FrameworkUsage {
         code: &CodeClient,
         module: &Module<'_>,
     ) -> impl Iterator<Item = &'static str> {
-        let (library, role) = (code.target.library, code.target.role);
+        let library = code.target.library;
+        let role = code.target.role;
         let has = |word| !annotations::jvm_files_mentioning(module, word).is_empty();
         let may_be_transactional = library == ALPAKKA && has("Transactional")
             || library == FS2 && role == Role::Producer && has("TransactionalProducerSettings");

@@ -73,7 +73,8 @@ fn leaves_checkpoints_disabled(job: &SourceFile) -> Option<bool> {
         ExprKind::Let(name, value) if is_environment(value, None) => Some(name),
         _ => None,
     })?;
-    let (mut is_contained, mut is_executed) = (job.occurrences(CREATE).count() == 1, false);
+    let mut is_contained = job.occurrences(CREATE).count() == 1;
+    let mut is_executed = false;
     for parent in body.descendants().filter(|expr| !matches!(expr.kind, ExprKind::Block(_))) {
         parent.for_each_child(&mut |child| {
             if !is_environment(child, Some(variable)) {

@@ -55,7 +55,8 @@ impl CommitContext<'_> {
 
     /// Whether the function around `place` is called regularly. Returns `None` if no other function names it.
     fn has_regular_caller(&self, place: CodePlace<'_>, depth: usize) -> Option<bool> {
-        let (name, mut answer) = (&place.scope.function?.name, None);
+        let name = &place.scope.function?.name;
+        let mut answer = None;
         for &file in self.sources.iter().filter(|file| file.mentions(name, |_| true)) {
             let scopes = file.unit().map(|unit| Scope::all(unit)).unwrap_or_default();
             for scope in scopes.iter().filter(|scope| scope.function.is_none_or(|own| own.name != *name)) {

@@ -98,7 +98,8 @@ impl CodeDocuments {
 }
 
 fn build_document(module: &Module<'_>, source: &Source, rows: &[CodeEntry]) -> Option<Document> {
-    let (unit, mut draft) = (module.unit_of(source)?, Draft::with_capacity(rows.len()));
+    let unit = module.unit_of(source)?;
+    let mut draft = Draft::with_capacity(rows.len());
     let line_comment = front_end(source.file_name())?.line_comment;
     for CodeEntry { key_span, value_span, key, value } in rows {
         let read = ParsedEntry::new(key, *key_span, value, *value_span).with_lines(source);
@@ -171,7 +172,8 @@ impl Grammar for CodeGrammar {
     /// Returns the entry that a comment applies to: the setting on the same line, or else the one in the next
     /// statement.
     fn entry_of(&self, document: &Document, comment: usize) -> Option<usize> {
-        let (source, Comment { span, line }) = (document.source(), document.comment(comment));
+        let source = document.source();
+        let Comment { span, line } = document.comment(comment);
         let next = document.entries().find(|entry| entry.last_line >= line)?;
         let on_line = |entry: &Entry<'_>| entry.line == next.line && !entry.key.is_empty();
         let entry = document.entries_from(next.index).find(on_line).unwrap_or(next);

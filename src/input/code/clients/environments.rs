@@ -33,8 +33,10 @@ pub(crate) fn clients_in_environments(
     if environments.is_empty() || !mentions_kafka(root, files) {
         return Vec::new();
     }
-    let (base, evaluations) = (module_clients(root, files), Evaluations::for_root(root, files));
-    let (module, mut clients) = (LazyCell::new(|| Module::read(root, files)), Vec::new());
+    let base = module_clients(root, files);
+    let evaluations = Evaluations::for_root(root, files);
+    let module = LazyCell::new(|| Module::read(root, files));
+    let mut clients = Vec::new();
     let activation = &base.usage.activation;
     let has_optional_factory = base.assembly.clients.iter().any(|client| {
         client.role.is_some_and(|role| base.usage.wiring.replaced.contains(&role))

@@ -271,7 +271,8 @@ pub(super) struct EmbeddedSql<'a> {
 
 impl<'a> EmbeddedSql<'a> {
     pub(super) fn of(scanned: &'a ScannedFile<'a>) -> Option<Self> {
-        let (mut sql, mut calls) = (String::new(), Vec::new());
+        let mut sql = String::new();
+        let mut calls = Vec::new();
         for call in &scanned.evaluation.job_calls {
             if let Some(statement) = call.sql_statement() {
                 calls.push((sql.len(), &call.location));
@@ -279,7 +280,8 @@ impl<'a> EmbeddedSql<'a> {
             }
         }
         let script = sql.contains("kafka'").then(|| SqlScript::parse(&sql))?;
-        let (mut writes, mut cursor) = (Vec::new(), None);
+        let mut writes = Vec::new();
+        let mut cursor = None;
         for (index, assignment) in script.assignments.iter().enumerate() {
             let (_, call) = calls.iter().rfind(|(start, _)| *start <= assignment.key_span.start)?;
             if let Some(table) = script.tables.iter().find(|table| table.options.start == index) {
@@ -304,7 +306,8 @@ impl<'a> EmbeddedSql<'a> {
 
     pub(super) fn clients(&self, documents: &CodeDocuments, module: &Module<'_>) -> Vec<LayeredClient> {
         let entries: Option<Vec<_>> = self.writes.iter().map(|write| documents.entry(write)).collect();
-        let (Some(entries), file) = (entries, self.scanned.file) else { return Vec::new() };
+        let Some(entries) = entries else { return Vec::new() };
+        let file = self.scanned.file;
         let job = SqlJob {
             script: &self.script,
             entries: &entries,

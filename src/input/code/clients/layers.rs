@@ -154,8 +154,10 @@ impl LayerBuilder<'_> {
 
 /// Returns what a setting such as `IsolationLevel.READ_COMMITTED.toString()` gives before 3.8.0: the constant's name.
 fn level_in_upper_case(setting: &LayerSetting) -> Option<LayerSetting> {
-    let (at, LayerValue::Known(level)) = (setting.location()?, &setting.value) else { return None };
-    let (name, code) = (level.to_ascii_uppercase(), at.source().text(at.value_span));
+    let at = setting.location()?;
+    let LayerValue::Known(level) = &setting.value else { return None };
+    let name = level.to_ascii_uppercase();
+    let code = at.source().text(at.value_span);
     (setting.key == "isolation.level" && code.ends_with(&format!("{name}.toString()"))).then(|| {
         LayerSetting { value: LayerValue::Known(name), ..setting.clone() }
             .with_releases(VersionSet::ALL.difference(releases!("3.8.0"..)))

@@ -16,7 +16,8 @@ const SENDS: [&str; 3] =
 
 /// Returns the routes by which a client may take part in committing offsets.
 pub(super) fn offset_links(code: &CodeClient, module: &Module<'_>) -> Vec<OffsetLink> {
-    let (is_consumer, mut links) = (code.target.role == Role::Consumer, Vec::new());
+    let is_consumer = code.target.role == Role::Consumer;
+    let mut links = Vec::new();
     let has_manager = || {
         code.uses_spring_properties() || !jvm_files_mentioning(module, "KafkaTransactionManager").is_empty()
     };

@@ -180,7 +180,8 @@ impl<'a> Consumers<'a> {
     /// `scopes` are those of its file.
     fn committed_at(&self, place: CodePlace<'_>, scopes: &[Scope<'_>]) -> Option<Vec<&'a CodeClient>> {
         let call = Call::of(place.expression).filter(|call| self.methods.commits.contains(&call.name))?;
-        let (variable, source) = (call.receiver?, &place.file.source);
+        let variable = call.receiver?;
+        let source = &place.file.source;
         let name = variable.last_name()?;
         let mut owners = self.all.clone();
         owners.retain(|client| place.scope.holds_client(variable, client, source, scopes));

@@ -45,7 +45,8 @@ fn implements(module: &Module<'_>, class: &str, interface: &str) -> bool {
     for _ in 0..MAX_CLASSES {
         let Some(path) = pending.pop() else { break };
         let (package, name) = path.rsplit_once('.').unwrap_or(("", &path));
-        let (name, elsewhere) = (name.replace('$', "."), module.external_files_in_package(package));
+        let name = name.replace('$', ".");
+        let elsewhere = module.external_files_in_package(package);
         let local = module.files_in_package(package).iter().map(|index| &module.sources[*index]);
         let files = local.chain(elsewhere.iter().filter_map(|id| module.build().file(*id, module.files)));
         let declared = files.filter(|file| file.mentions(simple_name(&name), |_| true)).find_map(|file| {

@@ -217,7 +217,8 @@ impl<'a> PollLoop<'a> {
     /// Whether an exception of the processing leaves the loop and closes the consumer, and no code commits on the way.
     fn is_closed_on_failure(&self, scope: &Scope<'_>) -> bool {
         let consumer = self.commit.receiver;
-        let (mut is_closed, inside) = (false, self.processing[0].span.start);
+        let mut is_closed = false;
+        let inside = self.processing[0].span.start;
         for part in scope.expressions() {
             let ExprKind::Try(body, handlers, finally) = &part.kind else { continue };
             if !self.processing.iter().any(|call| body.span.contains(call.span.start)) {
@@ -291,7 +292,8 @@ impl<'a> Records<'a> {
 
 /// Returns an expression and its subexpressions in source order, without the children of those that `descends` rejects.
 fn parts_where(code: &Expr, descends: impl Fn(&Expr) -> bool) -> Vec<&Expr> {
-    let (mut parts, mut pending) = (Vec::new(), vec![code]);
+    let mut parts = Vec::new();
+    let mut pending = vec![code];
     while let Some(part) = pending.pop() {
         parts.push(part);
         let first = pending.len();

@@ -39,7 +39,8 @@ pub(super) fn find(code: &CodeClient, client: &LayeredClient) -> Vec<Problem> {
 impl Write {
     /// Creates a problem for `rule`, located at this write.
     pub(super) fn problem(&self, rule: &'static str) -> Problem {
-        let (key, value) = (&self.place.key, self.place.value);
+        let key = &self.place.key;
+        let value = self.place.value;
         Problem::new(rule, &*self.key)
             .with_location(FileSpan { source: key.source.clone(), span: key.span.cover(value) })
     }

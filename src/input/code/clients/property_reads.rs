@@ -86,7 +86,8 @@ impl PropertyReads {
 /// build may read them for the module at `root`.
 pub(super) fn drop_read_stray_keys(clients: &mut [LayeredClient], root: &Path, files: &Files) {
     let is_read = |key: &str, binds_prefixes: bool| {
-        let (names, key) = (SpringNames::of(search_root(root, files), files), relaxed_name(key));
+        let names = SpringNames::of(search_root(root, files), files);
+        let key = relaxed_name(key);
         let is_named =
             |dot: usize| names.0.contains(&key[..=dot]) || binds_prefixes && names.0.contains(&key[..dot]);
         names.0.contains(&key) || key.match_indices('.').skip(1).any(|(dot, _)| is_named(dot))

@@ -21,7 +21,8 @@ pub(super) struct Scope<'a> {
 
 impl<'a> Scope<'a> {
     pub(super) fn all(unit: &'a CompilationUnit) -> Vec<Self> {
-        let (mut all, has_resources) = (Vec::new(), unit.dialect.name == "java");
+        let mut all = Vec::new();
+        let has_resources = unit.dialect.name == "java";
         for class in unit.all_classes() {
             let methods = class.functions.iter().map(|one| (one, qualify(&class.name, &one.name)));
             for (function, entry_point) in
@@ -42,8 +43,8 @@ impl<'a> Scope<'a> {
 
     /// Returns `target` and the expressions around it, the outermost first.
     pub(super) fn path_to(&self, target: &Expr) -> Vec<&'a Expr> {
-        let (mut path, mut pending): (_, Vec<_>) =
-            (Vec::new(), self.code.iter().map(|code| (0, *code)).collect());
+        let mut path = Vec::new();
+        let mut pending: Vec<_> = self.code.iter().map(|code| (0, *code)).collect();
         while let Some((depth, part)) = pending.pop() {
             path.truncate(depth);
             path.push(part);

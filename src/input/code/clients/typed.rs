@@ -128,7 +128,8 @@ fn find_used_call_patterns(group: &[&'static str], module: &Module<'_>) -> Vec<&
 fn may_be_assigned_elsewhere(field: &str, code: &CodeClient, module: &Module<'_>) -> bool {
     let is_set = code.writes().any(|write| *write.key == *field);
     let has_assignment = |file: &SourceFile| {
-        let (text, name) = (file.source.bytes(), file.source.name());
+        let text = file.source.bytes();
+        let name = file.source.name();
         file.occurrences(field).any(|at| {
             let line = text[..at].rsplit(|byte| b"\n(, \t".contains(byte)).next().unwrap_or_default();
             let is_write = line.starts_with(b"&")

@@ -78,7 +78,8 @@ fn build_client(
 }
 
 fn write_for_site(unit: &CompilationUnit, site: &Site, target: &ClientTarget) -> Option<Write> {
-    let (key, value) = (site.key?, site.literal?);
+    let key = site.key?;
+    let value = site.literal?;
     let separator = if target.conversion == Conversion::PythonObject { "_" } else { "." };
     // The wrapper may convert the value, so its type is irrelevant.
     let constant = Constant::from_literal(&unit.source.text(value));

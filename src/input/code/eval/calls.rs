@@ -413,7 +413,8 @@ impl Machine<'_> {
         call: Call<'_>,
     ) -> Option<SymbolicValue> {
         let [Operand { value: SymbolicValue::Closure(block), .. }] = *call.operands else { return None };
-        let (at, subject) = (call.location, [Operand::non_literal(receiver.clone(), call.location)]);
+        let at = call.location;
+        let subject = [Operand::non_literal(receiver.clone(), call.location)];
         let result = match &**call.name {
             "forEach" | "foreach" => {
                 let function = self.heap.closures[block].function.clone();

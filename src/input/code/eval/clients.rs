@@ -24,7 +24,8 @@ impl Machine<'_> {
             .map(|operand| Operand { value: self.dereference(&operand.value), ..operand.clone() })
             .partition(|operand| matches!(operand.passing, Passing::Positional | Passing::Spread));
         let map = self.new_map();
-        let (mut source_map, mut retained) = (None, None);
+        let mut source_map = None;
+        let mut retained = None;
         match target.configuration {
             Configuration::Argument(index) => {
                 source_map =
@@ -255,7 +256,8 @@ impl Machine<'_> {
             .defaults
             .clone()
             .map(|(at, defaults)| (self.properties_defaults(&defaults, &at), at));
-        let (branches, inputs) = (self.branches_with_defaults(&mut operations), self.input_locations(map));
+        let branches = self.branches_with_defaults(&mut operations);
+        let inputs = self.input_locations(map);
         let variable = self.heap.maps[map].builder.as_ref().and_then(|builder| builder.variable.clone());
         let unset = self.symbols.defaults_guard;
         let defaulted =
@@ -342,7 +344,8 @@ impl Machine<'_> {
     }
 
     fn record_certain_job_calls(&mut self) {
-        let (calls, guards) = (&self.output.job_calls, &mut self.guards);
+        let calls = &self.output.job_calls;
+        let guards = &mut self.guards;
         let sinks = self.output.constructions.iter().filter(|one| one.builder.target.is_job_sink());
         let statements = calls.iter().filter(|(_, call)| call.sql_statement().is_some());
         let paths = sinks.map(|sink| sink.path).chain(statements.map(|(path, _)| *path));

@@ -182,18 +182,22 @@ impl Machine<'_> {
         at: &Location,
         run: &mut dyn FnMut(&mut Self),
     ) {
-        let (entry, before) = (self.path, self.heap.trail.len());
+        let entry = self.path;
+        let before = self.heap.trail.len();
         if let Some(body) = body {
             self.invalidate_assigned_cells(body, at);
         }
-        let (start, fuel, cells) = (self.heap.trail.len(), self.fuel, self.heap.cells.len());
+        let start = self.heap.trail.len();
+        let fuel = self.fuel;
+        let cells = self.heap.cells.len();
         let was_in_loop = std::mem::replace(&mut self.context.is_in_loop, true);
         // Whether an unknown collection is empty does not count as a configuration branch.
         let runs = self.guards.new_condition(true);
         self.run_if(runs, run);
         self.context.is_in_loop = was_in_loop;
 
-        let (invalidated, mutations) = (self.heap.trail[before..start].to_vec(), self.mutations_since(start));
+        let invalidated = self.heap.trail[before..start].to_vec();
+        let mutations = self.mutations_since(start);
         let feeds_back = mutations.iter().any(|mutation| match *mutation {
             Mutation::Cell(cell) => cell < cells && !invalidated.contains(mutation),
             Mutation::Map(map, _) => self.heap.maps[map].last_read.is_some_and(|(then, _)| then < fuel),
@@ -253,7 +257,8 @@ impl Machine<'_> {
         match operation {
             _ if self.heap.maps[map].builder.is_some() => {}
             Operation::Write(key, _, place) => {
-                let (value, is_set) = (self.unknown(), self.guards.new_condition(true));
+                let value = self.unknown();
+                let is_set = self.guards.new_condition(true);
                 let is_set = self.guards.and(is_set, guard);
                 self.append(map, guard, Operation::Write(key.clone(), None, place.clone()));
                 self.append(map, is_set, Operation::Write(key, Some(value), place));
@@ -266,10 +271,15 @@ impl Machine<'_> {
     /// Evaluates a `try` statement. Each handler starts from a state in which any part of the body may have
     /// run.
     pub(super) fn eval_try(&mut self, body: &Expr, handlers: &[Expr], finally: &Expr) -> SymbolicValue {
-        let (entry, start, maps) = (self.path, self.heap.trail.len(), self.heap.maps.len());
-        let (value, at) = (self.eval(body), &self.locate(body.span));
+        let entry = self.path;
+        let start = self.heap.trail.len();
+        let maps = self.heap.maps.len();
+        let value = self.eval(body);
+        let at = &self.locate(body.span);
         let mutations = self.mutations_since(start);
-        let (completed, mut succeeds, mut results) = (self.path, entry, Vec::new());
+        let completed = self.path;
+        let mut succeeds = entry;
+        let mut results = Vec::new();
         for handler in handlers {
             let is_caught = self.guards.new_free_condition();
             self.path = self.guards.and(succeeds, is_caught);

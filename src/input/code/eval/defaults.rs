@@ -369,7 +369,8 @@ impl Machine<'_> {
     pub(super) fn branches_with_defaults(&mut self, operations: &mut [(Guard, Operation)]) -> Vec<Guard> {
         let Some(unset) = self.symbols.defaults_guard else { return self.branches(operations) };
         let path = self.path;
-        let (defaulted, configured) = (self.guards.and(path, unset), self.guards.and(path, !unset));
+        let defaulted = self.guards.and(path, unset);
+        let configured = self.guards.and(path, !unset);
         let mut has_default =
             configured == Guard::NEVER || self.default_decides_a_write(operations, defaulted);
         for (guard, operation) in operations.iter_mut() {

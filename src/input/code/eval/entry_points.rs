@@ -310,7 +310,8 @@ fn resolve_client_target(
     if matches!(callee.kind, ExprKind::Super) {
         return resolver.client_parent(scope);
     }
-    let (unit, name) = (&scope.unit, callee.last_name()?);
+    let unit = &scope.unit;
+    let name = callee.last_name()?;
     let mut paths = unit.dialect.targets.iter().flat_map(|target| target.paths);
     if !paths.clone().any(|path| path.ends_with(&**name))
         && unit.imports.iter().all(|import| import.alias.as_ref() != Some(name))

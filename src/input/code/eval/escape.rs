@@ -103,7 +103,9 @@ impl Machine<'_> {
         if std::mem::replace(&mut self.heap.closures[closure].has_escaped, true) {
             return;
         }
-        let (start, maps, cells) = (self.heap.trail.len(), self.heap.maps.len(), self.heap.cells.len());
+        let start = self.heap.trail.len();
+        let maps = self.heap.maps.len();
+        let cells = self.heap.cells.len();
         let was_deferred = std::mem::replace(&mut self.context.is_deferred, true);
         self.run_callback(closure, at);
         self.context.is_deferred = was_deferred;
@@ -120,7 +122,8 @@ impl Machine<'_> {
 
     /// Runs a closure any number of times with unknown arguments.
     pub(super) fn run_callback(&mut self, closure: usize, at: &Location) {
-        let (function, path) = (self.heap.closures[closure].function.clone(), self.path);
+        let function = self.heap.closures[closure].function.clone();
+        let path = self.path;
         self.in_frame(self.closure_frame(closure, at), |machine| {
             machine.eval_repeated(function.body.as_ref(), at, &mut |machine| {
                 let result = machine.call_closure(closure, None, None, at);

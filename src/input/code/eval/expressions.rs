@@ -148,7 +148,9 @@ impl Machine<'_> {
     }
 
     fn new_closure(&mut self, function: &Arc<Function>) -> SymbolicValue {
-        let (function, frame, has_run) = (function.clone(), self.frame.clone(), self.context.is_muted);
+        let function = function.clone();
+        let frame = self.frame.clone();
+        let has_run = self.context.is_muted;
         self.fuel = self.fuel.saturating_sub(frame.variables.len() / 8);
         self.heap.closures.push(Closure {
             function,

@@ -156,7 +156,8 @@ impl Machine<'_> {
                 SymbolicValue::Map(map)
                     if !self.heap.maps[map].is_immutable && self.heap.maps[map].builder.is_none() =>
                 {
-                    let (writers, known) = (writers(), &mut self.heap.maps[map].writers);
+                    let writers = writers();
+                    let known = &mut self.heap.maps[map].writers;
                     if !known.iter().any(|(known, _)| Rc::ptr_eq(known, &writers)) {
                         known.push((writers, at.clone()));
                     }

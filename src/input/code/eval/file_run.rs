@@ -79,7 +79,8 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
     };
     let passed = entry_points.iter().flat_map(|entry| &entry.function_values).cloned().collect();
     let mut file = FileRun { unit, resolver, usage, names, passed, evaluation, fuel, limits_reached: 0 };
-    let (mut covered, mut started) = (HashSet::default(), HashSet::default());
+    let mut covered = HashSet::default();
+    let mut started = HashSet::default();
     for entry in &entry_points {
         // An inherited method runs once for each class that can be instantiated.
         let is_covered =
@@ -93,7 +94,8 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
         {
             continue;
         }
-        let (known, is_limited) = (file.evaluation.clients.len(), file.limits_reached > limits_reached);
+        let known = file.evaluation.clients.len();
+        let is_limited = file.limits_reached > limits_reached;
         covered.extend(file.run_with_callers(entry, if is_covered { 0 } else { MAX_CALLER_DEPTH }));
         mark_unread_callers(&mut file.evaluation.clients[known..], is_limited);
         started.extend(entry.functions().iter().map(Arc::as_ptr));
@@ -219,7 +221,8 @@ impl FileRun<'_> {
             }
             return covered;
         }
-        let (mut direct, limits_reached) = (self.evaluation.clients.split_off(known), self.limits_reached);
+        let mut direct = self.evaluation.clients.split_off(known);
+        let limits_reached = self.limits_reached;
         // A framework may call it too.
         let callers = self.run_external_callers(entry, levels);
         let has_no_caller =
@@ -259,7 +262,8 @@ impl FileRun<'_> {
 
     /// Runs the callers of an entry point only to learn whether one job builds its sinks, from `first` on, repeatedly.
     fn find_instances(&mut self, entry: &EntryPoint, first: usize) {
-        let (own, limits_reached) = (self.evaluation.clients.split_off(first), self.limits_reached);
+        let own = self.evaluation.clients.split_off(first);
+        let limits_reached = self.limits_reached;
         // This search has its own budget, so that it does not take the callers away from the file's other clients.
         std::mem::swap(&mut self.fuel.callers, &mut self.fuel.instances);
         self.run_external_callers(entry, 1);
@@ -273,7 +277,8 @@ impl FileRun<'_> {
     /// Evaluates the entry point's callers in other files, which may pass different arguments. Returns the
     /// number of callers, or `None` if any could not be followed.
     fn run_external_callers(&mut self, entry: &EntryPoint, levels: usize) -> Option<usize> {
-        let (name, resolver) = (entry.callable_name()?, self.resolver);
+        let name = entry.callable_name()?;
+        let resolver = self.resolver;
         let is_virtual = matches!(&entry.kind, EntryPointKind::Method(method) if !method.function.modifiers.is_static || method.function.receiver.is_some());
         let units = if is_virtual {
             resolver.callers(&entry.class, &name)
@@ -349,7 +354,8 @@ fn record_arguments(client: &mut CodeClient) {
 /// Whether only a direct call from another file can reach an entry point. A framework calls annotated code with the
 /// project's beans, and an inherited method is called through its interface.
 fn is_plain_api(entry: &EntryPoint) -> bool {
-    let (class, source) = (&entry.class, &entry.class.unit.source);
+    let class = &entry.class;
+    let source = &entry.class.unit.source;
     let is_only_declared =
         |name: Name| memchr::memmem::find_iter(source.bytes(), &format!("{name}(")).count() <= 1;
     class.modifiers.annotations.is_empty()

@@ -92,8 +92,8 @@ impl Guards {
             return guard;
         }
         let (then, otherwise) = self.cofactors(guard, condition);
-        let (then, otherwise) =
-            (self.eliminate_hidden_conditions(then), self.eliminate_hidden_conditions(otherwise));
+        let then = self.eliminate_hidden_conditions(then);
+        let otherwise = self.eliminate_hidden_conditions(otherwise);
         let projection = if self.hidden_conditions[condition] {
             self.or(then, otherwise)
         } else {
@@ -115,8 +115,10 @@ impl Guards {
             return *known;
         }
         let condition = self.decisions[a.0 / 2].condition.max(self.decisions[b.0 / 2].condition);
-        let (a_arms, b_arms) = (self.cofactors(a, condition), self.cofactors(b, condition));
-        let (then, otherwise) = (self.and(a_arms.0, b_arms.0), self.and(a_arms.1, b_arms.1));
+        let a_arms = self.cofactors(a, condition);
+        let b_arms = self.cofactors(b, condition);
+        let then = self.and(a_arms.0, b_arms.0);
+        let otherwise = self.and(a_arms.1, b_arms.1);
         let both = self.make_node(condition, then, otherwise);
         self.conjunctions.insert((a, b), both);
         both

@@ -92,7 +92,8 @@ impl Resolver<'_> {
     /// Whether a subclass in the module may override a member, by itself or through another supertype.
     pub(super) fn is_overridden(&self, class: &ClassRef, member: &Name) -> bool {
         let search = || {
-            let (inherited, subclasses) = (self.lineage(class), self.subclasses(class)?);
+            let inherited = self.lineage(class);
+            let subclasses = self.subclasses(class)?;
             let adds_member = |subclass: &ClassRef| {
                 self.lineage(subclass)
                     .iter()

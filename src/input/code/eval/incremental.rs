@@ -88,7 +88,8 @@ pub(crate) fn evaluate(
     let recorder = Recorder { environment, seen: RefCell::default(), queries: RefCell::default() };
     let evaluation = file_run::evaluate(unit, &recorder);
     if let Some(mut cache) = cache() {
-        let (unit, queries) = (Arc::clone(unit), recorder.queries.into_inner());
+        let unit = Arc::clone(unit);
+        let queries = recorder.queries.into_inner();
         cache
             .evaluations
             .insert(key(), Arc::new(RecordedEvaluation { unit, queries, evaluation: evaluation.clone() }));

@@ -74,7 +74,9 @@ impl Machine<'_> {
 
     /// Returns the key locations of all writes to a map and to the maps that were copied into it.
     pub(super) fn input_locations(&mut self, map: usize) -> Arc<[Location]> {
-        let (mut seen, mut pending, mut keys) = (HashSet::new(), vec![map], Vec::new());
+        let mut seen = HashSet::new();
+        let mut pending = vec![map];
+        let mut keys = Vec::new();
         while let Some(next) = pending.pop() {
             if !seen.insert(next) {
                 continue;

@@ -60,7 +60,8 @@ impl Machine<'_> {
     /// Resolves the implicit receiver of an unqualified name. Looks for a method if `is_call` is set, and for
     /// a field otherwise.
     pub(super) fn implicit_owner(&mut self, name: &Name, is_call: bool) -> Option<SymbolicValue> {
-        let (resolver, is_java) = (self.resolver, self.dialect().name == "java");
+        let resolver = self.resolver;
+        let is_java = self.dialect().name == "java";
         // Returns whether the member is static, if the class has it. Java has separate namespaces for fields
         // and methods.
         let find = |class: &ClassRef| {
@@ -111,7 +112,8 @@ impl Machine<'_> {
     /// Calls `run` in `frame`, ignoring the current path condition. Used for code such as initializers, which
     /// has already run whichever branch is taken.
     pub(super) fn run_unconditionally<T>(&mut self, frame: Frame, run: impl FnOnce(&mut Self) -> T) -> T {
-        let (path, trail) = (std::mem::replace(&mut self.path, Guard::ALWAYS), self.heap.trail.len());
+        let path = std::mem::replace(&mut self.path, Guard::ALWAYS);
+        let trail = self.heap.trail.len();
         let result = self.in_frame(frame, run);
         // Paths on which the code throws never reach this point.
         let survives = self.guards.and(path, self.path);
@@ -218,7 +220,8 @@ impl Machine<'_> {
     }
 
     fn allocate_instance(&mut self, class: &ClassRef, is_exact: bool, is_shared: bool) -> usize {
-        let (class, outer) = (class.clone(), self.frame.this.clone());
+        let class = class.clone();
+        let outer = self.frame.this.clone();
         self.heap.instances.push(Instance {
             class,
             fields: Vec::new(),
@@ -325,7 +328,8 @@ impl Machine<'_> {
 
     /// Constructs the supertypes of the current class, and then runs its own initializer.
     pub(super) fn call_super_constructor(&mut self, call: Call<'_>) -> SymbolicValue {
-        let (class, this) = (self.frame.class.clone(), self.frame.this.clone());
+        let class = self.frame.class.clone();
+        let this = self.frame.this.clone();
         if self.dialect().is_python() {
             let actual = self.class_of(&this).unwrap_or(class);
             return self.call_python_constructor(&self.superclasses(), &actual, &this, call);

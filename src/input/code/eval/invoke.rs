@@ -69,8 +69,8 @@ impl Machine<'_> {
         at: &Location,
     ) -> SymbolicValue {
         self.heap.closures[closure].has_run = true;
-        let (function, mut frame) =
-            (self.heap.closures[closure].function.clone(), self.closure_frame(closure, at));
+        let function = self.heap.closures[closure].function.clone();
+        let mut frame = self.closure_frame(closure, at);
         // The lambda destructures its argument, or uses it as an implicit receiver.
         let is_mismatch = |operands: &&[Operand]| {
             function.name.is_empty()
@@ -101,7 +101,8 @@ impl Machine<'_> {
         operands: Option<&[Operand]>,
         at: &Location,
     ) -> SymbolicValue {
-        let (id, stack) = (Arc::as_ptr(function), &self.context.stack);
+        let id = Arc::as_ptr(function);
+        let stack = &self.context.stack;
         let Some(body) =
             function.body.as_ref().filter(|_| stack.len() < MAX_CALL_DEPTH && !stack.contains(&id))
         else {

@@ -434,7 +434,8 @@ impl<'a> Machine<'a> {
         cases: impl IntoIterator<Item = (Guard, T)>,
         mut run: impl FnMut(&mut Self, T) -> SymbolicValue,
     ) -> SymbolicValue {
-        let (entry, mut results) = (self.path, Vec::new());
+        let entry = self.path;
+        let mut results = Vec::new();
         for (guard, case) in cases {
             self.path = self.guards.and(entry, guard);
             if self.path != Guard::NEVER {
@@ -481,7 +482,8 @@ impl<'a> Machine<'a> {
         {
             return first.clone();
         }
-        let (path, mut free) = (self.path, Guard::ALWAYS);
+        let path = self.path;
+        let mut free = Guard::ALWAYS;
         let mut merged: Vec<(Guard, SymbolicValue)> = Vec::new();
         for (guard, value) in cases.into_iter().rev() {
             self.path = self.guards.and(guard, free);

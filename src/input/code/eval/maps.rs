@@ -237,7 +237,9 @@ impl Machine<'_> {
         let object = &mut self.heap.maps[map];
         object.last_read = Some((self.fuel, object.log.len()));
         self.fuel = self.fuel.saturating_sub(object.log.len() / 8);
-        let (mut uncleared, mut undecided, mut live) = (self.path, HashMap::new(), Vec::new());
+        let mut uncleared = self.path;
+        let mut undecided = HashMap::new();
+        let mut live = Vec::new();
         for (guard, operation) in object.log.iter().rev() {
             let mut effective = self.guards.and(*guard, uncleared);
             match operation {

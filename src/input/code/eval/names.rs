@@ -228,7 +228,8 @@ impl<'a> Resolver<'a> {
         import: &Import,
         name: &str,
     ) -> Option<Option<Global>> {
-        let (unit, module) = (&scope.unit, &import.path);
+        let unit = &scope.unit;
+        let module = &import.path;
         if let Some(alias) = &import.alias {
             return (**alias == *name).then(|| Some(self.resolve_import(scope, module)));
         }

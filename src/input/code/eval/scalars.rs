@@ -286,7 +286,9 @@ fn strip_margin(text: &str) -> String {
 
 /// Evaluates `String.format`. Supports only `%s`, `%d`, `%n` and `%%`.
 pub(super) fn format(template: &str, arguments: &[SymbolicValue]) -> Option<SymbolicValue> {
-    let (mut text, mut chars, mut arguments) = (String::new(), template.chars(), arguments.iter());
+    let mut text = String::new();
+    let mut chars = template.chars();
+    let mut arguments = arguments.iter();
     while let Some(next) = chars.next() {
         match (next == '%').then(|| chars.next()) {
             None if next == HOLE => return None,

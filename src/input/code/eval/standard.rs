@@ -77,7 +77,8 @@ impl Machine<'_> {
         if call.operands.iter().any(|operand| operand.passing != Passing::Positional) {
             return None;
         }
-        let (arguments, (class, method)) = (call.values(), name.rsplit_once('.').unwrap_or(("", name)));
+        let arguments = call.values();
+        let (class, method) = name.rsplit_once('.').unwrap_or(("", name));
         Some(match (class, method, &arguments[..]) {
             ("String", "valueOf", [value])
             | ("Integer" | "Long" | "Boolean" | "Objects", "toString", [value]) => {

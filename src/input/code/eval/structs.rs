@@ -255,7 +255,8 @@ impl Machine<'_> {
     /// Returns the struct that `owner` is or points to, followed by its embedded structs, the shallowest
     /// first.
     pub(super) fn struct_and_embedded(&mut self, owner: &SymbolicValue) -> Vec<usize> {
-        let (mut found, mut level) = (Vec::new(), vec![owner.clone()]);
+        let mut found = Vec::new();
+        let mut level = vec![owner.clone()];
         for _ in 0..MAX_EMBEDDING {
             for value in std::mem::take(&mut level) {
                 let value = if let SymbolicValue::Pointer(cell) = value { self.load(cell) } else { value };
@@ -301,7 +302,8 @@ impl Machine<'_> {
                 let function = self.load(*cell);
                 return self.call_value(&function, call);
             }
-            let (package, name) = (self.resolver.package_of(&class.unit), qualify(&class.name, call.name));
+            let package = self.resolver.package_of(&class.unit);
+            let name = qualify(&class.name, call.name);
             if let Global::Member(file, _) = self.resolver.resolve_member(&Global::External(package), &name)
                 && let Some(function) = file.functions.iter().find(|function| function.name == name).cloned()
             {

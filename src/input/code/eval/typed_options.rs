@@ -108,7 +108,8 @@ impl Machine<'_> {
     /// Creates an options map from the options in `parts`, in order.
     pub(super) fn collect_options(&mut self, parts: &[Operand]) -> usize {
         let map = self.new_map();
-        (self.heap.maps[map].is_options, self.heap.maps[map].is_immutable) = (true, true);
+        self.heap.maps[map].is_options = true;
+        self.heap.maps[map].is_immutable = true;
         for part in parts {
             self.add_options(map, &part.value, &part.location);
         }
@@ -149,7 +150,8 @@ impl Machine<'_> {
 /// Returns the text of a Go format string with an unknown part for each verb. Returns `None` unless it has
 /// both verbs and other text.
 fn literal_parts(template: &str) -> Option<SymbolicValue> {
-    let (mut text, mut chars) = (String::new(), template.chars());
+    let mut text = String::new();
+    let mut chars = template.chars();
     while let Some(next) = chars.next() {
         let is_verb = next == '%' && chars.find(|end| end.is_ascii_alphabetic() || *end == '%')? != '%';
         text.push(if is_verb { HOLE } else { next });

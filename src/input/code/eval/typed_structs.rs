@@ -181,7 +181,8 @@ impl Machine<'_> {
             let map = self.collect_options(call.operands);
             return self.build_go_client(map, target, call.location, &[]);
         }
-        let (map, mut configurations) = (self.new_map(), Vec::new());
+        let map = self.new_map();
+        let mut configurations = Vec::new();
         let Some((argument, others)) =
             call.operands.split_last().filter(|_| target.configuration == Configuration::Fields)
         else {
@@ -313,8 +314,8 @@ impl Machine<'_> {
         else {
             return;
         };
-        let (library, StructClient { assignments, target, site, pending, object, initial_field_count }) =
-            (*library, client.clone());
+        let library = *library;
+        let StructClient { assignments, target, site, pending, object, initial_field_count } = client.clone();
         if writes.is_empty() && self.heap.structs[object].fields.len() == initial_field_count {
             return;
         }

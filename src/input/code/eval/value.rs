@@ -241,7 +241,8 @@ impl Operand {
 impl Call<'_> {
     /// Returns the location to report for a key that the called library sets itself.
     pub(super) fn library_write_location(&self) -> WritePlace {
-        let (key, value) = (self.location.clone(), self.location.span);
+        let key = self.location.clone();
+        let value = self.location.span;
         WritePlace { key, value, key_form: KeyForm::Library, is_value_literal: false }
     }
 

@@ -126,7 +126,8 @@ pub(super) fn declared_type(lowering: &Lowering<'_>, node: Node<'_>) -> Option<N
 /// Lowers a function, method or function literal.
 pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Function {
     let list = |field| node.child_by_field_name(field).map(children).unwrap_or_default();
-    let (name, at) = (lowering.field_text(node, "name").unwrap_or_else(|| "func".into()), span(node));
+    let name = lowering.field_text(node, "name").unwrap_or_else(|| "func".into());
+    let at = span(node);
     let receiver = list("receiver").pop();
     let type_name = receiver.and_then(|receiver| lowering.field_text(receiver, "type"));
     let owner: Option<Name> =

@@ -66,7 +66,8 @@ fn lower_struct_literal(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<E
     let name = node
         .child_by_field_name("type")
         .filter(|name| matches!(name.kind(), "type_identifier" | "qualified_type"))?;
-    let (mut passings, elements) = (Vec::new(), children(node.child_by_field_name("body")?));
+    let mut passings = Vec::new();
+    let elements = children(node.child_by_field_name("body")?);
     for element in &elements {
         passings.push(match element.child_by_field_name("key") {
             Some(key) if child(key, "identifier").is_some() => {
@@ -87,7 +88,8 @@ fn is_map(lowering: &Lowering<'_>, type_node: Node<'_>) -> bool {
 }
 
 fn lower_unary(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (operand, at) = (lowering.lower_child(node, "operand")?, span(node));
+    let operand = lowering.lower_child(node, "operand")?;
+    let at = span(node);
     Some(match &*lowering.field_text(node, "operator")? {
         "&" => ExprKind::Address(operand.into()).at(at),
         "*" => ExprKind::Dereference(operand.into()).at(at),
@@ -96,7 +98,8 @@ fn lower_unary(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (callee, at) = (lowering.lower_child(node, "function")?, span(node));
+    let callee = lowering.lower_child(node, "function")?;
+    let at = span(node);
     let mut nodes = children(node.child_by_field_name("arguments")?);
     let name = callee.last_name().cloned().unwrap_or_default();
     // The constructors only read through their pointer.
@@ -143,9 +146,8 @@ fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
             ExprKind::Template(vec![Expr::text(&RANDOM.to_string(), at)]).at(at)
         }
         ("Set", [Expr { kind: ExprKind::Literal(LiteralValue::Text(text)), span }]) if text.contains('=') => {
-            let (ExprKind::Member(map, _), (key, value)) = (callee.kind, text.split_once('=')?) else {
-                return None;
-            };
+            let ExprKind::Member(map, _) = callee.kind else { return None };
+            let (key, value) = text.split_once('=')?;
             // As templates, the parts are not mistaken for literals that a fix could replace.
             map.method_call(
                 "put",

@@ -37,7 +37,8 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
 const LIBRARIES: &[&[ClientTarget]] = &[CONFLUENT, sarama::TARGETS, kafka_go::TARGETS, franz_go::TARGETS];
 
 static TARGETS: [ClientTarget; target_count(LIBRARIES)] = {
-    let (mut all, mut index) = ([CONFLUENT[0]; target_count(LIBRARIES)], 0);
+    let mut all = [CONFLUENT[0]; target_count(LIBRARIES)];
+    let mut index = 0;
     while index < all.len() {
         all[index] = nth_target(LIBRARIES, index);
         index += 1;

@@ -99,7 +99,8 @@ fn lower_assignment_pairs<'t>(
 }
 
 fn lower_assignment(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (operator, at) = (lowering.field_text(node, "operator")?, span(node));
+    let operator = lowering.field_text(node, "operator")?;
+    let at = span(node);
     let mut steps = Vec::new();
     for (target, mut value) in lower_assignment_pairs(lowering, node, &mut steps) {
         if &*operator != "=" {
@@ -156,7 +157,8 @@ fn returns_error(lowering: &Lowering<'_>, statement: Node<'_>) -> bool {
 fn lower_switch(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let at = span(node);
     let subject = lowering.lower_child(node, "value");
-    let (mut arms, mut otherwise) = (Vec::new(), Expr::null(at));
+    let mut arms = Vec::new();
+    let mut otherwise = Expr::null(at);
     for case in children(node).into_iter().filter(|case| case.kind().ends_with("_case")) {
         let statements = child(case, "statement_list");
         if statements.is_some_and(|list| child(list, "fallthrough_statement").is_some()) {
@@ -179,7 +181,8 @@ fn lower_switch(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_loop(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (body, at) = (lowering.lower_child(node, "body")?, span(node));
+    let body = lowering.lower_child(node, "body")?;
+    let at = span(node);
     let header = *children(node).first()?;
     Some(match header.kind() {
         "range_clause" => {

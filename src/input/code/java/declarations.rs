@@ -35,8 +35,8 @@ fn lower_member(cx: &mut Lowering<'_>, node: Node<'_>, class: &mut ClassDef) -> 
         "method_declaration" => class.functions.push(Arc::new(lower_function(cx, node)?)),
         "constructor_declaration" => class.constructors.push(Arc::new(lower_constructor(cx, node)?)),
         "compact_constructor_declaration" => {
-            let (body, primary) =
-                (cx.lower_child(node, "body")?, Arc::get_mut(class.constructors.first_mut()?)?);
+            let body = cx.lower_child(node, "body")?;
+            let primary = Arc::get_mut(class.constructors.first_mut()?)?;
             primary.body = Some(ExprKind::Block(vec![body, primary.body.take()?]).at(span(node)));
         }
         "static_initializer" => class.static_initializer.push(cx.lower(child(node, "block")?)),
@@ -91,10 +91,12 @@ pub(super) fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) ->
 fn lower_fields(cx: &mut Lowering<'_>, node: Node<'_>, class: &mut ClassDef) -> Option<()> {
     let mut modifiers = lower_modifiers(cx, node);
     if node.kind() == "constant_declaration" {
-        (modifiers.is_static, modifiers.is_final) = (true, true);
+        modifiers.is_static = true;
+        modifiers.is_final = true;
     }
     for declarator in children_in_field(node, "declarator") {
-        let (name, declared_type) = (cx.field_text(declarator, "name")?, variable_type(cx, node, declarator));
+        let name = cx.field_text(declarator, "name")?;
+        let declared_type = variable_type(cx, node, declarator);
         let value = if node.has_error() {
             Some(Expr::unknown(span(node)))
         } else {
@@ -128,7 +130,8 @@ fn lower_function(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> {
 }
 
 fn lower_constructor(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> {
-    let (mut function, at) = (lower_function(cx, node)?, span(node));
+    let mut function = lower_function(cx, node)?;
+    let at = span(node);
     if child(node.child_by_field_name("body")?, "explicit_constructor_invocation").is_none() {
         let implicit = ExprKind::Call(ExprKind::Super.at(at).into(), Vec::new()).at(at);
         function.body = Some(ExprKind::Block(vec![implicit, function.body?]).at(at));

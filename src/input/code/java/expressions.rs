@@ -83,7 +83,8 @@ fn lower_arguments(cx: &mut Lowering<'_>, call: Node<'_>) -> Option<Vec<CallArgu
 }
 
 fn lower_new(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (at, name) = (span(node), cx.type_name(node.child_by_field_name("type")?));
+    let at = span(node);
+    let name = cx.type_name(node.child_by_field_name("type")?);
     let object = ExprKind::Call(Expr::path(&name, at).into(), lower_arguments(cx, node)?).at(at);
     let Some(body) = child(node, "class_body") else { return Some(object) };
     let mut class = ClassDef { parents: vec![name], ..ClassDef::default() };
@@ -93,7 +94,8 @@ fn lower_new(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_assignment(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<ExprKind> {
-    let (place, value) = (cx.lower_child(node, "left")?, cx.lower_child(node, "right")?);
+    let place = cx.lower_child(node, "left")?;
+    let value = cx.lower_child(node, "right")?;
     Some(place.assign(&cx.field_text(node, "operator")?, value).kind)
 }
 

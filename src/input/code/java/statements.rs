@@ -31,7 +31,8 @@ pub(super) fn lower_file(cx: &mut Lowering<'_>, root: Node<'_>) -> ClassDef {
 }
 
 pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (at, first) = (span(node), || children(node).first().copied());
+    let at = span(node);
+    let first = || children(node).first().copied();
     let kind = match node.kind() {
         "block" | "constructor_body" | "finally_clause" => {
             ExprKind::Block(lower_statements(cx, &children(node)))
@@ -39,8 +40,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
         "synchronized_statement" => return cx.lower_child(node, "body"),
         "assert_statement" | ";" => return Some(Expr::null(at)),
         "if_statement" | "ternary_expression" => {
-            let (condition, then) =
-                (cx.lower_child(node, "condition")?, cx.lower_child(node, "consequence")?);
+            let condition = cx.lower_child(node, "condition")?;
+            let then = cx.lower_child(node, "consequence")?;
             condition.if_else(then, cx.lower_optional(node.child_by_field_name("alternative"), node)).kind
         }
         "while_statement" | "do_statement" | "for_statement" | "enhanced_for_statement" => {
@@ -126,7 +127,8 @@ fn lower_loop(cx: &mut Lowering<'_>, node: Node<'_>, label: Option<Node<'_>>) ->
 /// Lowers a `switch`. Each group runs if a label matches or the previous group falls through.
 fn lower_switch(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     const RUNS: &str = "<runs>";
-    let (at, groups) = (span(node), children(node.child_by_field_name("body")?));
+    let at = span(node);
+    let groups = children(node.child_by_field_name("body")?);
     let variable = |name: &str| Expr::path(name, at);
     let matches = |index: usize| format!("<case {index}>");
     let mut statements =

@@ -17,7 +17,8 @@ pub(super) fn lower_file(cx: &mut Lowering<'_>, root: Node<'_>) -> ClassDef {
 }
 
 pub(super) fn lower_members(cx: &mut Lowering<'_>, body: Node<'_>, class: &mut ClassDef, is_static: bool) {
-    let (isolated, mut nodes) = (cx.take_isolated_members(body), children(body));
+    let isolated = cx.take_isolated_members(body);
+    let mut nodes = children(body);
     for root in isolated.iter().map(tree_sitter::Tree::root_node) {
         let parts = children(root);
         if parts.iter().any(|part| !part.kind().ends_with("_declaration")) {
@@ -67,7 +68,8 @@ fn lower_member(cx: &mut Lowering<'_>, node: Node<'_>, class: &mut ClassDef, is_
 }
 
 fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) -> Option<ClassDef> {
-    let (at, is_object) = (span(node), node.kind() == "object_declaration");
+    let at = span(node);
+    let is_object = node.kind() == "object_declaration";
     let mut class = ClassDef {
         name: qualify(outer, &cx.field_text(node, "name")?),
         modifiers: lower_modifiers(cx, node, false),
@@ -154,7 +156,8 @@ fn lower_property(
         modifiers: lower_modifiers(cx, node, is_static),
         ..lower_variable(cx, child(node, "variable_declaration")?)?
     };
-    let (at, getter) = (span(node), child(node, "getter").and_then(|getter| lower_body(cx, getter)));
+    let at = span(node);
+    let getter = child(node, "getter").and_then(|getter| lower_body(cx, getter));
     let setter = child(node, "setter")
         .and_then(|setter| Some((child(setter, "identifier")?, lower_body(cx, setter)?)));
     if getter.is_some() || setter.is_some() {
@@ -208,7 +211,8 @@ fn lower_body(cx: &mut Lowering<'_>, function: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_constructor(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> {
-    let (at, delegation) = (span(node), child(node, "constructor_delegation_call"));
+    let at = span(node);
+    let delegation = child(node, "constructor_delegation_call");
     let callee = if delegation.and_then(|call| child(call, "this")).is_some() {
         ExprKind::This
     } else {
@@ -226,7 +230,8 @@ fn lower_constructor(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> 
 /// Lowers a function's parameters. In the syntax tree, modifiers and defaults are siblings of their
 /// parameter.
 fn lower_signature(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> {
-    let (mut function, mut before) = (Function::default(), None);
+    let mut function = Function::default();
+    let mut before = None;
     for part in children(child(node, "function_value_parameters")?) {
         match part.kind() {
             "parameter_modifiers" => before = Some(part),

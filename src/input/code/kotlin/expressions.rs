@@ -10,7 +10,8 @@ use crate::input::code::{
 };
 
 pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (at, parts) = (span(node), children(node));
+    let at = span(node);
+    let parts = children(node);
     let kind = match (node.kind(), &parts[..]) {
         ("identifier", _) => match &*cx.text(node) {
             "null" => return Some(Expr::null(at)),
@@ -70,7 +71,8 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
 /// Lowers a string template. In a single-line string, tree-sitter parses `$name` as a `$` followed by plain
 /// text.
 fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>) -> Expr {
-    let (at, mut parts) = (span(node), Vec::new());
+    let at = span(node);
+    let mut parts = Vec::new();
     // The parser misses interpolations in `$$"…"`, which start with as many dollar signs as the prefix.
     let signs = cx.source.bytes()[..at.start].iter().rev().take_while(|byte| **byte == b'$').count();
     if signs > 1 && cx.text(node).contains(&"$".repeat(signs)) {
@@ -124,7 +126,9 @@ fn lower_member_access(
     complete: impl FnOnce(Expr) -> Expr,
 ) -> Option<Expr> {
     let [owner, name] = children(node)[..] else { return None };
-    let (at, owner, name) = (span(node), cx.lower(owner), cx.name(name));
+    let at = span(node);
+    let owner = cx.lower(owner);
+    let name = cx.name(name);
     if child(node, "?.").is_none() {
         return Some(complete(ExprKind::Member(owner.into(), name).at(at)));
     }
@@ -172,7 +176,8 @@ fn lower_binary(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_lambda(cx: &mut Lowering<'_>, node: Node<'_>, label: Name) -> Expr {
-    let (at, list) = (span(node), child(node, "lambda_parameters"));
+    let at = span(node);
+    let list = child(node, "lambda_parameters");
     let body =
         ExprKind::Block(cx.lower_all(&children(node)[usize::from(list.is_some())..])).at(at).labeled(label);
     let uses_it =

@@ -23,13 +23,14 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
         }
         "assignment" => return lower_assignment(cx, node),
         "if_expression" => {
-            let (condition, then) = (cx.lower_child(node, "condition")?, cx.lower(child_after(node, ")")?));
+            let condition = cx.lower_child(node, "condition")?;
+            let then = cx.lower(child_after(node, ")")?);
             condition.if_else(then, cx.lower_optional(child_after(node, "else"), node)).kind
         }
         "when_expression" => lower_when(cx, node)?,
         "for_statement" => {
-            let (collection, body) =
-                (cx.lower(child_after(node, "in")?), cx.lower_optional(child_after(node, ")"), node));
+            let collection = cx.lower(child_after(node, "in")?);
+            let body = cx.lower_optional(child_after(node, ")"), node);
             ExprKind::Loop(bound_names(cx, node), collection.into(), body.into())
         }
         "while_statement" => {
@@ -77,7 +78,8 @@ fn lower_local(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_assignment(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (left, operator) = (node.child_by_field_name("left")?, cx.field_text(node, "operator")?);
+    let left = node.child_by_field_name("left")?;
+    let operator = cx.field_text(node, "operator")?;
     let value = cx.lower_child(node, "right")?;
     Some(match (left.kind(), &*operator, &children(left)[..]) {
         ("index_expression", "=", [map, key]) => {
@@ -90,7 +92,8 @@ fn lower_assignment(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_when(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<ExprKind> {
-    let (at, subject) = (span(node), child(node, "when_subject"));
+    let at = span(node);
+    let subject = child(node, "when_subject");
     let name = subject.and_then(|subject| bound_names(cx, subject).pop()).unwrap_or(TEMP_VARIABLE.into());
     let value = cx.lower_optional(subject.and_then(|subject| children(subject).pop()), node);
     let mut arms = Vec::new();

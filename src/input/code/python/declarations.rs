@@ -84,7 +84,8 @@ fn add_function(lowering: &mut Lowering<'_>, class: &mut ClassDef, node: Node<'_
     if has_receiver && !function.parameters.is_empty() {
         let receiver = function.parameters.remove(0).name;
         if !matches!(&*receiver, "self" | "cls") {
-            let (at, body) = (span(node), function.body.take());
+            let at = span(node);
+            let body = function.body.take();
             let statements = [ExprKind::This.at(at).bind(receiver)].into_iter().chain(body);
             function.body = Some(ExprKind::Block(statements.collect()).at(at));
         }
@@ -161,7 +162,8 @@ fn generate_constructor(lowering: &mut Lowering<'_>, class: &mut ClassDef, body:
     class.modifiers.annotations.clear();
     class.add_primary_constructor(parameters, Vec::new(), class.span);
     if class.functions.iter().any(|function| &*function.name == "__post_init__") {
-        let (at, constructor) = (class.span, Arc::get_mut(class.constructors.last_mut()?)?);
+        let at = class.span;
+        let constructor = Arc::get_mut(class.constructors.last_mut()?)?;
         let steps = vec![
             constructor.body.take()?,
             ExprKind::This.at(at).method_call("__post_init__", Vec::new(), at),
@@ -205,7 +207,8 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Opt
             _ => function.keyword_rest = Some(name),
         }
     }
-    let (block, at) = (node.child_by_field_name("body")?, span(node));
+    let block = node.child_by_field_name("body")?;
+    let at = span(node);
     let body = lowering.lower(block);
     declared.extend(global_and_nonlocal_names(lowering, block));
     let locals = assigned_names([&body]).into_iter().filter(|name| !declared.contains(name));
@@ -216,7 +219,8 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Opt
 
 /// Collects the names declared `global` or `nonlocal` in `block`.
 fn global_and_nonlocal_names(lowering: &Lowering<'_>, block: Node<'_>) -> Vec<Name> {
-    let (mut names, mut pending) = (Vec::new(), vec![block]);
+    let mut names = Vec::new();
+    let mut pending = vec![block];
     while let Some(node) = pending.pop() {
         match node.kind() {
             "global_statement" | "nonlocal_statement" => names.extend(lowering.identifiers(node)),
@@ -229,7 +233,8 @@ fn global_and_nonlocal_names(lowering: &Lowering<'_>, block: Node<'_>) -> Vec<Na
 
 /// Collects the assignment targets in `code`, skipping nested functions and opaque expressions.
 fn assignment_targets<'a>(code: impl IntoIterator<Item = &'a Expr>) -> impl Iterator<Item = &'a Expr> {
-    let (mut places, mut pending) = (Vec::new(), Vec::from_iter(code));
+    let mut places = Vec::new();
+    let mut pending = Vec::from_iter(code);
     while let Some(next) = pending.pop() {
         match &next.kind {
             ExprKind::Lambda(_) | ExprKind::Opaque(_) => continue,

@@ -20,8 +20,8 @@ pub(super) fn lower_expression(lowering: &mut Lowering<'_>, node: Node<'_>) -> O
         "concatenated_string" => Expr::template(lowering.lower_all(&children(node)), at),
         "parenthesized_expression" | "await" | "dictionary_splat" => lowering.lower(children(node).pop()?),
         "attribute" => {
-            let (object, name) =
-                (lowering.lower_child(node, "object")?, lowering.field_text(node, "attribute")?);
+            let object = lowering.lower_child(node, "object")?;
+            let name = lowering.field_text(node, "attribute")?;
             match &*name {
                 "__dict__" | "__setattr__" => {
                     ExprKind::Call(Expr::path("vars", at).into(), vec![object.into()]).at(at)
@@ -69,7 +69,8 @@ fn lower_string(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     }
     let mut parts = Vec::new();
     for part in children(node) {
-        let (text, at) = (lowering.text(part), span(part));
+        let text = lowering.text(part);
+        let at = span(part);
         parts.push(match part.kind() {
             "string_content" if prefix.contains('f') && text.contains(['{', '}']) => Expr::unknown(at),
             "string_content" if prefix.contains('r') => Expr::text(&text, at),
@@ -128,7 +129,8 @@ pub(super) fn lower_for(lowering: &mut Lowering<'_>, node: Node<'_>, body: Expr)
 /// effects are tracked.
 fn lower_comprehension(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     const RESULT: &str = "<result>";
-    let (element, at) = (node.child_by_field_name("body")?, span(node));
+    let element = node.child_by_field_name("body")?;
+    let at = span(node);
     let [clause] = children_of_kind(node, "for_in_clause")[..] else { return None };
     let (initial, step) = if element.kind() == "pair" {
         let entry = vec![lowering.lower_child(element, "key")?, lowering.lower_child(element, "value")?];
@@ -151,7 +153,8 @@ fn lower_comprehension(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Ex
 }
 
 fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (mut callee, at) = (lowering.lower_child(node, "function")?, span(node));
+    let mut callee = lowering.lower_child(node, "function")?;
+    let at = span(node);
     let list = node.child_by_field_name("arguments")?;
     let nodes = if list.kind() == "argument_list" { children(list) } else { vec![list] };
     let mut arguments: Vec<CallArgument> =

@@ -85,7 +85,8 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
 
 /// Lowers a construct that binds a name: an assignment, `:=`, `as` or `def`.
 fn lower_binding(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (field, at) = (|name| node.child_by_field_name(name), span(node));
+    let field = |name| node.child_by_field_name(name);
+    let at = span(node);
     let (target, value) = match node.kind() {
         "function_definition" => {
             (field("name")?, ExprKind::Lambda(Arc::new(lower_function(lowering, node)?)).at(at))
@@ -123,7 +124,8 @@ fn lower_assignment(lowering: &mut Lowering<'_>, target: Node<'_>, value: Expr) 
 
 fn lower_augmented_assignment(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let target = node.child_by_field_name("left")?;
-    let (old, right) = (lowering.lower(target), lowering.lower_child(node, "right")?);
+    let old = lowering.lower(target);
+    let right = lowering.lower_child(node, "right")?;
     let value = match lowering.field_text(node, "operator")?.trim_end_matches('=') {
         "|" => return Some(old.method_call("update", vec![right], span(node))),
         operator @ ("+" | "-" | "*") => old.binary(operator, right),
@@ -152,7 +154,8 @@ fn lower_branches(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_loop(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (body, at) = (lowering.lower_child(node, "body")?, span(node));
+    let body = lowering.lower_child(node, "body")?;
+    let at = span(node);
     let repeated = match lowering.lower_child(node, "condition") {
         Some(condition) => condition.while_loop(body),
         None => super::expressions::lower_for(lowering, node, body)?,

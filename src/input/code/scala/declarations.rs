@@ -68,8 +68,9 @@ pub(super) fn lower_import(cx: &mut Lowering<'_>, node: Node<'_>) {
 
 /// Lowers a class, trait or object. A companion object becomes the static members of its class.
 fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) -> Option<()> {
-    let (at, name, is_object) =
-        (span(node), qualify(outer, &cx.field_text(node, "name")?), node.kind() == "object_definition");
+    let at = span(node);
+    let name = qualify(outer, &cx.field_text(node, "name")?);
+    let is_object = node.kind() == "object_definition";
     let companion =
         cx.classes.iter().position(|class| class.name == name).map(|index| cx.classes.remove(index));
     let decides_parents = !is_object || companion.is_none();

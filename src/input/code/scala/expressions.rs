@@ -10,7 +10,8 @@ use crate::{
 };
 
 pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (at, parts) = (span(node), children(node));
+    let at = span(node);
+    let parts = children(node);
     let kind = match (node.kind(), &parts[..]) {
         ("identifier" | "wildcard", _) => match &*cx.text(node) {
             "this" => ExprKind::This,
@@ -63,7 +64,8 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
 }
 
 fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>, is_interpolated: bool) -> Option<Expr> {
-    let (at, source) = (span(node), cx.source);
+    let at = span(node);
+    let source = cx.source;
     let quotes = if cx.text(node).starts_with("\"\"\"") { 3 } else { 1 };
     let text = |start, end| {
         let raw = (start <= end).then(|| source.text(Span::new(start, end)))?;
@@ -73,7 +75,8 @@ fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>, is_interpolated: bool) ->
             (false, _) => Expr::text(&raw, at),
         })
     };
-    let (mut start, mut parts) = (at.start + quotes, Vec::new());
+    let mut start = at.start + quotes;
+    let mut parts = Vec::new();
     for interpolation in children_of_kind(node, "interpolation") {
         parts.extend([text(start, interpolation.start_byte())?, cx.lower(interpolation)]);
         start = interpolation.end_byte();
@@ -107,7 +110,9 @@ fn lower_new(cx: &mut Lowering<'_>, node: Node<'_>, class: Node<'_>) -> Expr {
 }
 
 fn lower_infix(cx: &mut Lowering<'_>, left: Node<'_>, operator: Node<'_>, right: Node<'_>) -> Expr {
-    let (at, name, left) = (span(left).cover(span(right)), cx.name(operator), cx.lower(left));
+    let at = span(left).cover(span(right));
+    let name = cx.name(operator);
+    let left = cx.lower(left);
     if operator.kind() == "identifier" {
         let callee = ExprKind::Member(left.into(), name).at(Span::new(at.start, operator.end_byte()));
         return ExprKind::Call(callee.into(), lower_arguments(cx, Some(right))).at(at);

@@ -30,10 +30,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
             ExprKind::Let(function.name.clone(), ExprKind::Lambda(Arc::new(function)).at(at).into())
         }
         "if_expression" => {
-            let (condition, then) = (
-                cx.lower(*children_in_field(node, "condition").first()?),
-                cx.lower_child(node, "consequence")?,
-            );
+            let condition = cx.lower(*children_in_field(node, "condition").first()?);
+            let then = cx.lower_child(node, "consequence")?;
             condition.if_else(then, cx.lower_optional(node.child_by_field_name("alternative"), node)).kind
         }
         "while_expression" => {
@@ -67,7 +65,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
 }
 
 fn lower_local(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (pattern, mut value) = (node.child_by_field_name("pattern")?, cx.lower_child(node, "value")?);
+    let pattern = node.child_by_field_name("pattern")?;
+    let mut value = cx.lower_child(node, "value")?;
     if has_keyword(node, "lazy") && uses_outer_variable(&value) {
         // A lazy value is evaluated on first use, if ever, so it is treated as a callback.
         value = ExprKind::Opaque(vec![Expr::lambda(Vec::new(), value)]).at(span(node));
@@ -80,7 +79,8 @@ fn lower_local(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 
 /// Whether code uses a variable that it does not define. A capitalized name is a class or a constant.
 fn uses_outer_variable(code: &Expr) -> bool {
-    let (mut used, mut defined) = (HashSet::new(), HashSet::new());
+    let mut used = HashSet::new();
+    let mut defined = HashSet::new();
     for part in code.descendants() {
         match &part.kind {
             ExprKind::Name(name) if !name.starts_with(char::is_uppercase) => used.insert(name),
@@ -99,7 +99,8 @@ fn is_simple_pattern(pattern: Node<'_>) -> bool {
 }
 
 fn lower_comprehension(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (at, generators) = (span(node), children(child(node, "enumerators")?));
+    let at = span(node);
+    let generators = children(child(node, "enumerators")?);
     let mut body =
         ExprKind::Opaque(vec![cx.lower_child(node, "body").filter(|_| generators.len() <= MAX_GENERATORS)?])
             .at(at);
@@ -137,7 +138,8 @@ fn lower_cases(cx: &mut Lowering<'_>, block: Node<'_>) -> Option<Expr> {
     let subject = || Expr::path(TEMP_VARIABLE, at);
     let mut arms = Vec::new();
     for clause in children(block) {
-        let (pattern, mut body) = (clause.child_by_field_name("pattern")?, Vec::new());
+        let pattern = clause.child_by_field_name("pattern")?;
+        let mut body = Vec::new();
         let is_variable = pattern.kind() == "identifier" && cx.text(pattern).starts_with(char::is_lowercase);
         let is_constant = matches!(pattern.kind(), "identifier" | "string" | "stable_identifier")
             || pattern.kind().ends_with("_literal");

@@ -7,7 +7,9 @@ use crate::{base::source::Span, input::container::env_var::EnvVar};
 
 /// Returns the base image of a Dockerfile's last stage, with build arguments substituted.
 pub(super) fn base_image(dockerfile: &str, arguments: &Definitions) -> Option<String> {
-    let (mut defaults, mut stages, mut image) = (Definitions::new(), HashMap::new(), None);
+    let mut defaults = Definitions::new();
+    let mut stages = HashMap::new();
+    let mut image = None;
     for line in dockerfile.lines() {
         let mut words = line.split_whitespace().filter(|word| !word.starts_with("--"));
         let (Some(instruction), Some(operand)) = (words.next(), words.next()) else { continue };

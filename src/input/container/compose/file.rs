@@ -229,7 +229,8 @@ impl Service {
     /// Merges this definition over another, as override files and `extends` do.
     pub(super) fn merge_over(self, mut base: Self) -> Self {
         if self.replaced.contains(&"environment") {
-            (base.environment, base.is_list) = (ContainerEnv::default(), false);
+            base.environment = ContainerEnv::default();
+            base.is_list = false;
         }
         if self.replaced.contains(&"env_file") {
             base.env_files.clear();

@@ -27,8 +27,8 @@ pub(super) struct Includes {
 impl Includes {
     /// Returns `file` merged over the services that it includes.
     pub(super) fn expand(&mut self, file: &ComposeFile, project: &ComposeProject<'_>) -> ComposeFile {
-        let (mut expanded, known_gaps) =
-            (ComposeFile::default().with_directory(&file.directory), self.gaps.len());
+        let mut expanded = ComposeFile::default().with_directory(&file.directory);
+        let known_gaps = self.gaps.len();
         for include in &file.includes {
             let first_gap = self.gaps.len();
             for mut service in self.load(include, &file.directory, project) {
@@ -58,8 +58,8 @@ impl Includes {
         let env_files: Vec<PathBuf> = include.env_files.iter().map(locate).chain(default).collect();
         let project = parent.subproject(&env_files);
         let missing = include.env_files.iter().find(|name| parent.neighbours.source(&locate(name)).is_none());
-        let (mut files, mut problem) =
-            (Vec::new(), missing.map(|_| unresolved_include("has a missing or unreadable env_file")));
+        let mut files = Vec::new();
+        let mut problem = missing.map(|_| unresolved_include("has a missing or unreadable env_file"));
         for path in include.paths.iter().map(locate) {
             match self.read(path, &root, &project) {
                 Ok(file) => files.push(file),

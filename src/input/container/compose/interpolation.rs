@@ -46,7 +46,8 @@ impl<'a> Interpolator<'a> {
     }
 
     fn expand(&self, template: &str, depth: usize, used: &mut Option<&'a EnvVar>) -> Option<String> {
-        let (mut text, mut rest) = (String::new(), template);
+        let mut text = String::new();
+        let mut rest = template;
         while let Some((before, after)) = rest.split_once('$') {
             if depth == MAX_DEPTH || text.len() > MAX_LENGTH {
                 return Some(UNKNOWN.to_owned());

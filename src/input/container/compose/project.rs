@@ -113,7 +113,8 @@ impl<'a> ComposeProject<'a> {
             history.entry(&variable.name).or_default().push(value(variable));
         }
         service.environment = service.environment.filter_map(|variable| {
-            let (new, earlier) = (value(variable), history.get(&*variable.name));
+            let new = value(variable);
+            let earlier = history.get(&*variable.name);
             let is_restored =
                 earlier.is_some_and(|earlier| earlier.contains(&new) && earlier.last() != Some(&new));
             (!is_restored).then(|| variable.clone())
@@ -164,7 +165,9 @@ impl<'a> ComposeProject<'a> {
     /// and to earlier lines.
     fn add_env_files(&self, service: &Service, container: &mut ContainerSpec) {
         let inline = index_by_name(container.environment.variables().cloned());
-        let (mut earlier, mut seen, mut layers) = (Definitions::new(), HashSet::new(), Vec::new());
+        let mut earlier = Definitions::new();
+        let mut seen = HashSet::new();
+        let mut layers = Vec::new();
         for file in &service.env_files {
             let path = normalize_path(file.directory.join(self.interpolate(&file.path)));
             // Compose compares the paths as written, so it loads `./a` and `a` both.

@@ -77,7 +77,8 @@ pub(super) fn split_tag(image: &str) -> (&str, Option<&str>) {
 pub fn release(image: &str) -> Option<DeclaredReleases> {
     let (name, tag) = split_tag(image);
     let mut path = name.rsplit('/');
-    let (repository, owner) = (path.next()?, path.next()?);
+    let repository = path.next()?;
+    let owner = path.next()?;
     let (_, scheme) = VENDORS.into_iter().find(|(vendor, _)| *vendor == owner)?;
     // Apache and Bitnami also publish Spark, Flink and others, with versions of their own.
     if matches!(scheme, TagScheme::Kafka | TagScheme::KafkaLast)

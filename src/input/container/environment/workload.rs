@@ -29,7 +29,8 @@ pub(in crate::input::container) fn read_workload<'a>(
     neighbours: &dyn Neighbours,
 ) -> Vec<Part<'a>> {
     let links = pod_specs(root).into_iter().find_map(|pod| pod.get("enableServiceLinks")?.text());
-    let (mut specs, ordinary) = (Vec::new(), pod_items(root, "containers").count());
+    let mut specs = Vec::new();
+    let ordinary = pod_items(root, "containers").count();
     let name = root.metadata("name").and_then(Node::text).unwrap_or_default();
     for container in containers(root) {
         // A name that a template fills in is only a placeholder here.
@@ -140,7 +141,8 @@ fn resolve_value_from(item: &Node<'_>, workload: &Node<'_>, lookup: ResourceLook
 
 /// Replaces `$(NAME)` by an earlier variable, and `$$` by `$`.
 fn expand(template: &str, defined: &HashMap<String, String>) -> String {
-    let (mut text, mut rest) = (String::new(), template);
+    let mut text = String::new();
+    let mut rest = template;
     while let Some((before, after)) = rest.split_once('$') {
         text.push_str(before);
         if let Some(reference) = after.strip_prefix('(') {

@@ -35,7 +35,8 @@ pub(super) fn check_lost_continuation(search: &mut SyntaxSearch<'_>, entry: Entr
 pub(super) fn check_missing_continuation(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     let value = search.bytes(entry.value_span).trim_ascii_end();
     let Some(next) = entry_on_next_line(search, search.index) else { return };
-    let (ends, begins) = (value.ends_with(b","), next.key.starts_with(','));
+    let ends = value.ends_with(b",");
+    let begins = next.key.starts_with(',');
     if !(ends || begins) || value.is_empty() || is_separate_entry(search, next) {
         return;
     }
@@ -194,7 +195,8 @@ fn is_jaas_fragment(search: &SyntaxSearch<'_>, entry: Entry<'_>) -> bool {
         "clientSecret",
         "scope",
     ];
-    let (key, value) = (entry.key, entry.value.trim_end());
+    let key = entry.key;
+    let value = entry.value.trim_end();
     let has_option_form = entry.separator == Separator::Equals
         && (OPTIONS.contains(&key) || value.starts_with('"') || value.ends_with(';'));
     let is_module = key.ends_with("LoginModule") || key == "required" || key == ";";

@@ -19,7 +19,8 @@ pub(super) fn check_byte_order_mark(search: &mut SyntaxSearch<'_>, entry: Entry<
 /// Reports syntax from other formats: quoted keys, shell assignments, section headers, merge conflict markers
 /// and `==`.
 pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
-    let (key, value) = (entry.key, entry.value);
+    let key = entry.key;
+    let value = entry.value;
     let bare = matches!(entry.separator, Separator::Blank | Separator::None);
     if super::values::is_quoted(key) && key.len() > 2 {
         search.add(SyntaxKind::QuotedKey, entry.key_span);

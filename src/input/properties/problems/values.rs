@@ -50,7 +50,8 @@ pub(super) fn check_inline_comment(search: &mut SyntaxSearch<'_>, entry: Entry<'
     let detect_slashes = last_quotes.iter().all(|(_, last)| last.is_none()) && !value.contains(';');
     let mut open = [false; 2];
     // The start of the whitespace before the current character, and whether that whitespace starts the value.
-    let (mut whitespace_start, mut first) = (0, true);
+    let mut whitespace_start = 0;
+    let mut first = true;
     for (at, c) in value[..end].char_indices() {
         let rest = &value[at..end];
         let after_whitespace = first || whitespace_start < at;
@@ -69,7 +70,8 @@ pub(super) fn check_inline_comment(search: &mut SyntaxSearch<'_>, entry: Entry<'
             *open ^= *quote == c;
         }
         if !is_space_or_tab(c) {
-            (whitespace_start, first) = (at + c.len_utf8(), false);
+            whitespace_start = at + c.len_utf8();
+            first = false;
         }
     }
 }

@@ -65,7 +65,8 @@ impl Directory {
     }
 
     fn read(path: &Path, files: &Files) -> Self {
-        let (mut directory, mut manifests) = (Self::default(), Vec::new());
+        let mut directory = Self::default();
+        let mut manifests = Vec::new();
         for entry in
             files.list(path).iter().filter(|entry| entry.kind == FileKind::File && is_yaml(&entry.path))
         {

@@ -41,7 +41,9 @@ pub(crate) fn configured_module(path: &Path, files: &Files) -> Option<PathBuf> {
 
 /// Assembles the clients of a module in all of its environments.
 pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
-    let (mut clients, mut environments, mut borrowed) = (Vec::new(), Vec::new(), Vec::new());
+    let mut clients = Vec::new();
+    let mut environments = Vec::new();
+    let mut borrowed = Vec::new();
     let mut gaps = Vec::new();
     for path in manifests(module, files) {
         if has_syntax_error(&path, files) {
@@ -141,7 +143,8 @@ pub(super) fn unaccounted_clients(
     files: &Files,
 ) -> Vec<LayeredClient> {
     let clients = deployment.modules.iter().filter_map(|(&index, link)| {
-        let (container, module) = (as_application(&deployment.clients[index], index), &link.modules[0]);
+        let container = as_application(&deployment.clients[index], index);
+        let module = &link.modules[0];
         let mut clients = Some(environment_clients(&container)).filter(|clients| !clients.is_empty())?;
         let is_accounted = link.is_certain
             && is_followed(link, manifest, files)

@@ -80,7 +80,8 @@ pub(super) fn find_modules(container: &ModuleQuery<'_>, manifest: &Path, files: 
 
 /// Whether a text contains a name or an image by which a container is linked to `module`.
 pub(crate) fn may_name_module(text: &str, module: &Path, files: &Files) -> bool {
-    let (tree, text) = (ProjectTree::around(module, files), relaxed_name(text));
+    let tree = ProjectTree::around(module, files);
+    let text = relaxed_name(text);
     let index = files.cached(&tree.root, || ModuleNames::of(&tree, files));
     let mut names = index.names.iter().chain(&index.images);
     names.any(|(name, modules)| modules.iter().any(|one| one == module) && text.contains(&relaxed_name(name)))

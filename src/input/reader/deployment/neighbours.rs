@@ -112,8 +112,8 @@ impl Neighbours for DeploymentNeighbours<'_> {
     }
 
     fn companion(&self) -> Option<Companion> {
-        let (base, upper) =
-            (self.first_existing_file(&BASE_FILES)?, self.first_existing_file(&OVERRIDE_FILES));
+        let base = self.first_existing_file(&BASE_FILES)?;
+        let upper = self.first_existing_file(&OVERRIDE_FILES);
         if base == self.path {
             self.compose_file(&upper?).map(Companion::Override)
         } else if upper.as_deref() == Some(self.path) {

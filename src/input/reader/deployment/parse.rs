@@ -15,7 +15,8 @@ use crate::input::{
 /// Parses and caches the deployment in a file. Returns `None` if it is not a deployment file.
 pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> {
     files.cached(path, || {
-        let (source, inputs) = (scan(path, files)?, files.project().inputs(path));
+        let source = scan(path, files)?;
+        let inputs = files.project().inputs(path);
         if hocon::has_hocon_extension(path) && inputs.contains(InputKind::Hocon) {
             hocon::read(&source, files)
         } else if is_script(path) && inputs.contains(InputKind::Scripts) {

@@ -125,8 +125,8 @@ impl Activation {
     }
 
     fn add_launches(&mut self, module: &Module<'_>, file: &SourceFile, deployed: Option<&[Scenario]>) {
-        let (application, project) =
-            (Application::for_source_file(&file.path, module.files), module.files.project());
+        let application = Application::for_source_file(&file.path, module.files);
+        let project = module.files.project();
         let scenarios = deployed.or_else(|| Some(&application.as_ref()?.scenarios[..])).into_iter().flatten();
         let mut environments: Vec<_> =
             scenarios.map(|one| (one.environment.clone(), one.profile())).collect();
@@ -265,7 +265,8 @@ fn read_conditions(file: &SourceFile, annotation: &Annotation, is_exact: bool) -
         if &*annotation.name == "Profile" {
             return Some(vec![BeanCondition::Profile { expressions: names.join(","), is_exact }]);
         }
-        let (prefix, value) = (member("prefix")?, member("havingValue")?);
+        let prefix = member("prefix")?;
+        let value = member("havingValue")?;
         let matches_if_missing = (annotation.argument("matchIfMissing"))
             .is_some_and(|flag| matches!(flag.kind, ExprKind::Literal(LiteralValue::Boolean(true))));
         let conditions = names.iter().map(|name| BeanCondition::Property {

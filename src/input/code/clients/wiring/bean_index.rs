@@ -59,7 +59,8 @@ impl<'a> BeanIndex<'a> {
         activation: &'a Activation,
         launches: &'a [Launch],
     ) -> Self {
-        let (index, mut beans) = (Self { module, beans: Vec::new(), activation, launches }, Vec::new());
+        let index = Self { module, beans: Vec::new(), activation, launches };
+        let mut beans = Vec::new();
         for file in jvm_files_mentioning(module, "Bean") {
             let words = ["afka", "erFactory<", "ConfigCustomizer", "StreamsBuilder", "java.util.function"];
             let unit = file.source.contains_any(&words).then(|| file.unit()).flatten();
@@ -134,10 +135,8 @@ fn may_be_injection(at: &Location) -> bool {
         if before.is_some() { 0 } else { after.iter().take_while(|byte| is_word_byte(**byte)).count() };
     let rest = after[name_length..].trim_ascii_start();
     let line = at.source.whole_line(at.span.start);
-    let (start, end) = (
-        at.source.text(Span::new(line.start, at.span.start)),
-        at.source.text(Span::new(at.span.end, line.end)),
-    );
+    let start = at.source.text(Span::new(line.start, at.span.start));
+    let end = at.source.text(Span::new(at.span.end, line.end));
     let is_computed = rest.strip_prefix(b"=").is_some_and(|value| {
         value.trim_ascii_start().starts_with(b"new ")
             || before.is_none() && end.contains('(') && !end.contains("Bean")
@@ -165,7 +164,8 @@ impl<'a> Bean<'a> {
         owner: &ClassDef,
         function: &'a Function,
     ) -> Option<Self> {
-        let (annotation, body) = (function.modifiers.annotation(&["Bean"])?, function.body.as_ref()?);
+        let annotation = function.modifiers.annotation(&["Bean"])?;
+        let body = function.body.as_ref()?;
         let text = file.source.bytes();
         let name_of = |value: &Expr| match value.last_name().map(|name| &**name) {
             Some("DEFAULT_STREAMS_CONFIG_BEAN_NAME") => "defaultKafkaStreamsConfig".into(),

@@ -21,7 +21,8 @@ pub(super) fn customizer_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
 /// Whether a bean declares methods that take a factory, as an anonymous class does, and only calls `OBSERVERS` on it.
 fn only_observes(bean: &Bean<'_>) -> bool {
     let Some(body) = bean.function.body.as_ref().map(|body| body.span) else { return false };
-    let (source, text) = (&bean.file.source, bean.file.source.text(body));
+    let source = &bean.file.source;
+    let text = bean.file.source.text(body);
     let parameters =
         text.split("erFactory<").skip(1).filter_map(|rest| rest.split_once(')')?.0.rsplit_once("> "));
     let names: Vec<&str> = parameters.map(|(_, name)| name.trim()).collect();
@@ -80,7 +81,8 @@ fn map_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
 fn serializer_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
     let body = bean.function.body.as_ref()?;
     let [factory] = &returned_lambda(body)?.parameters[..] else { return None };
-    let (mut writes, mut listeners) = (Vec::new(), 0);
+    let mut writes = Vec::new();
+    let mut listeners = 0;
     for call in body.descendants() {
         let key = match as_call(call).map(|(method, _)| method.trim_end_matches("Supplier")) {
             Some("setKeySerializer") => "key.serializer",

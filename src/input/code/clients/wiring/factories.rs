@@ -99,7 +99,8 @@ struct Context<'a> {
 impl Wiring {
     /// Reads the wiring of a module. `clients` are those that its code constructs outside tests.
     pub(in super::super) fn of(index: &BeanIndex<'_>, clients: &[&CodeClient]) -> Self {
-        let (mut wiring, launches) = (Self::for_beans(index, clients), &index.activation.launches);
+        let mut wiring = Self::for_beans(index, clients);
+        let launches = &index.activation.launches;
         let variants: BTreeMap<_, _> =
             launches.iter().map(|launch| (launch.outcomes.clone(), launch)).collect();
         if !(2..=MAX_VARIANTS).contains(&variants.len()) {
@@ -213,7 +214,8 @@ impl Wiring {
                 "setTransactionManager",
                 "containerProperties.transactionManager",
             ]);
-        let (factories, templates) = (index.of_type(&PRODUCER_FACTORIES), index.of_type(&TEMPLATES));
+        let factories = index.of_type(&PRODUCER_FACTORIES);
+        let templates = index.of_type(&TEMPLATES);
         if factories.iter().any(|bean| bean.is_certain()) {
             self.replaced.push(Role::Producer);
             return Some(!cx.constructs(Role::Producer));
@@ -451,8 +453,8 @@ impl Context<'_> {
 
     /// Follows the container factory called `name` to its consumer factory.
     fn provider(&self, name: &str) -> Option<Provider> {
-        let (mut factories, containers) =
-            (self.index.of_type(&CONSUMER_FACTORIES), self.index.of_type(&CONTAINER_FACTORIES));
+        let mut factories = self.index.of_type(&CONSUMER_FACTORIES);
+        let containers = self.index.of_type(&CONTAINER_FACTORIES);
         let count_in = |bean: &Bean<'_>| {
             sorted_unique(
                 self.constructions(Role::Consumer).filter(|site| bean.contains(site)).map(|site| site.span),

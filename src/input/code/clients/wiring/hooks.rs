@@ -171,7 +171,8 @@ impl Hooks {
     fn add_customizers(&mut self, index: &BeanIndex<'_>, wiring: &Wiring) {
         let reason = "a customizer changes the factory";
         for (class, role, scope) in CUSTOMIZERS {
-            let (beans, mut mentions) = (index.of_type(&[class]), index.mentions(&[class]));
+            let beans = index.of_type(&[class]);
+            let mut mentions = index.mentions(&[class]);
             mentions.retain(|at| index.may_run(&next_word(at)));
             // Any other use of the type is an implementation, or code that applies it to another factory.
             let others = index

@@ -29,7 +29,8 @@ pub(super) struct AddedFile {
 
 impl AddedFile {
     pub(super) fn all(index: &BeanIndex<'_>) -> Vec<Self> {
-        let (module, mut all) = (index.module, Vec::new());
+        let module = index.module;
+        let mut all = Vec::new();
         let mut has_unread = index.has_any(&["PropertySources"]);
         for file in jvm_files_mentioning(module, "PropertySource") {
             for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
@@ -72,7 +73,8 @@ impl AddedFile {
         client: &LayeredClient,
         role: ClientKind,
     ) -> (Vec<LayerSetting>, Vec<String>) {
-        let (mut added, mut uncertain) = (Vec::new(), Vec::new());
+        let mut added = Vec::new();
+        let mut uncertain = Vec::new();
         for key in &self.keys {
             let own = self.settings.iter().rfind(|(reader, setting)| *reader == role && setting.key == *key);
             let own = own.and_then(|(_, setting)| Some((setting, setting.location()?)));

@@ -17,7 +17,8 @@ pub(super) fn whole_file(file: &SourceFile) -> Location {
 
 /// Returns a method from its name to the end of its body.
 pub(super) fn method_location(file: &SourceFile, function: &Function) -> Option<Location> {
-    let (text, body) = (file.source.bytes(), function.body.as_ref()?.span);
+    let text = file.source.bytes();
+    let body = function.body.as_ref()?.span;
     let headers = file.occurrences(&function.name).take_while(|at| *at < body.start);
     let start =
         headers.filter(|at| text[at + function.name.len()..].trim_ascii_start().starts_with(b"(")).last();

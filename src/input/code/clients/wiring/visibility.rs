@@ -213,7 +213,8 @@ fn may_use_messaging_beans(library: &Dependency) -> bool {
 /// Finds an unconditional bean of one of `classes` in a library, in a class that the application scans or imports. That
 /// class must also define the beans called `names`.
 pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[&str]) -> Option<Source> {
-    let (module, main) = (index.module, index.mentions(&APPLICATION[..1]).pop()?);
+    let module = index.module;
+    let main = index.mentions(&APPLICATION[..1]).pop()?;
     let own = &module
         .file(&main.source)?
         .unit()
