@@ -198,9 +198,10 @@ impl Detector {
         let mut evidence = Evidence::strongest(evidence);
         evidence.truncate(MAX_SIBLING_LINES);
         for item in &mut evidence {
-            (item.upper_bound, item.is_guess) = (None, false);
-            (item.says, item.note) =
-                (DeclaredRelease::Unclear, Some("which is in a sibling directory, not a parent".into()));
+            item.upper_bound = None;
+            item.is_guess = false;
+            item.says = DeclaredRelease::Unclear;
+            item.note = Some("which is in a sibling directory, not a parent".into());
         }
         let detected =
             (!evidence.is_empty()).then(|| Arc::new(Detected { says: DeclaredRelease::Unclear, evidence }));
@@ -229,8 +230,9 @@ impl Detector {
         if evidence.len() > MAX_RELEASES_PER_PROJECT {
             let note = format!("one of {} specified there", evidence.len());
             evidence.truncate(1);
-            (evidence[0].says, evidence[0].note, evidence[0].is_guess) =
-                (DeclaredRelease::Unclear, Some(note), false);
+            evidence[0].says = DeclaredRelease::Unclear;
+            evidence[0].note = Some(note);
+            evidence[0].is_guess = false;
         }
         Detected::of(evidence)
     }

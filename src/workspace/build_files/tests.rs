@@ -448,7 +448,8 @@ fn sibling_build_file_is_reported_but_not_applied() {
 #[test]
 fn the_nearest_build_file_wins() {
     let dependency = |version| format!("implementation 'org.apache.kafka:kafka-clients:{version}'");
-    let (near, far) = (dependency("3.0.0"), dependency("3.9.1"));
+    let near = dependency("3.0.0");
+    let far = dependency("3.9.1");
     assert_eq!(
         detect(&[("app/build.gradle", &near), ("build.gradle", &far)]),
         "app/build.gradle:1: kafka-clients is 3.0.0 → 3.0.0"

@@ -122,7 +122,10 @@ impl Git {
             // The format is `<mode> <type> <object> <size>\t<path>`.
             let (meta, path) = line.split_once('\t')?;
             let mut meta = meta.split_ascii_whitespace();
-            let (mode, kind, object, size) = (meta.next()?, meta.next()?, meta.next()?, meta.next()?);
+            let mode = meta.next()?;
+            let kind = meta.next()?;
+            let object = meta.next()?;
+            let size = meta.next()?;
             let small = size.parse::<u64>().is_ok_and(|size| size <= MAX_BLOB_BYTES);
             (kind == "blob" && small && filter(path)).then(|| Blob {
                 path: path.to_owned(),

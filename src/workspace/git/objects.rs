@@ -48,7 +48,8 @@ impl Objects {
             reply.read_line(&mut header)?;
             let size = header.trim_end().rsplit_once(" blob ").and_then(|(_, size)| size.parse().ok());
             let size = size.ok_or_else(|| io::Error::other(format!("object {id} is missing")))?;
-            let (mut bytes, mut content) = (Vec::new(), (&mut *reply).take(size));
+            let mut bytes = Vec::new();
+            let mut content = (&mut *reply).take(size);
             content.by_ref().take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes)?;
             io::copy(&mut content, &mut io::sink())?;
             reply.read_exact(&mut [0])?;

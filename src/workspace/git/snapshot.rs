@@ -142,7 +142,9 @@ impl Snapshot {
                 path = inside;
                 continue;
             };
-            let (mut node, mut hides_disk, mut names) = (&self.tree, false, relative.iter());
+            let mut node = &self.tree;
+            let mut hides_disk = false;
+            let mut names = relative.iter();
             while let Some(name) = names.next() {
                 let Some(child) = node.children.get(name) else {
                     return Location { path, node: None, hides_disk };

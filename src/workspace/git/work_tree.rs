@@ -99,7 +99,9 @@ impl WorkTree {
 
     fn open(root: PathBuf) -> Result<Self, GitError> {
         let others = run_git(&root, ["ls-files", "-z", "--others", "--directory"])?;
-        let (mut tracked, mut links, mut submodules) = (Vec::new(), Vec::new(), Vec::new());
+        let mut tracked = Vec::new();
+        let mut links = Vec::new();
+        let mut submodules = Vec::new();
         let mut unwatched = BTreeMap::new();
         // The format is `<tag> <mode> <object> <stage>\t<path>`.
         for line in fields(&run_git(&root, ["ls-files", "-z", "-v", "--stage"])?) {
@@ -114,7 +116,8 @@ impl WorkTree {
             }
             tracked.push(path);
         }
-        let (objects, untracked) = (Objects::new(&root, None), fields(&others).map(to_path).collect());
+        let objects = Objects::new(&root, None);
+        let untracked = fields(&others).map(to_path).collect();
         Ok(Self {
             git: Git { root },
             objects,
@@ -213,7 +216,9 @@ impl WorkTree {
         let mut changed = fields(&listing).map(to_path).chain(self.untracked.iter().cloned());
         let has_other_attributes = changed.any(|path| path.ends_with(".gitattributes"));
         let objects = Objects::new(self.git.top(), has_other_attributes.then_some(commit));
-        let (mut fields, mut added, mut restored) = (fields(&listing), HashSet::new(), Vec::new());
+        let mut fields = fields(&listing);
+        let mut added = HashSet::new();
+        let mut restored = Vec::new();
         // The format is `:<old mode> <mode> <old object> <object> <status>`, then one path, or two for a rename.
         while let (Some(header), Some(old)) = (fields.next(), fields.next().map(to_path)) {
             let [mode, _, id, _, status] = words(&header[1..]);
@@ -242,13 +247,15 @@ impl WorkTree {
 
     /// Restores a commit of a submodule at `old_root`, from where it has moved.
     fn restore_moved(&self, commit: &str, old_root: &Path, revision: &mut Revision) -> Result<(), GitError> {
-        let (objects, renames) = (Objects::new(self.git.top(), Some(commit)), self.revision(commit)?.renames);
+        let objects = Objects::new(self.git.top(), Some(commit));
+        let renames = self.revision(commit)?.renames;
         revision.replace(self.git.top().into(), Entry::Hidden);
         revision.files.mark_repository(old_root);
         let listing = run_git(self.git.top(), ["ls-tree", "-r", "-z", commit])?;
         for ([mode, _, id], path) in fields(&listing).filter_map(record) {
             if mode != SUBMODULE && !self.is_left_out(&path) {
-                let (old, current) = (normalize_path(old_root.join(&path)), self.absolute(&path));
+                let old = normalize_path(old_root.join(&path));
+                let current = self.absolute(&path);
                 revision.replace(old.clone(), stored(&objects, mode, id, &path, &old)?);
                 let current = renames.get(&current).cloned().unwrap_or(current);
                 revision.renames.extend(current.exists().then_some((old, current)));
@@ -292,7 +299,8 @@ impl WorkTree {
             };
             match in_place.or_else(moved) {
                 Some((path, old)) if old == staged || submodule.has_commit(old) => {
-                    let (old, old_root) = (submodule.commit_or_head(old), old_root.join(path));
+                    let old = submodule.commit_or_head(old);
+                    let old_root = old_root.join(path);
                     if old_root == root {
                         submodule.restore(old, revision)?;
                     } else {

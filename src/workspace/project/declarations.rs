@@ -76,7 +76,8 @@ impl Layer {
     ) -> Vec<Declaration> {
         let text = String::from_utf8_lossy(self.source.bytes());
         let text = text.trim_start_matches('\u{feff}');
-        let (source, mut assignments) = (Source::new("", text.into()), Vec::new());
+        let source = Source::new("", text.into());
+        let mut assignments = Vec::new();
         if let Ok(table) = DeTable::parse(text) {
             flatten(table.get_ref(), &Enclosure::default(), &source, &mut assignments);
         }
@@ -98,7 +99,8 @@ impl Layer {
             })
         };
         let has_comment = |line: usize| comment_at(&lines, line).is_some();
-        let (mut all, mut last_block) = (Vec::<Declaration>::new(), None);
+        let mut all = Vec::<Declaration>::new();
+        let mut last_block = None;
         for assignment in &assignments {
             let Some(kind) = assignment.kind() else { continue };
             let Assignment { key, lines, within, .. } = assignment;
@@ -110,7 +112,8 @@ impl Layer {
                 key[within.block.len()..].trim_start_matches('.'),
                 assignment.public_value()
             );
-            let (block, is_requirement) = (within.headers.first(), kind == DeclarationKind::Requirement);
+            let block = within.headers.first();
+            let is_requirement = kind == DeclarationKind::Requirement;
             match all.last_mut().filter(|last| {
                 block.is_some() && block == last_block && last.kind == kind && last.scope == within.scope
             }) {
@@ -222,7 +225,8 @@ fn comment_at(lines: &[&str], number: usize) -> Option<String> {
 }
 
 fn trailing_comment(line: &str) -> Option<&str> {
-    let (mut quote, mut chars) = (None, line.char_indices());
+    let mut quote = None;
+    let mut chars = line.char_indices();
     while let Some((at, c)) = chars.next() {
         match (quote, c) {
             (None, '#') => return Some(&line[at + 1..]),

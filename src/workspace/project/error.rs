@@ -26,7 +26,9 @@ impl ProjectError {
     /// Splits `place` into a file name and a position. A missing line or column defaults to 1.
     #[cfg(feature = "lsp")]
     pub(crate) fn location(&self) -> (&str, crate::base::source::Position) {
-        let (mut name, mut line, mut column) = (&*self.place, 1, 1);
+        let mut name = &*self.place;
+        let mut line = 1;
+        let mut column = 1;
         while let Some((rest, last)) = name.rsplit_once(':')
             && let Ok(number) = last.parse()
         {

@@ -176,7 +176,8 @@ impl Gate {
 
 /// Returns the JSON schema of `ackward.toml`, including the keys defined in this module.
 pub(crate) fn config_schema() -> schemars::Schema {
-    let (mut schema, gate) = (super::Config::schema(), schemars::schema_for!(Gate));
+    let mut schema = super::Config::schema();
+    let gate = schemars::schema_for!(Gate);
     for section in ["properties", "$defs"] {
         let added = gate.get(section).and_then(|added| added.as_object()).cloned().unwrap_or_default();
         schema

@@ -103,7 +103,8 @@ mod tests {
         let layer = &project.layers[0];
         for file in ["a/b.yml", "a/c/b.yml", "b.yml", "a.yml", "[a].yml", "a*b", "!a", "é/x", "{a}.yml", "x["]
         {
-            let (file, working_dir) = (project.here.join(file), &project.here);
+            let file = project.here.join(file);
+            let working_dir = &project.here;
             let matches = |block: &usize| layer.overrides[*block].matching(&file, working_dir).is_some();
             let expected: Vec<_> = (0..layer.overrides.len()).filter(matches).collect();
             assert_eq!(layer.overrides_for(&file, working_dir), expected, "{}", file.display());

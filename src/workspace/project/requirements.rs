@@ -119,9 +119,11 @@ impl Project {
         let Some(outer) = self.requiring_ancestor(file).map(|outer| outer.settings(file)) else { return };
         let toggle = |id: &str, applies| RuleToggle { rule: Sourced::default(id.into()), applies };
         if self.exclusion(file).is_some() {
-            (settings.select, settings.steps) = (Some(Vec::new()), vec![toggle("not-checked", false)]);
+            settings.select = Some(Vec::new());
+            settings.steps = vec![toggle("not-checked", false)];
         }
-        let (own, enabled) = (Selection::of(settings), Selection::of(&outer).rules);
+        let own = Selection::of(settings);
+        let enabled = Selection::of(&outer).rules;
         for rule in ["requirement-not-met", "requirement-not-proved"].into_iter().filter_map(rule) {
             if own.rules.contains(rule) != enabled.contains(rule) {
                 settings.steps.push(toggle(rule.id, enabled.contains(rule)));

@@ -41,7 +41,8 @@ impl PathSpeller {
 
     /// Replaces the first directory of `path` that leads into the project, or else the last that leads above it.
     fn through_root(&self, path: &Path) -> Option<PathBuf> {
-        let (known, steps) = (real_directories(&self.root), real_directories(path));
+        let known = real_directories(&self.root);
+        let steps = real_directories(path);
         let (root, real_root) = known.first()?;
         let inside = steps
             .iter()

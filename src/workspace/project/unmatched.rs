@@ -227,7 +227,8 @@ impl Layer {
 
 /// Whether two profiles differ only in case, by a suffix or by a typing error. Numbered siblings are distinct.
 fn resembles(name: &str, other: &str) -> bool {
-    let (name, other) = (name.to_lowercase(), other.to_lowercase());
+    let name = name.to_lowercase();
+    let other = other.to_lowercase();
     let letters = |text: &str| text.replace(char::is_numeric, "");
     name == other
         || name.len().min(other.len()) >= 3 && (name.starts_with(&other) || other.starts_with(&name))

@@ -200,7 +200,8 @@ fn parse_go_mod(text: &str) -> Vec<Dependency> {
     let (replaced, mut required): (Vec<_>, Vec<_>) = required.partition(|(is_replaced, _)| *is_replaced);
     for (_, dependency) in &mut required {
         if let Some((_, other)) = replaced.iter().find(|(_, other)| other.library == dependency.library) {
-            (dependency.requirement, dependency.line) = (other.requirement.clone(), other.line);
+            dependency.requirement = other.requirement.clone();
+            dependency.line = other.line;
         }
     }
     required.into_iter().map(|(_, dependency)| dependency).collect()

@@ -99,7 +99,9 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
         paths.extend(files.list(&requirements).iter().map(|entry| entry.path.clone()));
     }
     paths.extend(project_references::transitive_references(&paths, files));
-    let (mut declared, mut next, listed) = (Vec::new(), 0, paths.len());
+    let mut declared = Vec::new();
+    let mut next = 0;
+    let listed = paths.len();
     while let Some(path) = paths.get(next).cloned() {
         next += 1;
         let name = slash_path(path.strip_prefix(directory).unwrap_or(&path));

@@ -66,7 +66,9 @@ impl GradleProjects {
         files: &mut BuildFileCache,
     ) -> Option<Evidence> {
         let own = self.declarations(directory, top, files);
-        let (mut all, mut pending, mut seen) = (own.all.clone(), own.projects.clone(), HashSet::default());
+        let mut all = own.all.clone();
+        let mut pending = own.projects.clone();
+        let mut seen = HashSet::default();
         while let Some((project, outer)) = pending.pop().filter(|_| seen.len() < MAX_PROJECTS) {
             if !seen.insert((project.clone(), outer.is_runtime, outer.is_certain))
                 || !project.starts_with(top)

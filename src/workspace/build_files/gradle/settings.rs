@@ -49,7 +49,8 @@ impl SettingsScript<'_> {
         if !self.model.text.text().contains("versionCatalogs") {
             return Vec::new();
         }
-        let (mut entries, mut bundles) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut bundles = Vec::new();
         for statement in self.model.statements.iter() {
             let Some(catalog) = catalog_of(statement) else { continue };
             let Some(name) = self.literals(catalog).first().map(|own| own.0).or(catalog.identifiers().next())

@@ -135,7 +135,9 @@ impl GradleSources {
             || directory.ancestors().take_while(|parent| parent.starts_with(top) || *parent == directory);
         let root = parents()
             .find(|parent| GRADLE_SETTINGS.iter().any(|name| files.text(&parent.join(name)).is_some()));
-        let (mut variables, mut owners, mut aliases) = (Scripts::default(), Vec::new(), Vec::new());
+        let mut variables = Scripts::default();
+        let mut owners = Vec::new();
+        let mut aliases = Vec::new();
         for owner in parents() {
             let parsed_directory =
                 cache.0.entry(owner.to_owned()).or_insert_with(|| GradleDirectory::read(owner, files));

@@ -210,10 +210,12 @@ fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<E
 /// Finds the dependencies that may pull in kafka-clients, searching breadth first through the build's
 /// modules.
 fn find_candidates(root: &MavenProject, files: &Files) -> Vec<DependencyPath> {
-    let (mut found, mut seen) = (Vec::new(), HashSet::default());
+    let mut found = Vec::new();
+    let mut seen = HashSet::default();
     let mut pending = VecDeque::from([(root.clone(), Vec::new())]);
     while let Some((project, path)) = pending.pop_front() {
-        let (is_root, level) = (path.is_empty(), path.len() + 1);
+        let is_root = path.is_empty();
+        let level = path.len() + 1;
         let mut dependencies: Vec<_> =
             project.dependencies().filter(|(_, item)| is_root || item.is_exported).collect();
         // A variant of kafka-clients does not depend on the main artifact.

@@ -101,10 +101,8 @@ pub(super) fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
 /// Removes a key. If it has a line of its own with comments, that line becomes a comment too.
 pub(super) fn remove(table: &mut dyn TableLike, name: &str, is_on_own_line: bool) {
     if let Some((mut key, item)) = table.get_key_value_mut(name).filter(|_| is_on_own_line) {
-        let (above, value) = (
-            key.leaf_decor().prefix().and_then(RawString::as_str).unwrap_or_default().to_owned(),
-            item.to_string(),
-        );
+        let above = key.leaf_decor().prefix().and_then(RawString::as_str).unwrap_or_default().to_owned();
+        let value = item.to_string();
         if (above.contains('#') || value.contains('#')) && !value.contains('\n') {
             return key.leaf_decor_mut().set_prefix(above + "# ");
         }

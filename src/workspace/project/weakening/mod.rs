@@ -54,11 +54,13 @@ impl GovernedFile<'_> {
         if Selection::of(&old).rules.contains(Rule::of(FileRule::TransactionTimeoutDoesNotFit)) {
             found.extend(saved_inputs::weakenings((before.project, before.path), (self.project, self.path)));
         }
-        let (old_level, level) = (old.fail_on.value, new.fail_on.value);
+        let old_level = old.fail_on.value;
+        let level = new.fail_on.value;
         if old_level.min_severity().is_some_and(|old| level.min_severity().is_none_or(|new| new > old)) {
             found.push(format!("`fail-on` is `{}` instead of `{}`", level.name(), old_level.name()));
         }
-        let (old_preset, preset) = (old.preset.value, new.preset.value);
+        let old_preset = old.preset.value;
+        let preset = new.preset.value;
         if preset.edition < old_preset.edition {
             found.push(format!("the preset is {} instead of {}", preset.name, old_preset.name));
         }
@@ -84,7 +86,8 @@ impl GovernedFile<'_> {
     }
 
     fn dropped_demands(self, before: Self) -> Vec<String> {
-        let (current, mut dropped) = (self.requirements(true), Vec::new());
+        let current = self.requirements(true);
+        let mut dropped = Vec::new();
         for old in before.requirements(false) {
             for demand in Demand::all_of(&old) {
                 let kept: Vec<_> = current.iter().filter(|new| demand.follows_from(new)).collect();
@@ -174,8 +177,10 @@ impl<'a> Demand<'a> {
 
 /// Describes the rules that are disabled or less severe, except those that an older preset lacks.
 fn weaker_rules(old: &Settings, new: &Settings) -> impl Iterator<Item = String> + use<> {
-    let (before, now) = (Selection::of(old), Selection::of(new));
-    let (mut disabled, mut left_with_preset) = (before.rules, old.preset.value.set());
+    let before = Selection::of(old);
+    let now = Selection::of(new);
+    let mut disabled = before.rules;
+    let mut left_with_preset = old.preset.value.set();
     left_with_preset.remove(new.preset.value.set());
     disabled.remove(left_with_preset);
     disabled.remove(now.rules);

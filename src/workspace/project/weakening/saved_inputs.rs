@@ -25,7 +25,8 @@ struct Saved<'a> {
 /// Describes the saved inputs of a file that were removed, or changed so that more timeouts pass. Each revision is a
 /// project and the file's absolute path in it.
 pub(super) fn weakenings(before: (&Project, &Path), now: (&Project, &Path)) -> Vec<String> {
-    let (mut current, mut found) = (saved_for(now), Vec::new());
+    let mut current = saved_for(now);
+    let mut found = Vec::new();
     // A pipeline that still has the old name of a file is an error, so it lets nothing more pass.
     current.extend(saved_for((now.0, before.1)).into_iter().filter(|_| before.1 != now.1));
     for old in saved_for(before) {

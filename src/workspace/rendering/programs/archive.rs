@@ -14,7 +14,8 @@ const MAX_DEPTH: usize = 8;
 
 /// Returns the templates in a package of a chart that was rendered.
 pub(crate) fn packaged_templates(package: &Path, file_system: &dyn FileSystem) -> Vec<String> {
-    let (mut templates, bytes) = (Vec::new(), file_system.read(package).unwrap_or_default());
+    let mut templates = Vec::new();
+    let bytes = file_system.read(package).unwrap_or_default();
     // A package that cannot be unpacked has already failed the render.
     let _ = edit_texts(package, &bytes, 0, &mut ((MAX_INPUT_MIB as u64) << 20), &mut |path, text| {
         templates
@@ -41,7 +42,8 @@ pub(super) fn edit_texts(
     if *budget == 0 || depth == MAX_DEPTH {
         return Err(io::ErrorKind::FileTooLarge.into());
     }
-    let (mut files, mut is_changed) = (Vec::new(), false);
+    let mut files = Vec::new();
+    let mut is_changed = false;
     for entry in tar::Archive::new(unpacked.as_slice()).entries()? {
         let mut entry = entry?;
         let kind = entry.header().entry_type();
@@ -50,7 +52,8 @@ pub(super) fn edit_texts(
         } else if kind.is_dir() || kind.is_pax_global_extensions() {
             continue;
         }
-        let (name, mut contents) = (entry.path()?.into_owned(), Vec::new());
+        let name = entry.path()?.into_owned();
+        let mut contents = Vec::new();
         entry.read_to_end(&mut contents)?;
         let edited = edit_texts(&name, &contents, depth + 1, budget, edit)?;
         is_changed |= edited.is_some();

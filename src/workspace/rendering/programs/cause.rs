@@ -25,7 +25,8 @@ pub(super) fn describe(errors: &str, staged: &Staged<'_>, scratch: &Path, direct
     }
     let mut message = error_message(errors);
     for (levels, path) in directory.ancestors().take_while(|path| path.starts_with(scratch)).enumerate() {
-        let (path, relative) = (path.display().to_string(), "../".repeat(levels));
+        let path = path.display().to_string();
+        let relative = "../".repeat(levels);
         message = message.replace(&format!("{path}{MAIN_SEPARATOR}"), &relative);
         for end in ['\'', '"', ':', ' '] {
             message = message.replace(&format!("{path}{end}"), &format!("{relative}.{end}"));
@@ -128,14 +129,16 @@ fn private_values<'a>(file: &'a InputFile<'_>) -> Vec<&'a str> {
         return Vec::new();
     }
     let is_template = file.path.iter().any(|part| part == "templates") && file.text().contains("{{");
-    let (mut values, mut follows_secret) = (Vec::new(), false);
+    let mut values = Vec::new();
+    let mut follows_secret = false;
     let is_binary = file.text().is_empty() && file.bytes.contains(&0);
     for line in file.bytes.utf8_chunks().take_while(|_| !is_binary).flat_map(|chunk| chunk.valid().lines()) {
         let line = line.split(" #").next().unwrap_or(line);
         let mut announces_secret = false;
         for piece in line.split([',', '{', '}', '[', ']']).chain([line]) {
             let (key, value) = piece.split_once([':', '=']).unwrap_or(("", piece));
-            let (key, value) = (trim(key), trim(value));
+            let key = trim(key);
+            let value = trim(value);
             let is_secret = is_secret_key(key)
                 || (follows_secret || announces_secret) && !is_template && matches!(key, "" | "value");
             announces_secret |= is_secret && value.len() <= 2 || key == "name" && is_secret_key(value);

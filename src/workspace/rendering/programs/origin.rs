@@ -46,7 +46,8 @@ pub(super) fn trace(
         Reverse(words_before(staged.files[*file].text(), range.start).intersection(&words).count())
     });
     let (file, range) = candidates.into_iter().take(MAX_PROBES).find(|(file, range)| {
-        let (mut probe, mut changed) = (staged.clone(), staged.files[*file].text().to_owned());
+        let mut probe = staged.clone();
+        let mut changed = staged.files[*file].text().to_owned();
         changed.replace_range(range.clone(), &marked);
         probe.files[*file].bytes = changed.into_bytes().into();
         render(&probe).is_some_and(|output| {
@@ -116,7 +117,8 @@ fn key_start(text: &str, offset: usize) -> usize {
 fn words_before(text: &str, offset: usize) -> HashSet<String> {
     const MAX_KEY_CHARS: usize = 200;
     let start = key_start(text, offset);
-    let (mut spaced, mut follows_lowercase) = (String::new(), false);
+    let mut spaced = String::new();
+    let mut follows_lowercase = false;
     for char in text[start..offset].chars().take(MAX_KEY_CHARS) {
         if follows_lowercase && char.is_uppercase() {
             spaced.push(' ');

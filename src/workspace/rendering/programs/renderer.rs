@@ -138,7 +138,8 @@ fn edit_templates<'a>(
             && !path.ancestors().any(|above| above.ends_with("templates/tests"));
         if may_be_template { edit(path, text) } else { None }
     };
-    let (mut copy, mut budget) = (staged.clone(), (MAX_INPUT_MIB as u64) << 20);
+    let mut copy = staged.clone();
+    let mut budget = (MAX_INPUT_MIB as u64) << 20;
     for file in copy.files.iter_mut().filter(|_| staged.unit.tool == Tool::Helm) {
         let edited =
             archive::edit_texts(file.path, &file.bytes, 0, &mut budget, &mut edit).map_err(|error| {

@@ -64,7 +64,9 @@ impl<'a> Staged<'a> {
                 .collect(),
             Tool::Kustomize => vec![(PathBuf::new(), PathBuf::new())],
         };
-        let (mut files, mut seen, mut size) = (Vec::new(), HashSet::new(), 0);
+        let mut files = Vec::new();
+        let mut seen = HashSet::new();
+        let mut size = 0;
         for path in
             inputs.iter().chain(&unit.values).chain([&unit.manifest]).filter(|path| seen.insert(*path))
         {
