@@ -79,7 +79,8 @@ pub(crate) fn apply_and_list<'a, 'f>(
     level: FixLevel,
     source: impl Fn(FileId) -> &'a Source,
 ) -> (Round, Vec<&'f Finding>) {
-    let (mut round, mut fixed) = (Round::default(), Vec::new());
+    let mut round = Round::default();
+    let mut fixed = Vec::new();
     let mut accepted: BTreeMap<FileId, DisjointEdits> = BTreeMap::new();
     let mut offered: Vec<(&Finding, &Fix)> = findings
         .iter()

@@ -17,7 +17,8 @@ impl References {
         let bytes = if is_source_code(source.file_name()) { &[] } else { source.bytes() };
         let mut offsets: HashMap<String, Vec<usize>> = HashMap::new();
         for range in placeholder::name_ranges(bytes) {
-            let (at, name) = (range.start, &bytes[range]);
+            let at = range.start;
+            let name = &bytes[range];
             if !bytes[source.whole_line(at).start..].trim_ascii_start().starts_with(b"#") {
                 offsets.entry(relaxed_name(&String::from_utf8_lossy(name))).or_default().push(at);
             }

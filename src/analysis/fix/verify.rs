@@ -43,7 +43,8 @@ pub(crate) fn verify_fixes(
     findings: &[Finding],
     level: FixLevel,
 ) -> Result<(), SideEffect> {
-    let (mut edits, mut reported) = (Vec::new(), Vec::new());
+    let mut edits = Vec::new();
+    let mut reported = Vec::new();
     for finding in findings {
         if let Some(fix) = finding.fix.as_ref().filter(|fix| level.includes(fix)) {
             edits.extend(fix.edits.iter().filter(|edit| edit.file == file));
@@ -79,7 +80,8 @@ pub(crate) fn verify_comments(
     after: &Document,
     edits: &[&Edit],
 ) -> Result<(), SideEffect> {
-    let (old, name) = (before.source(), before.source().file_name());
+    let old = before.source();
+    let name = before.source().file_name();
     let is_yaml = is_yaml(name.as_ref()) || name == "Kustomization" || yaml::looks_like_yaml(old.bytes());
     if is_yaml && !yaml::has_same_values(old, after.source()) {
         return Err(SideEffect::CommentInValue);

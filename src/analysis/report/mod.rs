@@ -186,7 +186,8 @@ impl Report {
 
     /// Keeps the first `max` findings of each rule and severity in each file; returns how many were dropped.
     pub fn cap_findings(&mut self, max: usize) -> usize {
-        let (total, mut counts) = (self.findings.len(), HashMap::new());
+        let total = self.findings.len();
+        let mut counts = HashMap::new();
         self.findings.retain(|finding| {
             let count = counts.entry((finding.file, finding.rule, finding.severity)).or_insert(0);
             *count += 1;

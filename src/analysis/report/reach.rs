@@ -64,7 +64,8 @@ impl Causes {
 impl Reach {
     /// Computes the scope of a finding that affects `clients`.
     pub(crate) fn of<'a>(clients: impl Iterator<Item = &'a Document>) -> Self {
-        let (mut reach, mut needs_profile) = (Self::default(), true);
+        let mut reach = Self::default();
+        let mut needs_profile = true;
         for document in clients {
             needs_profile &= document.profile(None).is_some();
             reach

@@ -122,7 +122,8 @@ impl Secrets {
         if found.is_empty() {
             return Cow::Borrowed(message);
         }
-        let (mut scrubbed, mut from) = (String::new(), 0);
+        let mut scrubbed = String::new();
+        let mut from = 0;
         for part in found {
             scrubbed.push_str(&message[from..part.start]);
             scrubbed.push_str(HIDDEN);
@@ -178,7 +179,8 @@ impl Secrets {
     /// Marks the continuation lines of a multi-line secret, such as a pasted PEM key, which the parser reads
     /// as further keys.
     fn scan_stray_lines(&mut self, document: &Document) {
-        let (mut follows_secret, mut is_unfinished) = (false, false);
+        let mut follows_secret = false;
+        let mut is_unfinished = false;
         for entry in document.entries() {
             let is_known = || KeyId::named_in_any_family(entry.key).next().is_some();
             let is_setting = || {

@@ -289,10 +289,8 @@ impl ListedClient {
     /// Words a known answer, as in `idempotent` or `not manual-commit as written`.
     pub(crate) fn describe_guarantee(&self, guarantee: DeliveryGuarantee) -> String {
         let [proved, written] = self.answers(guarantee);
-        let (not, scope) = (
-            if written == Some(false) { "not " } else { "" },
-            if proved.is_none() { " as written" } else { "" },
-        );
+        let not = if written == Some(false) { "not " } else { "" };
+        let scope = if proved.is_none() { " as written" } else { "" };
         format!("{not}{}{scope}", guarantee.name())
     }
 
@@ -369,7 +367,8 @@ impl<'a> ResolvablePart<'a> {
 
     /// Returns the key of one of the part's clients, or of the whole part if its role is unknown.
     pub(super) fn key(&self, client: Option<&ResolvedClient<'_>>) -> ClientKey {
-        let (path, part) = (self.path.to_owned(), self.index);
+        let path = self.path.to_owned();
+        let part = self.index;
         match client.filter(|_| !self.has_unknown_role()) {
             Some(client) => ClientKey::Read {
                 path,
@@ -411,7 +410,8 @@ impl<'a> ResolvablePart<'a> {
     }
 
     fn listed_clients(&self) -> Vec<ListedClient> {
-        let (document, evidence) = (self.input.document, policy::client_evidence_level(&self.input));
+        let document = self.input.document;
+        let evidence = policy::client_evidence_level(&self.input);
         if self.has_unknown_role() {
             let client = ListedClient::unresolved(
                 document,
@@ -423,8 +423,9 @@ impl<'a> ResolvablePart<'a> {
         }
         let mut listed: Vec<ListedClient> = Vec::new();
         self.for_each_client(|config, client| {
-            let (role, version, as_written) =
-                (client.effective.role, client.effective.version, config.as_written());
+            let role = client.effective.role;
+            let version = client.effective.version;
+            let as_written = config.as_written();
             let written = as_written.as_ref().and_then(|config| config.resolve_client(client.inner, version));
             let mut new = ListedClient::new(document, self.client_span(role), evidence);
             new.inner = client.inner.map(|inner| inner.qualified_name());
@@ -465,7 +466,8 @@ impl<'a> ResolvablePart<'a> {
             new.group = group.map(Setting::display_value);
             (new.needs_window, new.transaction_timeout) =
                 written.as_ref().map_or_else(|| transaction_facts(client), transaction_facts);
-            (new.role, new.releases) = (Some(role), VersionSet::one(client.effective.version));
+            new.role = Some(role);
+            new.releases = VersionSet::one(client.effective.version);
             listed.extend(Some(new).filter(|new| !new.guarantees.is_empty()));
         });
         if listed.is_empty() && self.input.is_scala {

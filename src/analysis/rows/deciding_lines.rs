@@ -61,7 +61,8 @@ pub(crate) struct WeakLine {
 impl DecidingLines {
     /// Collects the lines of `client`. `written` is the same client without its outside sources.
     pub(super) fn of(client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) -> Self {
-        let (effective, layered) = (&client.effective, client.document.client());
+        let effective = &client.effective;
+        let layered = client.document.client();
         let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys);
         let prefix = section_prefix(client.document, effective);
         let is_plain = client.inner.is_none() && layered.is_none_or(|own| own.call.is_none());
@@ -173,7 +174,8 @@ pub(super) fn id_entries<'a>(client: &'a ResolvedClient<'_>) -> impl Iterator<It
 /// Returns an entry's key, with its value only if that is a number or one of Kafka's words. Any other text may be a secret.
 fn quote(key: &str, entry: Entry<'_>) -> String {
     const WORDS: &str = "all exactly_once exactly_once_beta exactly_once_v2 false read_committed true";
-    let (name, value) = (display_key(entry.raw_key()), entry.value.trim());
+    let name = display_key(entry.raw_key());
+    let value = entry.value.trim();
     let is_number = key != key::TRANSACTIONAL_ID.name() && value.parse::<i32>().is_ok();
     if is_number || WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(value)) {
         return format!("{name}={value}");

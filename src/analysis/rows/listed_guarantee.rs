@@ -104,7 +104,9 @@ impl ListedGuarantee {
         let written = (self.written.is_some() || other.written.is_some()).then(|| merged(Self::as_written));
         let own = (self.own.is_some() || other.own.is_some()).then(|| merged(Self::without_overrides));
         self.merge_answer(other, scope);
-        (self.written, self.own, self.visible) = (written, own, weak.map(Box::new));
+        self.written = written;
+        self.own = own;
+        self.visible = weak.map(Box::new);
     }
 
     fn merge_answer(&mut self, mut other: Self, scope: &str) {
@@ -133,8 +135,8 @@ impl ListedGuarantee {
         client: &ResolvedClient<'_>,
         written: Option<&ResolvedClient<'_>>,
     ) {
-        let (holds, release) =
-            (client.guarantee_status(self.guarantee).holds, VersionSet::one(client.effective.version));
+        let holds = client.guarantee_status(self.guarantee).holds;
+        let release = VersionSet::one(client.effective.version);
         if holds == Some(false) {
             self.lacking_on = self.lacking_on.union(release);
         }

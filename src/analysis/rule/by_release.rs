@@ -9,7 +9,8 @@ pub(super) fn merge_texts<'a>(
     texts: impl IntoIterator<Item = (VersionSet, Option<&'a str>)>,
 ) -> Option<String> {
     let mut variants: Vec<(VersionSet, &str)> = Vec::new();
-    let (mut checked, mut any_missing) = (VersionSet::NONE, false);
+    let mut checked = VersionSet::NONE;
+    let mut any_missing = false;
     for (clients, text) in texts {
         checked = checked.union(clients);
         let Some(text) = text else {
@@ -66,7 +67,8 @@ pub(super) fn merge_texts<'a>(
             format!("{middle} ({})", format_ranges(*releases, checked))
         }
     });
-    let (begin, end) = (&first[..before], &first[first.len() - after..]);
+    let begin = &first[..before];
+    let end = &first[first.len() - after..];
     Some(format!("{begin}{}{end}", named.collect::<Vec<_>>().join(separator)))
 }
 

@@ -54,7 +54,8 @@ pub(crate) fn check_file(target: &CheckTarget<'_>, options: &Options) -> Vec<Vio
 
 /// Merges identical findings from several clients of a file, keeping the most severe.
 pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Vec<Finding> {
-    let (mut findings, mut positions) = (Vec::<Finding>::new(), HashMap::new());
+    let mut findings = Vec::<Finding>::new();
+    let mut positions = HashMap::new();
     for Violation { finding, client, .. } in violations {
         let Some(part) = document.parts().get(client) else {
             findings.push(finding);
@@ -77,7 +78,8 @@ pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Ve
 /// Adds the client's profile to the message.
 pub(crate) fn with_profile_suffix(mut finding: Finding, client: &Document) -> Finding {
     if let Some(profile) = client.profile(None) {
-        let (message, profile) = (finding.message, profile.escape_debug());
+        let message = finding.message;
+        let profile = profile.escape_debug();
         finding.message = if message.ends_with('?') {
             format!("{message} (under profile {profile})")
         } else {
@@ -94,7 +96,8 @@ pub(crate) fn check_against_broker(
     broker: &Document,
     options: &Options,
 ) -> Vec<Violation> {
-    let (alone, mut all) = (check_client(client, options), check_with_brokers(client, &[broker], options));
+    let alone = check_client(client, options);
+    let mut all = check_with_brokers(client, &[broker], options);
     all.retain(|violation| alone.iter().all(|known| known.finding.rule != violation.finding.rule));
     let path = broker.source().name();
     for Violation { finding, .. } in &mut all {
@@ -108,7 +111,8 @@ pub(crate) fn check_against_broker(
 /// Checks a client against the settings of `brokers`. Broker settings supplied by the user are used instead,
 /// if there are any.
 fn check_with_brokers(client: &CheckTarget<'_>, brokers: &[&Document], options: &Options) -> Vec<Violation> {
-    let (document, alone) = (client.file.document, check_client(client, options));
+    let document = client.file.document;
+    let alone = check_client(client, options);
     if brokers.is_empty() || options.facts != *BrokerFacts::NONE {
         return alone;
     }
@@ -131,7 +135,8 @@ fn add_value_origin(finding: &mut Finding, document: &Document) {
         let via = document.entry_at(span.start)?.setting()?.location()?.via.as_ref()?;
         document.source_map()?.global_span(&via.source, via.span)
     });
-    let (file, message) = (finding.file, "the value comes from here");
+    let file = finding.file;
+    let message = "the value comes from here";
     finding.related.extend(definition.map(|span| Related { file, span, message: message.into() }));
     finding.span = finding.span.or_else(|| document.client()?.site);
 }

@@ -211,10 +211,8 @@ mod tests {
 
     #[test]
     fn moved_and_removed_classes_are_explained() {
-        let (old, new) = (
-            "org.apache.kafka.common.security.oauthbearer.secured.",
-            "org.apache.kafka.common.security.oauthbearer.",
-        );
+        let old = "org.apache.kafka.common.security.oauthbearer.secured.";
+        let new = "org.apache.kafka.common.security.oauthbearer.";
         let [old, new] = [old, new].map(|package| format!("{package}OAuthBearerLoginCallbackHandler"));
         let [early, between, latest] = [release!("3.1.0"), release!("3.9.1"), release!("4.4.0")];
         let explain = |name: &str, version, checked: &[Version]| {

@@ -55,7 +55,8 @@ pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<V
 /// Reports the settings of a template that disable idempotence in some of the files that it renders.
 fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let document = target.file.document;
-    let (mut checked, mut violations) = (HashSet::new(), Vec::new());
+    let mut checked = HashSet::new();
+    let mut violations = Vec::new();
     let entries = branch_dependent_entries(document).into_iter();
     let entries = entries.filter(|entry| {
         DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.value))
@@ -95,7 +96,8 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
 /// Checks a client against releases that all belong to one client library.
 fn check_family(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
-    let (document, clients) = (input.document, target.releases);
+    let document = input.document;
+    let clients = target.releases;
     if input.role.client().is_none() && !options.complete && is_blank(document) {
         return Vec::new();
     }
@@ -145,7 +147,9 @@ fn is_java(releases: VersionSet) -> bool {
 /// Runs the enabled rules for each role and release. For non-Java clients, the rules' keys are translated to
 /// the library's names.
 fn check_roles(check: &mut FileContext<'_>) {
-    let (file, clients, options) = (check.file, check.clients, check.options);
+    let file = check.file;
+    let clients = check.clients;
+    let options = check.options;
     for settings in &file.views {
         let candidates =
             if is_java(clients) { triggered_rules(file, settings) } else { family_checks::shared_rules() };

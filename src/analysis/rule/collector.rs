@@ -318,8 +318,11 @@ fn was_error(rule: &Rule, grade: Grade, clients: VersionSet) -> bool {
 fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered)>) {
     if let [(_, texts)] = &mut messages[..] {
         let Rendered { message, label, help, related, fix } = std::mem::take(texts);
-        (finding.message, finding.label, finding.help) = (message, label, help);
-        (finding.related, finding.fix) = (related, fix);
+        finding.message = message;
+        finding.label = label;
+        finding.help = help;
+        finding.related = related;
+        finding.fix = fix;
         return;
     }
     let text = |field: fn(&Rendered) -> Option<&str>| {

@@ -62,7 +62,8 @@ fn warn(id: &str, keys: &[KeyId], details: Details, cx: &ClientContext<'_>, chec
 
 /// Reports possible reordering. If idempotence is off by default, enabling retries is enough to cause it.
 fn check_reordering(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
-    let (effective, in_flight) = (cx.own.effective, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
+    let effective = cx.own.effective;
+    let in_flight = key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
     let guarantees = effective.guarantees;
     let can_reorder =
         guarantees.ordered == Some(false) && guarantees.acknowledged_by != Some(Acknowledged::Nobody);
@@ -94,7 +95,8 @@ fn check_unused_credentials(cx: &ClientContext<'_>, check: &mut FileContext<'_>)
 }
 
 fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
-    let (file, effective) = (cx.own.file, cx.own.effective);
+    let file = cx.own.file;
+    let effective = cx.own.effective;
     let only_client = file.role.client().filter(|client| *client != Client::Admin);
     for setting in &effective.settings {
         let Some(entry) = setting.entry().map(|index| file.document.entry(index)) else { continue };
@@ -125,7 +127,8 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
 
 /// Reports a property that is set twice, either under the same name or through an alias.
 pub(super) fn check_duplicates(check: &mut FileContext<'_>) {
-    let (file, mut seen) = (check.file, HashMap::new());
+    let file = check.file;
+    let mut seen = HashMap::new();
     for entry in file.document.entries() {
         // Several `debug` entries add up.
         let key = KeyId::named_in(file.document.family(), entry.key).filter(|key| *key != property::DEBUG);

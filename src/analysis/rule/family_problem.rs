@@ -37,7 +37,8 @@ pub(super) fn report_problem(
     cx: &ClientContext<'_>,
     check: &mut FileContext<'_>,
 ) {
-    let (file, effective) = (cx.own.file, cx.own.effective);
+    let file = cx.own.file;
+    let effective = cx.own.effective;
     let Some(rule) = rule_for(problem, effective.version).filter(|rule| check.options.is_enabled(rule))
     else {
         return;
@@ -76,7 +77,8 @@ fn problem_details(
     entry: Option<Entry<'_>>,
     cx: &ClientContext<'_>,
 ) -> Details {
-    let (definition, effective) = (setting.definition, cx.own.effective);
+    let definition = setting.definition;
+    let effective = cx.own.effective;
     let name = |key: KeyId| cx.key_name(KeyRef::Own(key)).unwrap_or_default().to_owned();
     let value = |key: KeyId| {
         effective.setting(key).map(|one| display_value(key.name(), &one.display_value())).unwrap_or_default()

@@ -130,8 +130,9 @@ impl FindingBuilder<'_, '_> {
 
 impl Drop for FindingBuilder<'_, '_> {
     fn drop(&mut self) {
-        let (rule, location, details) =
-            (self.rule, std::mem::take(&mut self.location), std::mem::take(&mut self.details));
+        let rule = self.rule;
+        let location = std::mem::take(&mut self.location);
+        let details = std::mem::take(&mut self.details);
         self.cx.with_releases(self.releases, |cx| cx.add_finding(rule, location, || details));
     }
 }

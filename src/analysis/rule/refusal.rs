@@ -309,7 +309,8 @@ fn diagnose_default_mechanism(details: &mut Details, cx: &ClientContext<'_>) -> 
 
 /// Selects the message variant that describes how an `isolation.level` differs from the suggested value.
 fn diagnose_isolation_level(text: &str, details: &Details) -> Option<Variant> {
-    let (text, meant) = (java_trim(text), details.argument(Argument::Meant)?);
+    let text = java_trim(text);
+    let meant = details.argument(Argument::Meant)?;
     let variant = if text.contains('-') { Variant::Hyphen } else { Variant::UpperCase };
     text.replace('-', "_").eq_ignore_ascii_case(meant).then_some(variant)
 }

@@ -150,7 +150,8 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
     };
     let settings_from =
         |by_worker| keys.iter().filter_map(|key| describe(key, by_worker)).collect::<Vec<String>>();
-    let (from_framework, from_worker) = (settings_from(false), settings_from(true));
+    let from_framework = settings_from(false);
+    let from_worker = settings_from(true);
     let from_framework = (!from_framework.is_empty())
         .then(|| format!("{framework} itself sets {}", join_and(&from_framework)));
     let from_worker =

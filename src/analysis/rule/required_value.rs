@@ -101,8 +101,8 @@ impl ValueConstraint {
         let mut status = producer.status_for_key(key::TRANSACTIONAL_ID, holds);
         // Otherwise the reason is a failure to start.
         if status.holds == holds {
-            (status.entry, status.because) =
-                (entry.map(|entry| entry.index), format!("{PROCESSING_GUARANTEE}{state}"));
+            status.entry = entry.map(|entry| entry.index);
+            status.because = format!("{PROCESSING_GUARANTEE}{state}");
         }
         status
     }

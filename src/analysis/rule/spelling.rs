@@ -44,7 +44,8 @@ pub(super) fn respell_for_client(rendered: &mut Rendered, cx: &ClientContext<'_>
 /// Replaces Java key names with those of the client's family, in the message as well as in the help and fix
 /// title.
 fn respell_for_family(rendered: &mut Rendered, cx: &ClientContext<'_>) {
-    let (document, family) = (cx.own.file.document, cx.own.effective.version.family());
+    let document = cx.own.file.document;
+    let family = cx.own.effective.version.family();
     let spelling = |name: &str| {
         let native = KeyId::named_in(family, name);
         let key = KeyRef::Own(native.or_else(|| KeyId::named(name)?.counterpart(family))?);

@@ -41,7 +41,8 @@ pub(crate) fn add_with_demands(
         by_line.extend(items.map(|item| (line, (entry, item))));
     }
     let changes = group_by_key(by_line).into_iter().filter_map(|(line, found)| {
-        let (entry, rules) = (found[0].0, sorted_unique(found.iter().map(|(_, rule)| rule.as_str())));
+        let entry = found[0].0;
+        let rules = sorted_unique(found.iter().map(|(_, rule)| rule.as_str()));
         if let (Some(line), None) = (line, entry) {
             return comment_above(document.source(), line, &format_directive("ignore", &rules, &reason));
         }

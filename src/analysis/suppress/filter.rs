@@ -104,7 +104,8 @@ pub(crate) fn silence_except(
 }
 
 fn split(findings: Vec<Finding>, mut index: DirectiveIndex<'_>) -> (Vec<Finding>, Vec<Suppressed>) {
-    let (mut reported, mut suppressed) = (Vec::new(), Vec::new());
+    let mut reported = Vec::new();
+    let mut suppressed = Vec::new();
     for finding in findings {
         match index.match_finding(&finding) {
             Some(directive) => {

@@ -59,13 +59,16 @@ impl Audience {
 
     /// Returns the sentences of `text` that concern a client, without their tags.
     pub(crate) fn select(&self, text: &str) -> String {
-        let (mut selected, mut rest, mut applies) = (Vec::new(), text, true);
+        let mut selected = Vec::new();
+        let mut rest = text;
+        let mut applies = true;
         loop {
             let next = ["[for ", "[unless "].iter().filter_map(|tag| rest.find(tag)).min();
             let (sentences, tagged) = rest.split_at(next.unwrap_or(rest.len()));
             selected.extend(Some(sentences.trim()).filter(|sentences| applies && !sentences.is_empty()));
             let Some((tag, after)) = tagged.split_once(']') else { return selected.join(" ") };
-            (applies, rest) = (self.matches_tag(tag), after);
+            applies = self.matches_tag(tag);
+            rest = after;
         }
     }
 

@@ -25,7 +25,8 @@ impl ErrorCode {
 
     /// Finds the error code that `text` refers to by number, name or message.
     pub(crate) fn find(text: &str) -> Option<&'static Self> {
-        let (names, normalized) = (error_names(text), normalize(text));
+        let names = error_names(text);
+        let normalized = normalize(text);
         Self::find_by_number(text).or_else(|| {
             Self::all().iter().find(|code| {
                 code.names().any(|name| names.contains(&stem(name)))

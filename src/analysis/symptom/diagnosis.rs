@@ -89,7 +89,8 @@ fn match_errors(text: &str) -> Vec<Diagnosis> {
         text.lines().map(str::trim).filter(|line| !(line.starts_with("at ") && line.contains('('))).collect();
     let joined = lines.join(" ");
     let matcher = Matcher::for_text(&joined);
-    let (mut found, mut depth) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut depth = 0;
     for line in lines {
         depth = if line.starts_with("Caused by") { depth + 1 } else { 0 };
         found.extend(matcher.best_match(line, depth));
@@ -115,7 +116,8 @@ struct Matcher {
 
 impl Matcher {
     fn for_text(text: &str) -> Self {
-        let (normalized, names) = (normalize(text), error_names(text));
+        let normalized = normalize(text);
+        let names = error_names(text);
         let mut matcher = Self { messages: Vec::new(), names: Vec::new() };
         for symptom in symptoms() {
             let patterns = symptom
@@ -131,7 +133,8 @@ impl Matcher {
     }
 
     fn best_match(&self, line: &str, depth: usize) -> Option<(Rank, Diagnosis)> {
-        let (normalized, names) = (normalize(line), error_names(line));
+        let normalized = normalize(line);
+        let names = error_names(line);
         let is_error = !["INFO", "DEBUG", "WARN"].iter().any(|level| line.contains(level));
         let rank = |symptom: &Symptom, is_message| Rank {
             is_specific: !symptom.fallback,

@@ -295,9 +295,11 @@ impl Assessment<'_, '_> {
 
     fn add(&mut self, status: GuaranteeStatus, exposure: Exposure, effect: &str) {
         let GuaranteeStatus { key, entry, mut because, holds, .. } = status;
-        let (document, effective) = (self.client.document, &self.client.effective);
+        let document = self.client.document;
+        let effective = &self.client.effective;
         if let Some(setting) = effective.setting(key).filter(|setting| setting.by.is_some()) {
-            let (name, value) = (key.name(), setting.display_value());
+            let name = key.name();
+            let value = setting.display_value();
             if !is_public_setting(name, &value) {
                 because = format!("{name}={HIDDEN}");
             } else if holds.is_none()
@@ -333,7 +335,8 @@ impl Assessment<'_, '_> {
 
     /// Adds a statement that does not depend on a setting.
     fn add_note(&mut self, exposure: Exposure, text: &str) {
-        let (subject, location) = (self.subject, self.row.location());
+        let subject = self.subject;
+        let location = self.row.location();
         self.statements.push(Statement { subject, exposure, location, is_written: false, text: text.into() });
     }
 }

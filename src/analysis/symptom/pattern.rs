@@ -16,7 +16,8 @@ pub(super) fn normalize(text: &str) -> String {
 
 /// Converts a name such as `groupId`, `GROUP_ID` or `group-id` to `group.id`.
 pub(crate) fn to_dotted(name: &str) -> String {
-    let (mut dotted, mut follows_lower_case) = (String::new(), false);
+    let mut dotted = String::new();
+    let mut follows_lower_case = false;
     for character in name.trim_end_matches(']').chars() {
         if follows_lower_case && character.is_ascii_uppercase() {
             dotted.push('.');

@@ -166,7 +166,8 @@ impl Baseline {
                 .iter()
                 .any(|client| spread.contains(&(&old.path, &old.rule, &old.keys, client)))
         });
-        let (reported, unchecked_part) = (base.reported_paths(report), base.unchecked_part(report));
+        let reported = base.reported_paths(report);
+        let unchecked_part = base.unchecked_part(report);
         let is_deleted = |known: &Known| !reported.contains(&known.path) && !base.file_exists(known);
         let is_stale =
             |known: &Known| is_deleted(known) || ran(&known.rule) && unchecked_part(known).is_none();
@@ -201,7 +202,8 @@ impl Baseline {
     /// the unchecked clients of a shared file.
     #[must_use]
     pub fn with_unchecked_files(mut self, earlier: &Self, report: &Report, base: &BaselineRoot) -> Self {
-        let (unchecked_part, mut kept) = (base.unchecked_part(report), BTreeMap::new());
+        let unchecked_part = base.unchecked_part(report);
+        let mut kept = BTreeMap::new();
         for (known, count) in &earlier.entries {
             let is_found_again = |entry: &Known| self.entries.get(entry) == Some(count);
             let Some(rest) = unchecked_part(known).filter(|_| !is_found_again(known)) else { continue };

@@ -87,7 +87,8 @@ fn check_part(
     findings: &mut Vec<(Finding, Shortfall)>,
     evaluation: &mut Evaluation,
 ) {
-    let (file, document) = (part.input.id, part.input.document);
+    let file = part.input.id;
+    let document = part.input.document;
     let is_undecidable = |condition: &RequiredCondition<'_>| {
         part.has_unknown_role() && matches!(condition, RequiredCondition::Guarantee(_))
     };
@@ -106,7 +107,8 @@ fn check_part(
         let as_written = config.as_written();
         let written =
             as_written.as_ref().and_then(|own| own.resolve_client(client.inner, client.effective.version));
-        let (proved, written) = ((config, client), as_written.as_ref().zip(written.as_ref()));
+        let proved = (config, client);
+        let written = as_written.as_ref().zip(written.as_ref());
         for condition in requirement
             .conditions()
             .filter(|condition| condition.concerns(config, &client.effective) && !is_undecidable(condition))

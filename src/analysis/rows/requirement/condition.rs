@@ -67,8 +67,8 @@ impl RequiredCondition<'_> {
         match self {
             Self::Guarantee(guarantee) => client.guarantee_status(guarantee),
             Self::Setting(key, allowed) => {
-                let ((key, holds), family) =
-                    (allowed.check(key, &client.effective), client.effective.version.family());
+                let (key, holds) = allowed.check(key, &client.effective);
+                let family = client.effective.version.family();
                 let mut status = client.status_for_key(key, holds);
                 if key.counterpart(family).is_none() {
                     status.because = format!("ackward reads no counterpart of {} in {family}", key.name());

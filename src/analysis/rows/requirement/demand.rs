@@ -136,7 +136,8 @@ impl DemandCheck<'_> {
             && status.entry.is_none()
             && let Some(other) = condition.failing_release(config, client)
         {
-            let (name, other) = (status.key.name(), VersionSet::one(other).format_with_library());
+            let name = status.key.name();
+            let other = VersionSet::one(other).format_with_library();
             if own.accepts_guess {
                 return Ok(Proof::Assumed);
             }
@@ -209,7 +210,9 @@ impl DemandCheck<'_> {
     ) -> (Finding, Shortfall) {
         let Self { requirement, condition, .. } = *self;
         let Unmet { status: GuaranteeStatus { holds, key, entry, because, .. }, variant, .. } = unmet;
-        let (file, role, caveat) = (part.input.id, client.effective.role, self.caveat(client));
+        let file = part.input.id;
+        let role = client.effective.role;
+        let caveat = self.caveat(client);
         let name = if matches!(condition, RequiredCondition::Processing(_)) {
             PROCESSING_GUARANTEE
         } else {

@@ -29,7 +29,8 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
     let Some(index) = last_open.filter(|_| client.effective.certainty(key) == Certainty::Overridable) else {
         return Variant::Unknown;
     };
-    let (layer, overriding) = (&layered.layers[index], &layered.layers[index + 1..]);
+    let layer = &layered.layers[index];
+    let overriding = &layered.layers[index + 1..];
     let is_in_code = layered.call.is_some();
     if layer.open.as_ref().is_some_and(|open| open.needs_rendering) {
         Variant::Unrendered

@@ -61,7 +61,8 @@ pub(super) fn find_remedy(
     client: &ResolvedClient<'_>,
     file: FileId,
 ) -> Option<(String, Option<Edit>)> {
-    let (effective, document) = (&client.effective, client.document);
+    let effective = &client.effective;
+    let document = client.document;
     let family = effective.version.family();
     match condition {
         RequiredCondition::Processing(allowed) => {

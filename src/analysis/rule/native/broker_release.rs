@@ -19,7 +19,8 @@ use crate::{
 /// Reports brokers that support none of the client's protocol versions, or lack a feature that a setting
 /// needs.
 pub(super) fn check_broker_features(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let (client, brokers) = (cx.own.effective, cx.facts.version?);
+    let client = cx.own.effective;
+    let brokers = cx.facts.version?;
     let needed = min_broker_release(client);
     let (variant, release, reason) = if brokers < needed.release {
         (Variant::TooOld, needed.release, needed.because)
@@ -41,7 +42,8 @@ pub(super) fn check_broker_features(cx: &ClientContext<'_>) -> Option<ClientProb
 
 /// Reports an idempotent producer whose brokers require a separate ACL for idempotence.
 pub(super) fn check_idempotent_write(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let (client, brokers) = (cx.own.effective, cx.facts.version?);
+    let client = cx.own.effective;
+    let brokers = cx.facts.version?;
     if brokers >= IDEMPOTENCE_WITHOUT_ACL
         || brokers < min_broker_release(client).release
         || !writes_idempotently(client)

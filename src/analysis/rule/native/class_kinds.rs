@@ -16,7 +16,8 @@ const KINDS: [(&str, &str); 4] = [
 
 /// Reports a deserializer in place of a serializer, a producer's interceptor for a consumer, and the reverse.
 pub(super) fn check_class_kinds(cx: &ClientContext<'_>) -> impl Iterator<Item = ClientProblem> {
-    let (client, [deserializer, serializer, for_consumers, for_producers]) = (cx.own.effective, KINDS);
+    let client = cx.own.effective;
+    let [deserializer, serializer, for_consumers, for_producers] = KINDS;
     let slots = [
         (key::KEY_SERIALIZER, serializer),
         (key::VALUE_SERIALIZER, serializer),

@@ -19,8 +19,8 @@ pub(super) fn check_interval(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 pub(super) fn check_restart(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let limits = &ExactlyOnceSink::of(cx.own.file.document)?.limits;
     let interval = limits.active_interval().and_then(|interval| interval.millis).unwrap_or(0);
-    let (delay, remaining) =
-        (limits.restart_delay.as_ref()?, transaction_timeout(cx)?.checked_sub(interval)?);
+    let delay = limits.restart_delay.as_ref()?;
+    let remaining = transaction_timeout(cx)?.checked_sub(interval)?;
     (1..=delay.millis?).contains(&remaining).then(|| timeout_problem(delay))?
 }
 

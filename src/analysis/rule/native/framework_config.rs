@@ -58,7 +58,8 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
     if matches!(refusal.reason, Reason::ConfigProviderClass | Reason::ConfigProviderFile) {
         return report_provider_failure(cx, refusal);
     }
-    let (role, document) = (cx.file.role, cx.file.document);
+    let role = cx.file.role;
+    let document = cx.file.document;
     if role == Role::Streams && streams::settings::report_conflict(cx, refusal) {
         return;
     }

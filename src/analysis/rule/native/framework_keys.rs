@@ -34,7 +34,8 @@ pub(super) const MIN_TYPO_LENGTH: usize = 12;
 const WORKERS: [Framework; 2] = [Framework::Distributed, Framework::Standalone];
 
 pub(super) fn check_keys(cx: &mut FileContext<'_>) {
-    let (file, role) = (cx.file, cx.file.role);
+    let file = cx.file;
+    let role = cx.file.role;
     for entry in file.document.entries() {
         if let Some(framework) = file.frameworks.first() {
             check_key_release(cx, framework.framework(), entry);
@@ -102,7 +103,8 @@ pub(super) fn check_prefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>, nam
 /// Checks an unprefixed key that is not a client key, in the file of a Streams application or a Connect
 /// worker.
 fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
-    let (name, role) = (entry.key, cx.file.role);
+    let name = entry.key;
+    let role = cx.file.role;
     let is_read = |key: KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
     if role == Role::Streams && is_unprefixed_topic_key(cx, name) {
         cx.report_at(FileRule::TopicKeyInClient, entry)

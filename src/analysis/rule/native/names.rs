@@ -142,7 +142,8 @@ pub(super) fn check_key_release(cx: &mut FileContext<'_>, entry: Entry<'_>, key:
 }
 
 fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, clients: &[Client]) {
-    let (file, checked) = (cx.file, cx.clients);
+    let file = cx.file;
+    let checked = cx.clients;
     if let Some(Foreign { whose: owner, meant: intended, .. }) = Foreign::named(name) {
         // Streams has a key of this name for its internal topics.
         let is_replication = name == "replication.factor";
@@ -314,8 +315,8 @@ fn report_misnamed_key<'c, 'a>(
     releases: VersionSet,
     intended: Option<KeyId>,
 ) -> FindingBuilder<'c, 'a> {
-    let (file, Grade { severity, outcome }) =
-        (cx.file, grade_misnamed_key(cx, rule, entry, releases, intended));
+    let file = cx.file;
+    let Grade { severity, outcome } = grade_misnamed_key(cx, rule, entry, releases, intended);
     let report = cx.report_at(rule, entry).only_on(releases).grade(severity, outcome);
     let Some(intended) = intended else { return report };
     let name = file.views.iter().find_map(|view| view.key_for_entry(entry.index)).unwrap_or(entry.key);

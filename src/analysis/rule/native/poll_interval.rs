@@ -11,8 +11,9 @@ use crate::{
 };
 
 pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let (file, interval, session) =
-        (cx.own.file, cx.number(MAX_POLL_INTERVAL_MS)?, cx.number(SESSION_TIMEOUT_MS));
+    let file = cx.own.file;
+    let interval = cx.number(MAX_POLL_INTERVAL_MS)?;
+    let session = cx.number(SESSION_TIMEOUT_MS);
     let is_open = file.document.client().is_some_and(|client| client.is_open() && !client.lacks_only_module);
     let minimum =
         cx.value(KeyRef::DefaultBroker("group.min.session.timeout.ms")).and_then(|value| value.as_number());

@@ -12,7 +12,8 @@ use crate::{
 
 /// Reports the problems that the reader recorded for a client and for its effective settings.
 pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
-    let (file, document) = (cx.file, cx.file.document);
+    let file = cx.file;
+    let document = cx.file.document;
     let Some(client) = document.client() else { return };
     for entry in document.entries() {
         let Some(setting) = entry.setting() else { continue };

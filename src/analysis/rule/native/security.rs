@@ -53,7 +53,8 @@ pub(in crate::analysis::rule) fn login_module_in_use(
 
 /// Reports a login module that does not support the mechanism, although the client starts.
 pub(super) fn check_login_module(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let (client, mechanism) = (cx.own.effective, cx.string(key::SASL_MECHANISM)?);
+    let client = cx.own.effective;
+    let mechanism = cx.string(key::SASL_MECHANISM)?;
     let (module, supported) = login_module_in_use(client)?;
     // Both modules store the same credentials, and the JDK itself provides PLAIN.
     if (module, mechanism) == ("ScramLoginModule", "PLAIN") {
@@ -202,7 +203,8 @@ pub(super) fn check_store_types(cx: &ClientContext<'_>) -> impl Iterator<Item = 
         (key::SSL_TRUSTSTORE_LOCATION, key::SSL_TRUSTSTORE_TYPE),
     ];
     stores.into_iter().filter_map(|(location, kind)| {
-        let (path, configured) = (cx.string(location)?, cx.string(kind)?);
+        let path = cx.string(location)?;
+        let configured = cx.string(kind)?;
         let expected = match path.to_lowercase().rsplit_once('.')?.1 {
             "p12" | "pfx" => "PKCS12",
             "jks" => "JKS",

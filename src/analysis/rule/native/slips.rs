@@ -40,8 +40,9 @@ pub(super) fn closest_by_slip(
     if name.starts_with(['"', '\'']) {
         return None;
     }
-    let (listed, dotted, mut found) =
-        (listed.and_then(|listed| listed.meant).map(KeyId::name), to_dotted(name), None);
+    let listed = listed.and_then(|listed| listed.meant).map(KeyId::name);
+    let dotted = to_dotted(name);
+    let mut found = None;
     for key in known {
         if key == name {
             return None;

@@ -69,7 +69,8 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String
         let parent = entry.key.strip_prefix("spring.kafka.").filter(|_| is_yaml)?.split('.').next()?;
         spring::correct_misplaced_property(entry.key).map(|_| (entry.source().name(), parent))
     }
-    let (document, block) = (cx.file.document, misplaced_block(entry));
+    let document = cx.file.document;
+    let block = misplaced_block(entry);
     let mut lines = document
         .entries()
         .filter(|other| other.index == entry.index || block.is_some() && misplaced_block(*other) == block);

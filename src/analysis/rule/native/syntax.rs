@@ -25,10 +25,12 @@ pub(super) fn check_syntax(cx: &mut FileContext<'_>) {
 }
 
 fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, variant: Variant) {
-    let (file, document, kind) = (cx.file, cx.file.document, &problem.kind);
+    let file = cx.file;
+    let document = cx.file.document;
+    let kind = &problem.kind;
     let entry = problem.entry.map(|index| document.entry(index));
-    let (key, intended) =
-        (entry.map(|entry| entry.key), entry.and_then(|entry| intended_name(problem, entry)));
+    let key = entry.map(|entry| entry.key);
+    let intended = entry.and_then(|entry| intended_name(problem, entry));
     let is_client_key = intended.is_none() && problem.entry.is_some_and(|index| file.keys[index].is_some());
     let whole_file = is_file_level(kind);
     if !is_client_key

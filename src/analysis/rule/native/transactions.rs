@@ -49,7 +49,8 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
 
 /// Reports a consumer whose code commits offsets, although auto-commit can come first.
 pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let (client, effective) = (cx.own.file.document.client()?, cx.own.effective);
+    let client = cx.own.file.document.client()?;
+    let effective = cx.own.effective;
     let LateCommit { at, variant, shows_loss } = client.late_commit.as_ref()?;
     if !shows_loss && cx.own.file.edition < Edition::V2026_6 {
         return None;
@@ -100,7 +101,8 @@ pub(super) fn check_shared_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 
 /// Reports a transactional client whose brokers cannot create the transaction log, or cannot write to it.
 pub(super) fn check_transaction_log(cx: &mut FileContext<'_>) {
-    let (document, facts) = (cx.file.document, &cx.options.facts);
+    let document = cx.file.document;
+    let facts = &cx.options.facts;
     let Some(replicas) = facts.value(LOG_REPLICAS).and_then(|value| value.as_number()) else { return };
     let Some(entry) = entry_enabling_transactions(document, cx.file.role) else { return };
     let brokers = facts.recorded_broker_count().unwrap_or(0);

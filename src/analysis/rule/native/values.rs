@@ -26,14 +26,17 @@ use crate::{
 
 /// Reports a file's placeholders in one finding, and each reference to a config provider that it does not declare.
 pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
-    let (file, checked, is_complete) = (cx.file, cx.clients, cx.options.complete);
+    let file = cx.file;
+    let checked = cx.clients;
+    let is_complete = cx.options.complete;
     // An application framework resolves placeholders itself.
     if file.is_application() {
         return;
     }
     let with_providers = Rule::of(FileRule::ConfigProviderUndeclared).clients.intersection(checked);
     // On older releases, a reference to a provider is a placeholder like any other.
-    let (mut on_older, mut on_newer) = (Vec::new(), Vec::new());
+    let mut on_older = Vec::new();
+    let mut on_newer = Vec::new();
     let declared = LazyCell::new(|| declared_providers(file.document));
     for entry in file.document.entries() {
         let Some(key) = file.keys[entry.index] else { continue };
@@ -136,7 +139,8 @@ pub(super) fn check_idle_below_request(cx: &ClientContext<'_>) -> Option<ClientP
 /// Reports a `connections.max.idle.ms` below `max.poll.interval.ms`. Skips Azure Event Hubs, which closes
 /// idle connections earlier anyway.
 pub(super) fn check_idle_below_poll(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let (idle, poll) = (key::CONNECTIONS_MAX_IDLE_MS, key::MAX_POLL_INTERVAL_MS);
+    let idle = key::CONNECTIONS_MAX_IDLE_MS;
+    let poll = key::MAX_POLL_INTERVAL_MS;
     let is_below = (0..cx.number(poll)?).contains(&cx.number(idle)?);
     // With the new group protocol, a background thread uses the connections.
     let is_new =
@@ -207,7 +211,8 @@ pub(super) fn check_random_id(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 /// Reports a buffer that cannot hold the largest allowed record.
 pub(super) fn check_buffer_size(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let mut keys = [key::BUFFER_MEMORY, key::MAX_REQUEST_SIZE];
-    let (buffer, limit) = (cx.number(keys[0])?, cx.number(keys[1])?);
+    let buffer = cx.number(keys[0])?;
+    let limit = cx.number(keys[1])?;
     let is_default = |key: &KeyId| cx.entry(KeyRef::Own(*key)).is_none();
     let is_near_default = is_default(&keys[1]) && buffer >= limit - limit / 10;
     keys.sort_by_key(is_default);

@@ -427,7 +427,8 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
     if finding.rule != "sasl-settings-unread" {
         return false;
     }
-    let (document, path) = (input.document, input.document.source().name());
+    let document = input.document;
+    let path = input.document.source().name();
     let is_login = |entry: Entry<'_>| match entry.known_value() {
         Some(text) if entry.key.ends_with("jaas.config") => text.contains("Module") || text.contains("${"),
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),

@@ -52,7 +52,8 @@ impl Violation {
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
         let finding = &mut self.finding;
-        let (guessed, newer) = ("the release is assumed", "the release is newer than any known one");
+        let guessed = "the release is assumed";
+        let newer = "the release is newer than any known one";
         let (highest, cause) = match reason {
             DowngradeReason::OtherBrokers => (Severity::Warning, "the client may use other brokers"),
             DowngradeReason::NoErrorOn(..) => (Severity::Warning, guessed),
@@ -67,7 +68,8 @@ impl Violation {
             DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
         };
         if finding.severity > highest {
-            (finding.severity, self.lowered) = (highest, Some(cause));
+            finding.severity = highest;
+            self.lowered = Some(cause);
         }
         // The edit is right only on the guessed release, and may break the client on the real one.
         if matches!(reason, DowngradeReason::AcceptedBy(_) | DowngradeReason::RemovedSetting) {

@@ -72,7 +72,8 @@ fn report_listener(
 /// Reports listener settings that `KafkaConfig` rejects. Measured on 2.8.2, 3.3.2, 3.7.2, 3.8.1, 3.9.0,
 /// 3.9.1, 4.0.0 and 4.1.1.
 pub(in crate::analysis::rule) fn check_listeners(cx: &mut FileContext<'_>) {
-    let (listeners, advertised) = (cx.file.known_non_blank(LISTENERS), cx.file.known_non_blank(ADVERTISED));
+    let listeners = cx.file.known_non_blank(LISTENERS);
+    let advertised = cx.file.known_non_blank(ADVERTISED);
     if let Some(unmapped) = find_unmapped_listener(cx.file) {
         return report_listener(cx, VersionSet::ALL, Variant::Unmapped, Some(unmapped));
     }
@@ -139,7 +140,8 @@ fn check_controller_listeners(
 
 /// Checks that brokers connect to each other through a listener that they advertise.
 fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) {
-    let (file, document) = (cx.file, cx.file.document);
+    let file = cx.file;
+    let document = cx.file.document;
     let keys = ["inter.broker.listener.name", "security.inter.broker.protocol"];
     if keys.iter().any(|key| file.is_unknown(key)) {
         return;

@@ -38,7 +38,8 @@ type Availability = (VersionSet, VersionSet, Option<String>);
 /// Looks up a converter, transformation or predicate class. An unknown class that resembles no built-in one
 /// is skipped, since it may be user-defined.
 fn find_plugin(entry: Entry<'_>) -> Option<Availability> {
-    let (kind, checked) = (PluginKind::from_key(entry.key)?, releases!("1.0.0"..));
+    let kind = PluginKind::from_key(entry.key)?;
+    let checked = releases!("1.0.0"..);
     let class = entry.literal().filter(|class| class.starts_with(PACKAGE))?;
     if let Some((_, supported)) = connect_classes().find(|(name, _)| *name == class) {
         return Some((checked, supported, None));

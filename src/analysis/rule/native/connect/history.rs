@@ -13,7 +13,8 @@ use crate::{
 
 /// Reports history settings with their Debezium 1 names in a connector for Debezium 2.
 pub(in crate::analysis::rule) fn check_legacy_names(cx: &mut FileContext<'_>) {
-    let (file, [new, old]) = (cx.file, HISTORY_PREFIXES);
+    let file = cx.file;
+    let [new, old] = HISTORY_PREFIXES;
     let package =
         file.get("connector.class").and_then(|class| class.trimmed().strip_prefix("io.debezium.connector."));
     let database = package.and_then(|package| package.split('.').next());

@@ -47,7 +47,8 @@ pub(in crate::analysis::rule) fn check_source_alias(cx: &mut FileContext<'_>) {
 /// Reports a checkpoint connector whose replication policy differs from the source connector's.
 /// `MirrorCheckpointTask` derives the names of mirrored topics from its own policy.
 pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_>) {
-    let (file, document) = (cx.file, cx.file.document);
+    let file = cx.file;
+    let document = cx.file.document;
     let Some(source) = document.container().and_then(|container| container.policy.as_deref()) else { return };
     let entry = file.get(POLICY);
     let (Some(source), Some(checkpoint)) = (literal(source), file.value_or(POLICY, "")) else { return };

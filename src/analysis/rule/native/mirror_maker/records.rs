@@ -72,7 +72,8 @@ pub(in crate::analysis::rule) fn check_record_settings(cx: &mut FileContext<'_>)
 /// Returns the correctly prefixed keys that would apply a setting to a flow. Empty if the setting is not
 /// intended for that flow.
 fn intended_keys(parts: &KeyParts<'_>, (source, target): (&str, &str), version: Version) -> Vec<String> {
-    let (name, is_for_flow) = (parts.name, parts.scope == MirrorKeyScope::Flow(source, target));
+    let name = parts.name;
+    let is_for_flow = parts.scope == MirrorKeyScope::Flow(source, target);
     if parts.client.is_none() && WORKER_KEYS.contains(&name) {
         let is_read = Framework::Distributed.releases_of(name).contains(version);
         let is_missed = is_read && (is_for_flow || parts.scope == MirrorKeyScope::File);

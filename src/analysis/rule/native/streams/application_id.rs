@@ -53,7 +53,8 @@ fn have_unrelated_names(one: &str, other: &str) -> bool {
         let words = stem.split(|letter: char| !letter.is_alphabetic()).map(str::to_owned);
         words.filter(|word| word.len() > 2 && !GENERIC.split(' ').any(|known| known == word)).collect()
     };
-    let (one, other) = (words(one), words(other));
+    let one = words(one);
+    let other = words(other);
     let is_specific = |words: &BTreeSet<String>| {
         !words.is_empty() && !VARIANTS.split(' ').any(|known| words.contains(known))
     };

@@ -29,7 +29,8 @@ pub(in crate::analysis::rule) fn check_internal_topics(
     resolved: &FrameworkInstance<'_>,
     version: Version,
 ) {
-    let (file, facts) = (cx.file, &cx.options.facts);
+    let file = cx.file;
+    let facts = &cx.options.facts;
     if facts.version.is_some_and(|broker| broker >= MIN_ISR_CAPPED_SINCE) {
         return;
     }

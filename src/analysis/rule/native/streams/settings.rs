@@ -76,7 +76,8 @@ fn forced_setting<'a>(client: &'a FrameworkClient<'_>, key: &str) -> Option<&'a 
 /// Reports a commit interval above the transaction timeout, whether or not Streams rejects it.
 /// `StreamsConfig.verifyEOSTransactionTimeoutCompatibility` (3.0.0) reads only the prefixed timeout.
 fn check_commit_interval(cx: &mut FileContext<'_>, resolved: &FrameworkInstance<'_>) -> Option<()> {
-    let (interval, prefixed) = (cx.file.get("commit.interval.ms"), cx.file.get(PREFIXED_TIMEOUT));
+    let interval = cx.file.get("commit.interval.ms");
+    let prefixed = cx.file.get(PREFIXED_TIMEOUT);
     let timeout = prefixed.or_else(|| cx.file.get(key::TRANSACTION_TIMEOUT_MS.name()));
     let entry = interval.or(timeout)?;
     let millis = interval.map_or(Some(100), Entry::parse_long)?;
@@ -138,7 +139,8 @@ fn find_conflict<'a>(
             Some((entry, Variant::Cast, Argument::Meant, key.to_owned()))
         }
         key @ "topic.segment.bytes" => {
-            let (entry, batch) = (file.get(key)?, first(&["producer.batch.size", "batch.size"])?);
+            let entry = file.get(key)?;
+            let batch = first(&["producer.batch.size", "batch.size"])?;
             let is_below = entry.value.parse::<i32>().ok()? < batch.value.parse::<i32>().ok()?;
             is_below.then(|| (entry, Variant::Batch, Argument::Limit, batch.value.to_owned()))
         }
