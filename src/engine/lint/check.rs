@@ -47,7 +47,8 @@ pub fn lint_all(
     sources: impl IntoIterator<Item = Source>,
     settings: impl Into<Overrides>,
 ) -> Result<Report, Error> {
-    let (given, overrides) = (Vec::from_iter(sources), settings.into());
+    let given = Vec::from_iter(sources);
+    let overrides = settings.into();
     overrides.check_names(&mut NoNotices)?;
     if given.is_empty() {
         return Ok(Report::default());

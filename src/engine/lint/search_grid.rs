@@ -87,7 +87,8 @@ fn write_project(root: &Path, value: Option<&str>, (path, text): (&str, &str)) {
 fn reasons(scope: &Scope, path: &str, variable: &str) -> String {
     let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices).unwrap();
     let inventory = Inventory::load(&request, &[], &mut NoNotices, |_, _| Ok(())).unwrap();
-    let (files, mut reasons) = (&inventory.cache, Vec::new());
+    let files = &inventory.cache;
+    let mut reasons = Vec::new();
     let source = files.source(&scope.here.join(path)).unwrap();
     let text = without_comments(source.file_name(), source.bytes());
     let outline = Outline::new(&text);
@@ -113,7 +114,8 @@ fn reasons(scope: &Scope, path: &str, variable: &str) -> String {
 fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/search");
     let lines: Lines = toml::from_str(&fs::read_to_string(directory.join("lines.toml")).unwrap()).unwrap();
-    let (mut grid, mut wrong) = (Vec::new(), Vec::new());
+    let mut grid = Vec::new();
+    let mut wrong = Vec::new();
     for line in &lines.line {
         for (way, variable, value) in WAYS {
             let root = tempfile::tempdir().unwrap();

@@ -41,8 +41,8 @@ impl SingleFile {
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
         let lookup = Lookup::new_in(file_system, working_dir, None, false, Overrides::default())?;
-        let (mut request, mut input) =
-            (FileRequest::for_inputs(lookup, Vec::new()), files::named_input(path, working_dir));
+        let mut request = FileRequest::for_inputs(lookup, Vec::new());
+        let mut input = files::named_input(path, working_dir);
         if request.excludes(&input) {
             return Ok(Self { request, settings: None });
         }

@@ -26,7 +26,8 @@ pub(crate) struct DecidingSetting {
 
 impl DecidingSetting {
     pub(super) fn of(client: &ResolvedClient<'_>, key: KeyId) -> Self {
-        let (setting, entry) = (client.effective.setting(key), client.entry(key));
+        let setting = client.effective.setting(key);
+        let entry = client.entry(key);
         let is_certain = client.effective.certainty(key) == Certainty::Certain;
         let note = match setting {
             None => Some("this release has no such setting"),

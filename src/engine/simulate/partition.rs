@@ -66,18 +66,21 @@ impl Partition {
                 return Response::Retriable("OUT_OF_ORDER_SEQUENCE_NUMBER");
             }
         }
-        let (offset, transaction) = (self.log.len(), transactional.then_some(TransactionState::Open));
+        let offset = self.log.len();
+        let transaction = transactional.then_some(TransactionState::Open);
         self.log.push(LogEntry { offset, record: Some(record), session, sequence, transaction });
         Response::Appended(offset)
     }
 
     /// Ends the open transaction, if there is one, and returns the offset of its marker.
     pub(super) fn write_marker(&mut self, session: Session, state: TransactionState) -> Option<usize> {
-        let (first, offset) = (self.first_open_offset()?, self.log.len());
+        let first = self.first_open_offset()?;
+        let offset = self.log.len();
         for entry in &mut self.log[first..] {
             entry.transaction = entry.transaction.map(|_| state);
         }
-        let (session, transaction) = (Some(session), Some(state));
+        let session = Some(session);
+        let transaction = Some(state);
         self.log.push(LogEntry { offset, record: None, session, sequence: None, transaction });
         Some(offset)
     }

@@ -51,7 +51,8 @@ impl Producer {
             for (batch, retries) in &window {
                 let verb = if *retries == 0 { "produce" } else { "retry" };
                 let request = cluster.message(self.actor, cluster.leader, format!("{verb} {}", batch.record));
-                (request.session, request.sequence) = (batch.session, batch.sequence);
+                request.session = batch.session;
+                request.sequence = batch.sequence;
             }
             let mut again = VecDeque::new();
             for (batch, retries) in window {
@@ -80,7 +81,8 @@ impl Producer {
     /// Delivers a batch to the leader, injecting any pending disruption. Returns whether the producer
     /// receives a successful response.
     fn deliver_batch(&mut self, batch: Batch, cluster: &mut Cluster) -> bool {
-        let (disruption, end) = (self.disruption.take(), cluster.partition.log.len());
+        let disruption = self.disruption.take();
+        let end = cluster.partition.log.len();
         let response = match disruption {
             Some(Disruption::Reject) => Response::Retriable("retriable error"),
             _ => cluster.partition.append(batch),

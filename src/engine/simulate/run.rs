@@ -101,7 +101,9 @@ impl FaultRun {
             log: Vec::new(),
         };
         if let Err(Obstacle { outcome, summary, causes }) = run.simulate(setup) {
-            (run.outcome, run.summary, run.decided_by) = (outcome, summary, causes);
+            run.outcome = outcome;
+            run.summary = summary;
+            run.decided_by = causes;
         }
         run
     }
@@ -120,13 +122,15 @@ impl FaultRun {
         if trace.stalled {
             self.record_consumer_stall(setup)?;
         }
-        (self.copies, self.outcome, self.error_reported) =
-            (Some(trace.visible_copies()), trace.outcome(), Some(trace.failed));
+        self.copies = Some(trace.visible_copies());
+        self.outcome = trace.outcome();
+        self.error_reported = Some(trace.failed);
         self.visible = trace.cluster.partition.read_committed();
         self.decided_by = setup.causes(&trace.decided_by);
         self.variations = timing_variations(setup, self.fault, behavior);
         self.assumptions = assumptions(setup, self.fault, behavior);
-        (self.events, self.log) = (trace.cluster.events, trace.cluster.partition.log);
+        self.events = trace.cluster.events;
+        self.log = trace.cluster.partition.log;
         Ok(())
     }
 

@@ -167,7 +167,8 @@ impl Setup<'_, '_> {
     /// Returns the keys that determine idempotence: those that override `enable.idempotence`, then that key
     /// itself. If idempotence is unknown, returns the relevant keys with unknown values instead.
     fn idempotence_keys(&self) -> Vec<KeyId> {
-        let (producer, behavior) = (self.producer, self.behavior());
+        let producer = self.producer;
+        let behavior = self.behavior();
         let mut unknown = vec![key::ENABLE_IDEMPOTENCE, key::ACKS, key::RETRIES, IN_FLIGHT];
         unknown.retain(|key| self.is_unknown(*key));
         if !unknown.is_empty() && self.unknown_parameters().contains(&Parameter::Idempotent) {

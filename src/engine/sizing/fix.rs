@@ -18,7 +18,8 @@ pub(crate) fn write_timeouts(
     timeouts: &[(&Query, Millis)],
 ) -> Result<TimeoutEdits, SizingError> {
     window::write_timeouts(&sizing.sizer(profiles)?, timeouts, &|query, edits, [before, after]| {
-        let (known, report) = (check(sizing, query, edits, before)?, check(sizing, query, edits, after)?);
+        let known = check(sizing, query, edits, before)?;
+        let report = check(sizing, query, edits, after)?;
         Ok(new_errors(&known, &report).into_values().min())
     })
 }

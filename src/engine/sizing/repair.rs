@@ -65,8 +65,9 @@ impl Sizing {
         missing: &MissingFile,
         new: Option<&str>,
     ) -> Result<String, SizingError> {
-        let (config, name, old) =
-            (located.config_file().unwrap_or_default(), &located.name, missing.written.to_string_lossy());
+        let config = located.config_file().unwrap_or_default();
+        let name = &located.name;
+        let old = missing.written.to_string_lossy();
         let _locks = lock_directories(&[config.clone()].into());
         if new.is_none() && located.pipeline.writers().map(|(_, path)| path).eq([&missing.written]) {
             EditedConfig::new(&config, &self.here, |text| comment_out(text, name))?.write()?;

@@ -140,12 +140,13 @@ impl Sizing {
         file: &Path,
         sizer: &mut Sizer<'_>,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let (listing, path) =
-            (Listing::of_file(file.into(), &sizer.lookup)?, normalize_path(self.here.join(file)));
+        let listing = Listing::of_file(file.into(), &sizer.lookup)?;
+        let path = normalize_path(self.here.join(file));
         let clients = listing.producers.reading(&path).filter(|client| client.listed.unread.is_none());
         let (known, others): (Vec<_>, Vec<_>) =
             clients.partition(|client| window::is_transactional(client) == Some(true));
-        let (clients, mut all) = (if known.is_empty() { others } else { known }, Vec::new());
+        let clients = if known.is_empty() { others } else { known };
+        let mut all = Vec::new();
         for &client in &clients {
             let participants = sizer.participants(located, &self.paths, Some(client), &mut NoNotices)?;
             let mut queries = sizer.queries(located, participants, client.listed.releases, Some(client))?;

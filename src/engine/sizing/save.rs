@@ -112,7 +112,8 @@ impl Sizing {
 
     /// Returns the file of a client that was sized with the inputs of a pipeline that is for other files.
     pub(crate) fn file_outside_pipeline<'q>(&self, query: &'q Query) -> Option<&'q str> {
-        let (located, writer) = (query.pipeline.as_ref()?, query.writer()?);
+        let located = query.pipeline.as_ref()?;
+        let writer = query.writer()?;
         let files = self.files_of(writer);
         let declared = self.pipelines(&self.sizer(&[]).ok()?.lookup).ok()?;
         let same = declared.iter().filter(|one| one.name == located.name);
@@ -153,7 +154,8 @@ impl Sizing {
         name: Option<&str>,
         planned: &[Target],
     ) -> Result<Target, SizingError> {
-        let (query, sizer) = (client.query, self.sizer(&[])?);
+        let query = client.query;
+        let sizer = self.sizer(&[])?;
         let writer = query.writer();
         let directory = file.parent().unwrap_or(&self.here);
         let project = sizer.lookup.project(directory)?;
@@ -278,7 +280,8 @@ impl Sizing {
 
 /// Names a pipeline after its service. A service that is only a path loses its extension.
 fn default_name(writer: &Participant) -> String {
-    let (identity, file) = (writer.document.identity(), writer.document.source().file_name());
+    let identity = writer.document.identity();
+    let file = writer.document.source().file_name();
     let service = identity.service_name().short;
     match service {
         "" | "." => slash_path(&Path::new(file).with_extension("")),

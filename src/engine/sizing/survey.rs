@@ -102,7 +102,8 @@ impl Sizing {
             possible: Vec::new(),
             is_complete,
         };
-        let (mut sizer, mut covered) = (self.sizer(profiles)?, HashSet::new());
+        let mut sizer = self.sizer(profiles)?;
+        let mut covered = HashSet::new();
         let is_selected =
             |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
         for (located, clients) in saved.size(&mut sizer, &producers, &[], is_selected) {

@@ -36,8 +36,8 @@ pub(super) fn broker_prerequisites(
     if after.version.family() != Family::Java {
         return needs;
     }
-    let (MinBrokerRelease { release: minimum, because, .. }, minimum_before) =
-        (min_broker_release(after), min_broker_release(before).release);
+    let MinBrokerRelease { release: minimum, because, .. } = min_broker_release(after);
+    let minimum_before = min_broker_release(before).release;
     if minimum > minimum_before && brokers.is_none_or(|brokers| brokers < minimum) {
         needs.push(Prerequisite {
             need: format!("brokers {minimum} or later"),

@@ -32,7 +32,8 @@ pub(super) fn no_effect_reason(
         return certain("the two values are equivalent");
     }
     let both_from = |origin| [before, after].iter().all(|setting| setting.origin == origin);
-    let (is_computed, is_default) = (both_from(ValueOrigin::Override), both_from(ValueOrigin::Default));
+    let is_computed = both_from(ValueOrigin::Override);
+    let is_default = both_from(ValueOrigin::Default);
     let broker_assigns = to.guarantees.group_protocol == Some(GroupProtocol::Consumer);
     match key {
         _ if to.is_assigned && (GROUP_MEMBER_KEYS.contains(&key) || key == key::MAX_POLL_INTERVAL_MS) => {

@@ -39,8 +39,8 @@ impl PinnedFile {
     /// Inserts the pins of `clients` into `current`. All the clients belong to `original`, and `current` is
     /// that file after any entries have been removed.
     pub fn of(current: Document, clients: &[ClientUpgrade<'_>], original: &Document) -> Self {
-        let (mut pinned, mut inserted) =
-            (Self { document: current, added: Vec::new(), by_hand: Vec::new() }, InsertedSpans::default());
+        let mut pinned = Self { document: current, added: Vec::new(), by_hand: Vec::new() };
+        let mut inserted = InsertedSpans::default();
         for batch in insertion_batches(clients, original) {
             if batch.len() > 1 && pinned.insert(&batch, &mut inserted).is_some() {
                 continue;
@@ -119,7 +119,8 @@ fn insertion_batches<'a>(
     clients: &'a [ClientUpgrade<'_>],
     original: &Document,
 ) -> Vec<Vec<PinInsertion<'a>>> {
-    let (mut batches, mut next_batches) = (Vec::<Vec<_>>::new(), HashMap::new());
+    let mut batches = Vec::<Vec<_>>::new();
+    let mut next_batches = HashMap::new();
     for client in clients {
         let part = PartLocator::of(original, client.given.document);
         let batch_index = next_batches

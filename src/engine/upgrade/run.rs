@@ -192,7 +192,9 @@ impl Upgrade {
         let requested = reading.tasks.iter().map(|task| task.input.shown.clone()).collect();
         let read = reading.read(notices);
         let peers = Peers::load(read.iter().map(|(_, document)| &**document), &reading.lookup)?;
-        let (mut report, mut files, mut unknown) = (Report::default(), Vec::new(), Vec::new());
+        let mut report = Report::default();
+        let mut files = Vec::new();
+        let mut unknown = Vec::new();
         for (task, document) in read {
             // `--from` only specifies a release, and a pin could break a file of another library.
             let classification = task.classify_with_detected_library(&document);
@@ -309,7 +311,9 @@ impl LoadedUpgrade {
         found: &ClientFindings,
     ) -> ClientUpgrade<'a> {
         let UpgradeFile { task, from, to, .. } = &self.files[client.file.0];
-        let (client_ref, from, to) = (client.client_ref, *from, *to);
+        let client_ref = client.client_ref;
+        let from = *from;
+        let to = *to;
         let is_in_code =
             client_ref.document.client().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
         let client_findings = || found.for_client(client_ref.subject);
@@ -402,7 +406,8 @@ impl LoadedUpgrade {
         let task = &self.files[client.file.0].task;
         let ends = client.changes.before.as_ref().zip(client.changes.after.as_ref());
         let Some((before, after)) = ends.filter(|_| !client.pins.lines.is_empty()) else { return Vec::new() };
-        let (path, mut warnings) = (&task.input.shown, Vec::new());
+        let path = &task.input.shown;
+        let mut warnings = Vec::new();
         for requirement in task.applied.project.requirements(path.as_ref()) {
             warnings
                 .extend(requirement.newly_met_conditions(client.given.document, before, after).iter().map(|required| {
@@ -448,7 +453,8 @@ fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
     };
     let keys = [&bases, &variants].map(|side| side.iter().map(key).collect::<Vec<_>>());
     for ([base, variant], by) in pair_clients([&keys[0], &keys[1]]) {
-        let (base, variant) = (bases[base], variants[variant]);
+        let base = bases[base];
+        let variant = variants[variant];
         if by == PairedBy::Name && application(&clients[base]) == application(&clients[variant]) {
             let inherited = clients[base].pins.lines.clone();
             clients[variant].pins.lines.retain(|pin| !inherited.contains(pin));

@@ -128,7 +128,8 @@ impl<'a> History<'a> {
 
     /// Whether anything that the current check read, listed or looked for may be different in `revision`.
     fn may_differ(&self, revision: &Revision) -> bool {
-        let (old, lookup) = (&revision.files, &self.request.lookup);
+        let old = &revision.files;
+        let lookup = &self.request.lookup;
         let Some(recordings) = &self.request.recordings else { return true };
         let now = &*lookup.file_system;
         let mut replaced: Vec<PathBuf> = recordings

@@ -39,7 +39,8 @@ impl BaseReleases {
             .map_err(|error| Error::Read { path: ".".into(), error })?;
         let work_tree = WorkTree::at(&working_dir)?;
         let Revision { files, renames, .. } = work_tree.revision(&work_tree.git.base(revision)?)?;
-        let (files, config) = (Arc::new(files), scope.config.as_deref());
+        let files = Arc::new(files);
+        let config = scope.config.as_deref();
         let mut with_config = Memory::over(files.clone());
         if let Some(path) = config.map(|path| normalize_path(working_dir.join(path)))
             && files.kind(&path).is_none()

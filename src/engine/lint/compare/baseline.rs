@@ -90,7 +90,8 @@ impl Baselines {
         run: &mut Run,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let (files, working_dir) = (&lookup.file_system, &lookup.here);
+        let files = &lookup.file_system;
+        let working_dir = &lookup.here;
         if self.write {
             let configured = configured_paths(lookup, run);
             let only = configured.first().filter(|_| configured.len() == 1 && self.known.is_none());
@@ -123,10 +124,8 @@ impl Baselines {
                 notices.note(&format!("--tracked hides {}; add it to git", slash_path(path)));
             }
         }
-        let (files, ran) = (
-            BaselineFiles { file_system: Arc::clone(files), working_dir },
-            coverage.fully_checked_rules(run),
-        );
+        let files = BaselineFiles { file_system: Arc::clone(files), working_dir };
+        let ran = coverage.fully_checked_rules(run);
         if baselines.is_empty() {
             return Ok(());
         }
@@ -180,7 +179,8 @@ impl Baselines {
     /// two kinds apart, this matches the baseline files again.
     pub(crate) fn exceptions(&self, lookup: &Lookup, run: &mut Run) -> Vec<Suppressed> {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
-        let (paths, report) = (self.paths_to_read(lookup, run), &mut run.report);
+        let paths = self.paths_to_read(lookup, run);
+        let report = &mut run.report;
         let suppressed_by = |by| report.suppressed.iter().filter(move |one| one.by == by);
         let mut exceptions: Vec<_> = suppressed_by(SuppressedBy::Comment).cloned().collect();
         if paths.is_empty() {

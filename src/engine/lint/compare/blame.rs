@@ -83,7 +83,8 @@ pub(super) fn report_changes<'a>(
         let losses = client.guarantees.iter().map(|&guarantee| {
             let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
             let change = CellChange { client, guarantee, old, now, lines };
-            let (verdict, base) = (change.verdict(has_startup_error), client.before.original_path());
+            let verdict = change.verdict(has_startup_error);
+            let base = client.before.original_path();
             log::debug!(
                 "{}: paired with {base}: {}: {}",
                 client.now.path,
@@ -134,7 +135,8 @@ pub(super) fn report_changes<'a>(
 impl<'a> Loss<'a> {
     /// Applies the preset. Older presets compare fewer answers, and block on doubt.
     fn consequence(&self, report: &LossReport<'_>) -> Option<Consequence> {
-        let (change, doubt) = (&self.change, Consequence::Notice("guarantee-in-doubt"));
+        let change = &self.change;
+        let doubt = Consequence::Notice("guarantee-in-doubt");
         let includes = |edition| report.includes(&change.client.now.path, edition);
         let proved = change.answers(|cell| cell);
         Some(match self.verdict {
@@ -219,7 +221,8 @@ impl<'a> Loss<'a> {
 
     /// Returns the changed variable or constant that an unchanged setting reads, unless a rule reports that setting.
     fn changed_supplier(&self, report: &LossReport<'_>) -> Option<(&'a str, Span)> {
-        let (CellChange { client, lines, .. }, cell) = (&self.change, self.cell()?);
+        let CellChange { client, lines, .. } = &self.change;
+        let cell = self.cell()?;
         let setting =
             self.change.current_line(cell).filter(|_| !matches!(self.verdict, Verdict::WeakLine(_)))?;
         let via = setting.via.as_ref().filter(|via| lines.is_new(via) && !lines.is_new(&setting.at))?;
@@ -307,7 +310,8 @@ impl<'a> Loss<'a> {
 
 fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut LossReport<'_>) {
     let first = &losses[0];
-    let (client @ ChangedClient { before, now, .. }, cell) = (first.change.client, first.cell());
+    let client @ ChangedClient { before, now, .. } = first.change.client;
+    let cell = first.cell();
     let accepted = first.accepting_file(report).map(|file| (file, None));
     let Some((file, span)) = accepted.or_else(|| first.place(report)) else { return };
     let is_written = first.is_certain() && now.answers(first.change.guarantee) == [None, Some(false)];
@@ -367,7 +371,8 @@ const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
 fn describe_doubt(losses: &[Loss<'_>]) -> String {
     let ChangedClient { before, now, .. } = losses[0].change.client;
     if !matches!(losses[0].verdict, Verdict::OutsideSource) {
-        let (reason, others) = (losses[0].reason_with_deletion(), describe_others(losses));
+        let reason = losses[0].reason_with_deletion();
+        let others = describe_others(losses);
         return format!(
             "{} may have lost {}: {reason}{others}",
             describe_client(losses),
@@ -395,7 +400,8 @@ fn describe_guarantees(losses: &[Loss<'_>]) -> String {
 
 /// Names the further services that a cause affects. Within one service, it counts the further clients or environments.
 fn describe_others(losses: &[Loss<'_>]) -> String {
-    let (first, rows) = (&losses[0].change.client.now, || losses.iter().map(|loss| &loss.change.client.now));
+    let first = &losses[0].change.client.now;
+    let rows = || losses.iter().map(|loss| &loss.change.client.now);
     let mut others = sorted_unique(
         rows().map(|row| row.identity.service.clone()).filter(|name| *name != first.identity.service),
     );

@@ -156,7 +156,8 @@ fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
 
 /// Returns the key that `client` would have in the file of `place`.
 fn key_in_place<'a>(client: &'a ListedClient, place: &'a ListedClient) -> PairingKey<'a> {
-    let (service, location) = (&*place.identity.service, &*place.identity.location);
+    let service = &*place.identity.service;
+    let location = &*place.identity.location;
     PairingKey { service, location, path: &place.path, ..pairing_key(client) }
 }
 
@@ -363,7 +364,8 @@ fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Ve
         let siblings = (0..before.len()).filter(|old| environment(*old).is_some() && before[*old].id() == id);
         // A client in code has no row for an environment that changes none of its settings.
         let nearest = siblings.chain(paired().filter(|_| row.call.is_some())).min_by_key(|old| {
-            let (name, old) = (environment(*old).map_or("", |old| &old.name), before[*old]);
+            let name = environment(*old).map_or("", |old| &old.name);
+            let old = before[*old];
             let held = old.guarantees.iter().filter(|listed| listed.as_written().answer.holds == Some(true));
             let losses =
                 held.filter(|listed| row.has_guarantee_as_written(listed.guarantee) != Some(true)).count();

@@ -106,7 +106,8 @@ pub(crate) fn apply(
     changed.retain(|ChangedClient { now, .. }| {
         now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
     });
-    let (compared, weak_values) = (compared_lines(pairs), std::mem::take(&mut pass.weak_values));
+    let compared = compared_lines(pairs);
+    let weak_values = std::mem::take(&mut pass.weak_values);
     let files: Vec<_> = bases
         .iter()
         .map(|(base, own)| OldFiles::new(base, own.splits.clone(), history.git.top().into()))
@@ -220,6 +221,7 @@ fn suppress_old_findings(old: &BasePass, is_old: &[bool], run: &mut Run, notices
 
 fn note_comparison(commit: &str, uses_current_config: bool, known: usize, notices: &mut dyn Notices) {
     let with = if uses_current_config { " using the current configuration" } else { "" };
-    let (short, known) = (commit.get(..9).unwrap_or(commit), pluralize_with_verb(known, "finding"));
+    let short = commit.get(..9).unwrap_or(commit);
+    let known = pluralize_with_verb(known, "finding");
     notices.note(&format!("compared with {short}{with}: {known} already present"));
 }

@@ -51,7 +51,8 @@ pub(super) fn weakenings(
     request: &FileRequest,
     pass: &Pass,
 ) -> BTreeSet<FileStatement> {
-    let (old_lookup, lookup) = (&base.request.lookup, &request.lookup);
+    let old_lookup = &base.request.lookup;
+    let lookup = &request.lookup;
     let absolute = |name: &str| normalize_path(lookup.here.join(name));
     let old_names: HashMap<&str, &str> = renamed.iter().map(|(old, new)| (&**new, &**old)).collect();
     let kept = kafka_files(&base.pass.run.report).map(|name| renamed.get(name).map_or(name, String::as_str));
@@ -70,7 +71,8 @@ pub(super) fn weakenings(
     };
     let mut found = BTreeSet::new();
     for name in sorted_unique(kafka_files(&pass.run.report).chain(kept).chain(added)) {
-        let (old_path, path) = (absolute(old_names.get(name).unwrap_or(&name)), absolute(name));
+        let old_path = absolute(old_names.get(name).unwrap_or(&name));
+        let path = absolute(name);
         let projects = [(old_lookup, &old_path), (lookup, &path)]
             .map(|(lookup, path)| lookup.project(path.parent()?).ok());
         let [Some(old_project), Some(project)] = &projects else { continue };
@@ -113,7 +115,8 @@ pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeS
     let mut found = BTreeSet::new();
     for rule in ["requirement-not-met", "requirement-not-proved"].into_iter().filter_map(rule) {
         for task in pass.run.tasks.iter().filter(|task| !task.applied.selection.rules.contains(rule)) {
-            let (project, name) = (&task.applied.project, &task.input.shown);
+            let project = &task.applied.project;
+            let name = &task.input.shown;
             if request.lookup.gate.required.is_some() || !project.requirements(Path::new(name)).is_empty() {
                 let config = project.layers.first().map_or(name.as_str(), |layer| &layer.shown);
                 found.insert(((config.to_owned(), format!("`{}` is disabled", rule.id)), name.clone()));

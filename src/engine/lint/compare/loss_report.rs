@@ -68,7 +68,8 @@ impl<'a> LossReport<'a> {
     pub(super) fn new(pass: &'a mut Pass) -> Self {
         let names = pass.run.report.files.iter().map(|file| file.source().name().to_owned());
         let ids = names.zip((0..).map(FileId)).collect();
-        let (report, mut by_client) = (&pass.run.report, HashMap::<_, Vec<_>>::new());
+        let report = &pass.run.report;
+        let mut by_client = HashMap::<_, Vec<_>>::new();
         let excused = report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment);
         let reported = report.findings.iter().map(|finding| (finding, false));
         for (finding, is_excused) in reported.chain(excused.map(|one| (&one.finding, true))) {

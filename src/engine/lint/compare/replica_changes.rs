@@ -18,7 +18,8 @@ pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
     let added = added.flat_map(|((own, key), (value, _))| {
         [&own.path[..], &[]].map(|path| ((&own.name, path, key), *value))
     });
-    let (added, mut found): (BTreeMap<_, _>, _) = (added.collect(), Vec::new());
+    let added: BTreeMap<_, _> = added.collect();
+    let mut found = Vec::new();
     for (file, [old, new]) in files.zip(&settings) {
         let Some(now) = &file.now else { continue };
         let mut add = |(Owner { name, path }, key): &(Owner, &'static str), change: String| {

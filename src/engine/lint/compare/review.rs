@@ -45,13 +45,15 @@ pub(crate) fn review(
 ) -> (Review, Vec<NotChecked>) {
     let Comparison { changed, notices: of_clients, mut bases, .. } = comparison;
     let exceptions = baselines.exceptions(&request.lookup, &mut pass.run);
-    let (report, same_names) = (&pass.run.report, RenamedFiles::new());
+    let report = &pass.run.report;
+    let same_names = RenamedFiles::new();
     let mut is_new_exception = vec![!bases.is_empty(); exceptions.len()];
     let mut is_new_gap = vec![!bases.is_empty(); report.not_checked.len()];
     let mut weakened = Vec::new();
     for base in &mut bases {
         let old_exceptions = baselines.exceptions(&base.request.lookup, &mut base.pass.run);
-        let (old, renamed) = (&base.pass.run.report, renamed_files(base, report));
+        let old = &base.pass.run.report;
+        let renamed = renamed_files(base, report);
         clear_known(
             old_exceptions.iter().map(|one| exception_key(one, old, &renamed)),
             exceptions.iter().map(|one| exception_key(one, report, &same_names)),
@@ -85,7 +87,8 @@ pub(crate) fn review(
 }
 
 fn renamed_files(base: &BasePass, report: &Report) -> RenamedFiles {
-    let (files, here) = (&*base.request.lookup.file_system, &base.request.lookup.here);
+    let files = &*base.request.lookup.file_system;
+    let here = &base.request.lookup.here;
     let root = repository_root_in(files, here);
     let [old_names, names] = [&base.pass.run.report, report].map(|report| -> HashMap<_, _> {
         kafka_files(report).map(|name| (normalize_path(here.join(name)), name)).collect()

@@ -47,7 +47,8 @@ impl SharedIds {
             }));
         // An id that few files have says more.
         groups.sort_by_key(|(_, rows)| rows.len());
-        let (mut found, mut pairs) = (Self::default(), Vec::new());
+        let mut found = Self::default();
+        let mut pairs = Vec::new();
         for (_, rows) in groups {
             let on_side = |own| rows.iter().filter(move |(side, _)| *side == own).map(|(_, row)| *row);
             let groups: [HashSet<_>; 2] = [0, 1].map(|side| on_side(side).map(literal_group).collect());

@@ -203,7 +203,8 @@ struct Originals<'a> {
 
 impl<'a> Originals<'a> {
     fn add(&mut self, row: &'a ListedClient) {
-        let (original, (current, stages)) = (row.original_path(), path_words(&row.path));
+        let original = row.original_path();
+        let (current, stages) = path_words(&row.path);
         self.by_path.entry(path_words(original).0).or_default().insert(0, row);
         // Git takes one copy for the renamed file. If that one names no stage, the file only moved.
         if row.former_path.is_none() || stages > 0 {

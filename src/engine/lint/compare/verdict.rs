@@ -101,7 +101,8 @@ impl<'a> CellChange<'a> {
     pub(super) fn places(&self) -> impl Iterator<Item = (&'a str, &'static str)> {
         let keys = self.guarantee.keys().iter().map(|key| key.name()).chain([STREAMS_SWITCH]);
         let ChangedClient { before, now, .. } = self.client;
-        let (sides, old_path) = ([&before.lines, &now.lines], before.original_path());
+        let sides = [&before.lines, &now.lines];
+        let old_path = before.original_path();
         keys.flat_map(move |key| {
             let settings =
                 sides.into_iter().flat_map(|lines| &lines.settings).filter(move |line| line.key == key);

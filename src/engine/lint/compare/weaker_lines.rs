@@ -95,7 +95,8 @@ pub(super) fn weaker_lines<'a>(
     {
         let Some(now) = &files[old.file].now else { continue };
         if !clients.excuse_removal(&old.at, old.guarantee, now.name()) {
-            let (setting, name) = (&old.setting, old.guarantee.name());
+            let setting = &old.setting;
+            let name = old.guarantee.name();
             add(old, false, format!("{setting} is removed, and `{name}` is not known to hold without it"));
         }
     }
@@ -207,7 +208,8 @@ fn values_in(
         if let Some(guarantee) =
             guarantee.filter(|_| values.iter().all(|own| own.at.span.start != span.start))
         {
-            let (at, context) = (FileSpan { source: source.clone(), span }, Default::default());
+            let at = FileSpan { source: source.clone(), span };
+            let context = Default::default();
             values.push(Value {
                 file,
                 key,

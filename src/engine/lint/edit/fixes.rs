@@ -138,7 +138,9 @@ fn apply_until_stable(
         rules.sort_unstable();
         rules.dedup();
         if let Some(FileChange { file: fixed, .. }) = changes.get_mut(&name) {
-            (fixed.after, fixed.fixes, fixed.circular) = (Arc::clone(&fixed.before), 0, rules);
+            fixed.after = Arc::clone(&fixed.before);
+            fixed.fixes = 0;
+            fixed.circular = rules;
         }
     }
     Ok(changes)

@@ -94,7 +94,8 @@ impl<'a> Loaders<'a> {
 /// The finding then moves to the copy, where a comment covers no other client and no other setting.
 pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> Result<Vec<Source>, Error> {
     let report = &pass.run.report;
-    let (loaders, mut copies) = (Loaders::of(report), BTreeMap::<_, BTreeMap<_, _>>::new());
+    let loaders = Loaders::of(report);
+    let mut copies = BTreeMap::<_, BTreeMap<_, _>>::new();
     for finding in report.findings.iter().filter(|one| Rule::reports_requirement(one.rule)) {
         let Some(line) =
             finding.span.and_then(|span| report.file(finding.file).document.entry_at(span.start))
@@ -150,7 +151,8 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
 /// Returns the report's findings at the places for their comments. One that only some clients of a shared file have
 /// is placed in their last own files, without a line. That would excuse too much of a requirement, which is left out.
 pub(super) fn findings_to_comment(report: &Report) -> Vec<Finding> {
-    let (loaders, mut placed) = (Loaders::of(report), Vec::new());
+    let loaders = Loaders::of(report);
+    let mut placed = Vec::new();
     for finding in &report.findings {
         let clients = loaders.needing_own_exception(finding);
         if clients.is_empty() {

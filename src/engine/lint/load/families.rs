@@ -88,7 +88,8 @@ fn choose_release(
     detect: impl Fn(ClientLibrary) -> Option<SelectedRelease>,
 ) {
     if !requested.releases.is_empty() {
-        (client.metadata.release, client.release_source) = (Some(requested), ReleaseSource::Requested);
+        client.metadata.release = Some(requested);
+        client.release_source = ReleaseSource::Requested;
     } else if let Some(SelectedRelease { release, source, is_fork }) = detect(client.library) {
         client.metadata.release = Some(release);
         client.inference = client.inference.or(is_fork.then_some(Inference::Fork));

@@ -420,7 +420,8 @@ impl Inventory {
         if let Some(opened) =
             may_include.then(|| super::includes::open_includes(&document, &self.cache)).flatten()
         {
-            (classification, document) = (task.classify(&opened), Arc::new(opened));
+            classification = task.classify(&opened);
+            document = Arc::new(opened);
         }
         self.by_name.insert(document.source().name().into(), self.files.len());
         let mut file =
@@ -494,8 +495,8 @@ impl PendingInput {
                 if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_document(&path) };
             document.map_err(|error| files::read_error(&input, &error))
         };
-        let (is_needed, is_claimed) =
-            (input.named || assembled.is_some(), assembled.as_ref().is_some_and(AssembledFile::is_claimed));
+        let is_needed = input.named || assembled.is_some();
+        let is_claimed = assembled.as_ref().is_some_and(AssembledFile::is_claimed);
         if !is_needed && cache.is_blank(&path) {
             return Ok(None);
         }

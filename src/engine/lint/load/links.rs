@@ -102,7 +102,9 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
     if let Some(ReleaseSelection { clients, because, from }) =
         releases.get(&0).filter(|_| releases.len() == file.parts().len())
     {
-        let (clients, client_because, client_from) = (*clients, Arc::clone(because), *from);
+        let clients = *clients;
+        let client_because = Arc::clone(because);
+        let client_from = *from;
         let applied =
             FileSettings { clients, client_because, client_from, ..FileSettings::clone(&file.task.applied) };
         file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });

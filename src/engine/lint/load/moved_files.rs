@@ -57,10 +57,8 @@ impl MissingFile {
     }
 
     fn search(role: Role, written: &Path, directory: &Path, lookup: &Lookup) -> Self {
-        let (old, scope) = (
-            normalize_path(directory.join(written)),
-            Scope { here: lookup.here.clone(), ..Scope::default() },
-        );
+        let old = normalize_path(directory.join(written));
+        let scope = Scope { here: lookup.here.clone(), ..Scope::default() };
         let inputs = files::find_in(&*lookup.file_system, &scope, &[directory.into()]).0.inputs;
         let (mut loaded, _) =
             load_clients(lookup.without_gate().with_separate_notices(), inputs, &mut NoNotices)
@@ -110,7 +108,8 @@ impl MissingFile {
                 shown(&missing.written)
             ));
         }
-        let (key, save) = (role_key(missing.role), format!("--pipeline {} --save", shell_word(name)));
+        let key = role_key(missing.role);
+        let save = format!("--pipeline {} --save", shell_word(name));
         let remove = "if it was deleted, remove its line or the pipeline";
         let advice = match &missing.candidates[..] {
             [] if all.iter().all(|file| file.candidates.is_empty()) => format!(

@@ -27,7 +27,8 @@ pub(crate) enum Overridden {
 impl Overridden {
     /// Returns the services that a part or a gap of `file` may override, apart from the one in its `identity`.
     pub(crate) fn by(file: &LoadedFile, part: &Document, identity: &ClientIdentity, files: &Files) -> Self {
-        let (source, applied) = (file.document.source(), &file.task.applied);
+        let source = file.document.source();
+        let applied = &file.task.applied;
         let path = files.path(source);
         // A library's client runs in each service that calls its factory.
         #[cfg(feature = "tree-sitter")]

@@ -88,7 +88,8 @@ pub(super) fn may_have_settings(input: &Input) -> bool {
 /// Scans a large file in chunks for Kafka settings. Source code is searched for a client import. For other
 /// files, the first chunk is classified and all chunks are searched for client markers.
 fn scan_for_settings(path: &Path, name: &str) -> io::Result<bool> {
-    let (mut file, mut chunk) = (File::open(path)?, Vec::new());
+    let mut file = File::open(path)?;
+    let mut chunk = Vec::new();
     file.by_ref().take(CHUNK).read_to_end(&mut chunk)?;
     if imports_client_library(name, &chunk).is_none()
         && classify(&reader::read(Source::new(name, chunk.clone()))).kind != Kind::NotKafka

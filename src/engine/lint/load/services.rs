@@ -49,7 +49,8 @@ pub(super) fn identify(files: &[LoadedFile], renders: &Renders, cache: &Files) {
     }
     let mut constructions = HashMap::<_, HashMap<_, usize>>::new();
     for (file, clients) in files.into_iter().zip(located) {
-        let (mut unread, calls) = (Vec::new(), distinguishing_calls(&clients));
+        let mut unread = Vec::new();
+        let calls = distinguishing_calls(&clients);
         for (Located { part, gap, roles, mut identity }, call) in clients.into_iter().zip(calls) {
             if locations.get(&identity.service).is_some_and(|all| all.len() > 1)
                 && !identity.location.is_empty()
@@ -105,7 +106,8 @@ fn in_rendered_environments<'a>(
 /// unless some environment calls the construction more than once.
 fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
     let number = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
-    let (mut first, mut repeated) = (HashMap::new(), HashSet::new());
+    let mut first = HashMap::new();
+    let mut repeated = HashSet::new();
     for (Located { part, identity, .. }, number) in clients.iter().filter_map(|own| Some((own, number(own)?)))
     {
         if *first.entry((first_span(part), identity)).or_insert(number) != number {
@@ -164,7 +166,8 @@ fn locate(
             ..ClientIdentity::default()
         };
     }
-    let (path, project) = (files.path(file.document.source()), &file.task.applied.project);
+    let path = files.path(file.document.source());
+    let project = &file.task.applied.project;
     let directory = path.parent().unwrap_or(&path);
     // Outside a repository, the search for modules ends at the working directory.
     let mut roots = [&*project.top, &project.here].into_iter();
@@ -174,7 +177,8 @@ fn locate(
         if below.is_empty() { ".".to_owned() } else { below }
     };
 
-    let (client, is_in_code) = (part.client(), is_source_code(part.source().file_name()));
+    let client = part.client();
+    let is_in_code = is_source_code(part.source().file_name());
     let named = file
         .named_modules
         .first()
@@ -232,7 +236,8 @@ fn locate(
         (None, relative(&path))
     };
     let by_path = || location.rsplit('/').next().filter(|_| module.is_some()).unwrap_or(&location).to_owned();
-    let (is_service_named, service) = (service.is_some(), service.unwrap_or_else(by_path));
+    let is_service_named = service.is_some();
+    let service = service.unwrap_or_else(by_path);
     ClientIdentity {
         service,
         short_service: None,
@@ -287,7 +292,8 @@ fn with_file_name(name: Option<String>, path: &Path, module: Option<&Path>) -> S
 
 /// Returns the module of source code, an application's file or a resource. Without a build, that is its directory.
 pub(crate) fn owning_module(path: &Path, root: Option<&Path>, files: &Files) -> Option<PathBuf> {
-    let (name, directory) = (path.file_name()?.to_str()?, path.parent()?);
+    let name = path.file_name()?.to_str()?;
+    let directory = path.parent()?;
     let is_resource = || directory.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
     // Application files elsewhere below a module, such as `examples/a`, are applications of their own.
     let is_loaded_by =
@@ -327,8 +333,8 @@ fn resource_name(span: Span, file: &LoadedFile, files: &Files) -> Option<String>
         Some((root.members().first()?.name_span.start, name.map(str::to_owned)))
     };
     let read = || yaml::inspect(source, |roots, _| roots.iter().filter_map(describe).collect());
-    let (resources, offset) =
-        (files.cached(&files.path(source), || Resources(read().unwrap_or_default())), span.start);
+    let resources = files.cached(&files.path(source), || Resources(read().unwrap_or_default()));
+    let offset = span.start;
     resources.0[..resources.0.partition_point(|(start, _)| *start <= offset)].last()?.1.clone()
 }
 

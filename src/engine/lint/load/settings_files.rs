@@ -91,7 +91,8 @@ impl<'a> ClientsInCode<'a> {
 
     /// Whether the settings of `row` create no client other than the listed clients in code.
     pub(super) fn account_for(&self, id: ClientId, row: &ListedClient) -> bool {
-        let (file, files) = (&self.inventory.files[id.file], &self.inventory.cache);
+        let file = &self.inventory.files[id.file];
+        let files = &self.inventory.cache;
         let has_gaps = file.unread_clients.get().is_some_and(|gaps| !gaps.is_empty());
         if self.by_module.is_empty() || has_gaps || file.task.applied.role.is_some() {
             return false;
@@ -141,7 +142,8 @@ impl<'a> ClientsInCode<'a> {
 
     /// Returns the clients of a module that are of the kind which the settings describe.
     fn peers(&self, module: &Path, settings: &SettingsRow<'_>) -> Vec<CodeRow<'a>> {
-        let (own, suits_all) = (settings.row, settings.is_address_only());
+        let own = settings.row;
+        let suits_all = settings.is_address_only();
         let all = self.by_module.get(module).into_iter().flatten().copied();
         all.filter(|(row, _)| suits_all || (row.role, &row.inner) == (own.role, &own.inner)).collect()
     }
@@ -215,7 +217,8 @@ fn loads(client: &LayeredClient, name: &str) -> bool {
 /// A finding is superseded if it treats a settings file as a whole client, although code loads the file and adds
 /// settings. The findings of the clients in code then describe the real settings.
 pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: &Inventory) -> Vec<bool> {
-    let (files, dependents) = (&inventory.files, inventory.dependents());
+    let files = &inventory.files;
+    let dependents = inventory.dependents();
     let mut in_code = HashMap::<_, Vec<&Finding>>::new();
     for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
         if client_in_code(&files[id.file].parts()[id.part]).is_some() {
@@ -264,7 +267,8 @@ fn client_in_code(part: &Document) -> Option<&LayeredClient> {
 /// Whether every use of a settings file is known. At least one client with `role` must load the file, and the
 /// settings of all such clients in the module must be known. No other code may be able to load the file.
 fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> bool {
-    let (files, source) = (&inventory.cache, file.document.source());
+    let files = &inventory.cache;
+    let source = file.document.source();
     let path = files.path(source);
     let module = module_or_directory(&path, files);
     let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);

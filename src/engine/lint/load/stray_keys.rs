@@ -23,7 +23,8 @@ pub(super) fn remove_stray_consumers(files: &mut [LoadedFile], cache: &Files) {
 
 /// Whether all code that names a file was followed, and gives it to producers.
 fn is_only_for_producers(file: &LoadedFile, files: &[LoadedFile], cache: &Files) -> bool {
-    let (name, path) = (file.document.source().name(), cache.path(file.document.source()));
+    let name = file.document.source().name();
+    let path = cache.path(file.document.source());
     let Some(module) = path.parent().and_then(|directory| module_of(directory, cache)) else { return false };
     let clients = layered_clients(files).map(|(_, client)| client);
     let loaders: Vec<_> =

@@ -59,8 +59,10 @@ pub(super) fn apply_file_settings(
     if file.interest == Interest::Excluded {
         return FileFindings::default();
     }
-    let (applied, is_requested) = (&file.task.applied, file.interest == Interest::Requested);
-    let (mut affected, mut unaffected) = (Vec::with_capacity(found.len()), Vec::new());
+    let applied = &file.task.applied;
+    let is_requested = file.interest == Interest::Requested;
+    let mut affected = Vec::with_capacity(found.len());
+    let mut unaffected = Vec::new();
     let mut subjects = super::subjects::Subjects::default();
     let mut table = FindingFacts::default();
     let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
@@ -117,7 +119,8 @@ pub(super) fn apply_file_settings(
     // A comment is only known to be unused if all clients that read the file were checked.
     let (mut reported, suppressed) =
         if is_requested && has_all_profiles && (file.is_checked() || file.is_claimed) {
-            let (input, options) = (file.rule_input(index), context.options(&file.task));
+            let input = file.rule_input(index);
+            let options = context.options(&file.task);
             suppress::apply_with_demands(&input, applied.clients, &options, affected, &demands)
         } else {
             suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)

@@ -53,7 +53,8 @@ pub(crate) fn collect(
     lookup: &Lookup,
     windows: &mut WindowResults,
 ) -> Collected {
-    let (files, has_all_profiles) = (&inventory.files, lookup.profiles.is_none());
+    let files = &inventory.files;
+    let has_all_profiles = lookup.profiles.is_none();
     let runs_rules = lookup.gate.purpose != Purpose::Standings;
     let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
     let assumptions = Assumptions::new(inventory, &groups, context);

@@ -21,7 +21,8 @@ use crate::{
 /// Removes each fix that has harmful side effects, and adds the reason to the finding's help. File ids are
 /// indices into the inventory.
 pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &Inventory, here: &Path) {
-    let (dependents, mut files) = (OnceCell::new(), HashMap::new());
+    let dependents = OnceCell::new();
+    let mut files = HashMap::new();
     for finding in findings.iter_mut().flat_map(|file| &mut file.reported) {
         let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
             let file = files.entry(edit.file).or_insert_with(|| {

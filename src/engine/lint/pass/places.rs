@@ -66,7 +66,8 @@ pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: Client
 /// the override's gap. The client's line stays as a related place, where baselines find it.
 pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
     let Some(facts) = &violation.shortfall else { return };
-    let (Some(place), demands) = (facts.overriding.clone(), facts.demands().to_vec()) else { return };
+    let Some(place) = facts.overriding.clone() else { return };
+    let demands = facts.demands().to_vec();
     let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
     violation.anchor_requirement(&inventory.files[client.file].parts()[client.part]);
     let is_suppressed = |finding: &Finding| {
@@ -84,7 +85,9 @@ pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inve
         span: finding.span.unwrap_or(Span::at(0)),
         message: "the client".into(),
     });
-    (finding.file, finding.span, finding.label) = (file, place.gap, Some("may override the client".into()));
+    finding.file = file;
+    finding.span = place.gap;
+    finding.label = Some("may override the client".into());
     if place.gap.is_none() || !is_suppressed(finding) {
         finding.span = Some(place.span);
     }

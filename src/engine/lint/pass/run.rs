@@ -248,7 +248,8 @@ impl Pass {
     /// Adds files to the report, sorted by name. Returns each loaded file's id in the report, or `None` if it
     /// was omitted.
     fn list_files(&mut self, inventory: &Inventory, findings: &[FileFindings]) -> Vec<Option<FileId>> {
-        let (files, dependents) = (&inventory.files, inventory.dependents());
+        let files = &inventory.files;
+        let dependents = inventory.dependents();
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
         order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
@@ -295,8 +296,8 @@ impl Pass {
             let manifest =
                 renders.file(&file.document).and_then(|own| inventory.render_inputs.get(own.manifest()));
             let Some(&index) = manifest else { continue };
-            let (manifest, release) =
-                (&inventory.files[index], file.task.applied.releases_for(&file.document));
+            let manifest = &inventory.files[index];
+            let release = file.task.applied.releases_for(&file.document);
             match ids[index] {
                 Some(id)
                     if file.has_clients()

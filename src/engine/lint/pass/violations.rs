@@ -97,8 +97,8 @@ pub(super) fn merge_duplicates(mut all: Vec<ClientViolation>, files: &[LoadedFil
         return all;
     }
     all.sort_by_key(|found| {
-        let (file, severity) =
-            (&files[found.client.file], std::cmp::Reverse(found.violation.finding.severity));
+        let file = &files[found.client.file];
+        let severity = std::cmp::Reverse(found.violation.finding.severity);
         // Prefer the application's client to its container's, because its help text suits the application's
         // files.
         let directory = |index: usize| Path::new(&files[index].task.input.shown).parent();

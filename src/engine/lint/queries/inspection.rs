@@ -28,7 +28,8 @@ pub(crate) fn inspect_clients<T>(
     let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
     let context = Context::new(request.inputs.iter(), &request.lookup, &Brokers::default())?;
     let inventory = Inventory::load(&request, &[], &mut NoNotices, |_, _| Ok(()))?;
-    let (mut rows, mut results) = (Vec::new(), Vec::new());
+    let mut rows = Vec::new();
+    let mut results = Vec::new();
     let files = inventory.files.iter();
     for file in files.filter(|file| file.interest != Interest::Excluded && file.affected.contains(&true)) {
         let first = rows.len();

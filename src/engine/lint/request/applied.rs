@@ -152,7 +152,8 @@ impl FileSettings {
             && let Some(release) = implied.max()
         {
             let settings = Arc::make_mut(self);
-            (settings.clients, settings.client_from) = (VersionSet::one(release), ReleaseOrigin::Unclear);
+            settings.clients = VersionSet::one(release);
+            settings.client_from = ReleaseOrigin::Unclear;
             settings.client_because = "a guess from the name of Flink's connector class".into();
         }
     }
@@ -213,7 +214,9 @@ impl FileSettings {
         }
         let clients =
             document.parts_or_self().iter().filter(|part| part.client_kind() != Some(ClientKind::Broker));
-        let (mut declared, mut because, mut uses_fallback) = (VersionSet::NONE, BTreeSet::new(), false);
+        let mut declared = VersionSet::NONE;
+        let mut because = BTreeSet::new();
+        let mut uses_fallback = false;
         for client in clients {
             if let Some(release) = client.release() {
                 declared = declared.union(release.releases);

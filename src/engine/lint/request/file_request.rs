@@ -97,7 +97,8 @@ impl FileRequest {
         found.errors.retain(|error| !is_excluded_directory(error, &lookup));
         found.errors.iter().for_each(|error| notices.error(error));
         found.notices.iter().for_each(|note| notices.note(note));
-        let (mut inputs, mut excluded) = (Vec::with_capacity(found.inputs.len()), Vec::new());
+        let mut inputs = Vec::with_capacity(found.inputs.len());
+        let mut excluded = Vec::new();
         for input in found.inputs {
             // Named files are excluded too, because hooks and editors name every file.
             match lookup.project_of(&input)?.excluded(Path::new(&input.shown)) {
@@ -160,7 +161,8 @@ impl FileRequest {
     pub(crate) fn reject_empty_input(&self) -> Result<(), Error> {
         for input in &self.inputs {
             let files::InputSource::Given(bytes) = &input.place else { continue };
-            let (gate, project) = (&self.lookup.gate, self.lookup.project_of(input)?);
+            let gate = &self.lookup.gate;
+            let project = self.lookup.project_of(input)?;
             let has_gate = gate.required.is_some()
                 || gate.fails_on_unchecked
                 || project.fails_on_unchecked()
@@ -257,8 +259,8 @@ fn add_dependents(
     if searched.is_empty() {
         return;
     }
-    let (mut dependents, mut known) =
-        (BuildFileDependents::of(&build_files, &lookup.file_system), HashMap::new());
+    let mut dependents = BuildFileDependents::of(&build_files, &lookup.file_system);
+    let mut known = HashMap::new();
     let mut is_dependent = |path: &Path| {
         let Some(directory) = path.parent().filter(|_| !is_requested(path)) else { return false };
         *known.entry(directory.to_owned()).or_insert_with(|| {

@@ -270,7 +270,8 @@ impl FileSearch<'_> {
         // The default scope has an empty working directory, which means the current one.
         let root = self.working_dir.join(typed);
         let absolute = self.file_system.is_on_disk().then(|| std::path::absolute(&root).ok()).flatten();
-        let (root, shown_root) = (normalize_path(absolute.unwrap_or(root)), self.display_path(typed));
+        let root = normalize_path(absolute.unwrap_or(root));
+        let shown_root = self.display_path(typed);
         let is_ancestor =
             self.working_dir != root && self.working_dir.starts_with(&root) && typed.is_absolute();
         let working_dir = self.working_dir;

@@ -156,7 +156,8 @@ impl Lookup {
 
     /// Returns a copy that checks a base revision with the options of the `current` one.
     pub(crate) fn as_base_of(&self, current: &Self) -> Self {
-        let (gate, current) = (current.gate.clone(), Some(Arc::new(current.with_separate_notices())));
+        let gate = current.gate.clone();
+        let current = Some(Arc::new(current.with_separate_notices()));
         Self { gate, current, ..self.with_separate_notices() }
     }
 
@@ -389,7 +390,8 @@ impl Lookup {
             return applied;
         }
         let ReleaseSpec { set: clients, because, partial, .. } = ReleaseSpec::newest_known();
-        let (client_because, client_from) = (because.into(), ReleaseOrigin::Nobody);
+        let client_because = because.into();
+        let client_from = ReleaseOrigin::Nobody;
         Arc::new(FileSettings {
             clients,
             partial,
@@ -425,7 +427,8 @@ impl Lookup {
             && matches!(applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
         {
             let settings = Arc::make_mut(applied);
-            (settings.clients, settings.client_from) = (oldest.set, ReleaseOrigin::Unclear);
+            settings.clients = oldest.set;
+            settings.client_from = ReleaseOrigin::Unclear;
             settings.client_because = oldest.because.into();
         }
     }

@@ -50,7 +50,8 @@ impl Pipelines {
         lookup: &Lookup,
         missing_file: impl Fn(&Pipeline, &Path) -> Option<String>,
     ) -> Result<Self, Error> {
-        let (mut projects, mut requested) = (BTreeMap::new(), HashSet::new());
+        let mut projects = BTreeMap::new();
+        let mut requested = HashSet::new();
         for input in inputs {
             let project = lookup.project_of(input)?;
             if project.layers.iter().any(|layer| !layer.config.pipelines.is_empty()) {
@@ -59,7 +60,8 @@ impl Pipelines {
             }
         }
         let requested_modules: HashSet<_> = requested.iter().filter_map(|path| module_of(path)).collect();
-        let (mut seen, mut all) = (HashSet::new(), Vec::new());
+        let mut seen = HashSet::new();
+        let mut all = Vec::new();
         let layers =
             projects.values().flat_map(|project| project.layers.iter().map(move |layer| (project, layer)));
         for (project, layer) in layers.filter(|(_, layer)| seen.insert(&layer.shown)) {

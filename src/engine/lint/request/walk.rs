@@ -105,7 +105,8 @@ pub(crate) fn why_not_found(file: &Path, root: &Path, file_system: &dyn FileSyst
         return None;
     }
     let mut below: Vec<_> = file.ancestors().take_while(|path| *path != root).collect();
-    let (mut parent, mut rules) = (root, IgnoreRules::inherited_by(root, file_system));
+    let mut parent = root;
+    let mut rules = IgnoreRules::inherited_by(root, file_system);
     while let Some(path) = below.pop() {
         rules = rules.enter_directory(parent, |name| parent.join(name).exists(), file_system);
         match skip_reason(path, file_system).filter(|_| path != file) {

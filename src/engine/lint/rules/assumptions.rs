@@ -72,7 +72,8 @@ impl<'a> Assumptions<'a> {
         if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {
             return;
         }
-        let (source, top) = (file.document.source(), file.task.applied.project.root(&self.context.here));
+        let source = file.document.source();
+        let top = file.task.applied.project.root(&self.context.here);
         let setters = keys_assumed_absent(finding, &file.document).filter_map(|key| {
             Some((key.to_owned(), setter_in_code(key, source, top, &self.inventory.cache)?))
         });
@@ -106,7 +107,8 @@ impl<'a> Assumptions<'a> {
     /// Whether `key` is set by a broker configuration in the client's directory or one of its parents within
     /// the project.
     fn is_set_by_nearby_broker(&self, key: &str, client: ClientId) -> bool {
-        let (cache, file) = (&self.inventory.cache, &self.inventory.files[client.file]);
+        let cache = &self.inventory.cache;
+        let file = &self.inventory.files[client.file];
         // The user has specified the client's brokers.
         if self.context.facts.is_some()
             || self.context.pipelines.broker_facts(&file.task.input, &self.context.here).is_some()

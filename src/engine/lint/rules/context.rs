@@ -147,7 +147,8 @@ impl Context {
 
     /// Runs the rules on each client of a file and returns the violations.
     pub(crate) fn check_clients(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
-        let (target, options) = (self.target(task, file, releases), self.options(task));
+        let target = self.target(task, file, releases);
+        let options = self.options(task);
         let mut violations = check_file(&target, &options);
         let from = task.applied.client_from;
         let is_newer = matches!(from, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)

@@ -91,8 +91,9 @@ impl DeployedClients {
         };
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
         let broker = with_role(named, Role::Broker).first().map(|id| document(*id));
-        let (services, named_consumers, mut neighbours) =
-            (ServiceClients::of(files), with_role(named, Role::Consumer), HashMap::new());
+        let services = ServiceClients::of(files);
+        let named_consumers = with_role(named, Role::Consumer);
+        let mut neighbours = HashMap::new();
         for group in ClientGroup::all(files, links, context) {
             match group {
                 ClientGroup::Cluster([producer, broker]) => {
@@ -185,9 +186,11 @@ fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<Pat
 
 /// Merges the branches and containers of one client that agree on everything its window depends on.
 fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
-    let (mut merged, mut positions) = (Vec::<DeployedClient>::new(), HashMap::<_, Vec<usize>>::new());
+    let mut merged = Vec::<DeployedClient>::new();
+    let mut positions = HashMap::<_, Vec<usize>>::new();
     for client in clients {
-        let (listed, (_, document)) = (&client.listed, &client.config);
+        let listed = &client.listed;
+        let (_, document) = &client.config;
         let settings = document.entries().filter(|entry| may_affect_window(entry.key));
         let key = (
             (listed.id(), listed.location(), listed.title(), listed.unread.clone()),

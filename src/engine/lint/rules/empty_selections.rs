@@ -59,13 +59,15 @@ pub(crate) fn report(
     let is_filtered = lookup.profiles.is_some()
         || !lookup.exclusions.is_empty()
         || lookup.roots.iter().any(|root| is_build_file(&slash_path(root)));
-    let (mut warnings, mut seen, none) = (Vec::new(), HashSet::new(), Candidates::default());
+    let mut warnings = Vec::new();
+    let mut seen = HashSet::new();
+    let none = Candidates::default();
     let layers = projects.iter().filter_map(|project| project.layers.first());
     let roots = layers.filter(|layer| layer.config.root.as_ref().is_some_and(|root| root.value));
     let roots: Vec<_> = roots.filter_map(|layer| Some((layer, candidates.get(&layer.shown)?))).collect();
     for (project, layer) in projects.iter().flat_map(|project| project.enclosing_layers()) {
-        let (candidates, is_strict) =
-            (candidates.get(&layer.shown).unwrap_or(&none), project.has_strict_preset());
+        let candidates = candidates.get(&layer.shown).unwrap_or(&none);
+        let is_strict = project.has_strict_preset();
         // A file in another directory may be a policy that several repositories share.
         let is_own = std::ptr::eq(layer, &raw const project.layers[0])
             || is_strict && layer.folder == project.layers[0].folder;

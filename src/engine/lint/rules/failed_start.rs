@@ -62,7 +62,8 @@ impl FailedStarts {
             });
             by_client.fold(finding.clients, VersionSet::intersection)
         };
-        let (conflicting, failing) = (failing(true), failing(false));
+        let conflicting = failing(true);
+        let failing = failing(false);
         if !conflicting.is_empty() && rule(finding.rule).is_some_and(|rule| rule.category() == "producer") {
             finding.clients = finding.clients.difference(conflicting);
             if finding.clients.is_empty() {

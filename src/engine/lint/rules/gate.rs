@@ -67,7 +67,8 @@ pub(crate) fn check_requirements_and_gaps(
     if is_excluded && !(needs_standings && file.has_clients()) {
         return Vec::new();
     }
-    let (id, project) = (FileId(index), &file.task.applied.project);
+    let id = FileId(index);
+    let project = &file.task.applied.project;
     let is_guessed = |part: usize| file.task.applied.is_release_guessed(&file.parts()[part]);
     if needs_standings && file.is_checked() && (0..file.parts().len()).any(is_guessed) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
@@ -83,7 +84,8 @@ pub(crate) fn check_requirements_and_gaps(
     let for_part = |(index, part): (usize, &Document)| {
         let mut requirements = requirements_of(part, part.identity());
         if let Some(real) = file.real_clients.get(&index) {
-            let (file, part) = (&inventory.files[real.file], &inventory.files[real.file].parts()[real.part]);
+            let file = &inventory.files[real.file];
+            let part = &inventory.files[real.file].parts()[real.part];
             let checked = select_requirements(file, part, part.identity(), inventory, lookup);
             requirements.retain(|own| {
                 checked.iter().all(|one| (&one.origin, one.offset) != (&own.origin, own.offset))
@@ -196,7 +198,8 @@ fn select_requirements(
     };
     let inherited = inherited.iter().map(|one| Arc::new(one.for_any_service()));
     let found = paths.iter().filter_map(|path| of(path, service)).flatten().chain(inherited);
-    let (all, mut seen) = (found.chain(lookup.gate.required.clone()), BTreeSet::new());
+    let all = found.chain(lookup.gate.required.clone());
+    let mut seen = BTreeSet::new();
     all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect()
 }
 
@@ -254,7 +257,8 @@ pub(super) fn selecting_paths(
     if let Some(rendered) = inventory.renders.of_client(part) {
         paths.extend(contributing_paths(rendered, inventory));
     }
-    let (Some(client), project) = (part.client(), &file.task.applied.project) else { return paths };
+    let Some(client) = part.client() else { return paths };
+    let project = &file.task.applied.project;
     paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
     paths.extend(
         client
@@ -330,7 +334,8 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
     if file.is_checked() {
         clients = list_clients(&target, &context.options(&file.task));
         for client in &mut clients {
-            let (applied, part) = (&file.task.applied, &file.parts()[client.part]);
+            let applied = &file.task.applied;
+            let part = &file.parts()[client.part];
             client.is_release_assumed = applied.is_release_guessed(part);
             client.is_release_newer = applied.is_release_newer(part);
             client.declared.is_complete = applied.complete && part.client().is_some();

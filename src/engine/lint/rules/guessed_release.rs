@@ -42,7 +42,8 @@ pub(super) fn downgrade_for_guessed_release(
     let reported = LazyCell::new(|| {
         violations.iter().map(|one| (one.client, one.finding.rule, one.finding.span)).collect::<HashSet<_>>()
     });
-    let (mut downgrades, mut still_failing) = (Vec::new(), HashSet::new());
+    let mut downgrades = Vec::new();
+    let mut still_failing = HashSet::new();
     let reason_to_downgrade = |violation: &Violation| {
         let finding = &violation.finding;
         let is_removed = PolicyFlag::RemovedSetting.applies_to(finding);
@@ -150,7 +151,8 @@ struct OtherProblems {
 impl OtherProblems {
     fn new(mut all: Vec<Violation>) -> Self {
         all.retain(|violation| violation.finding.severity > Severity::Info);
-        let (mut by_span, mut failing) = (HashMap::<_, Vec<_>>::new(), HashMap::new());
+        let mut by_span = HashMap::<_, Vec<_>>::new();
+        let mut failing = HashMap::new();
         for (index, Violation { finding, client, .. }) in all.iter().enumerate() {
             spans(finding).for_each(|span| by_span.entry(span).or_default().push(index));
             for role in finding.roles.iter().filter(|_| is_failure(finding)) {

@@ -45,7 +45,8 @@ impl<'a> Member<'a> {
 
     /// Returns the members that run in each environment. One without environments runs in all.
     pub(super) fn by_environment(members: Vec<Self>) -> Vec<Vec<Self>> {
-        let (mut groups, mut general) = (BTreeMap::<_, Vec<_>>::new(), Vec::new());
+        let mut groups = BTreeMap::<_, Vec<_>>::new();
+        let mut general = Vec::new();
         let mut seen = HashSet::new();
         for member in members.into_iter().filter(|member| seen.insert(member.id)) {
             match member.declared().filter(|own| own.environments[0].alternatives != ["default"]) {

@@ -30,7 +30,8 @@ use crate::{
 
 /// Reports each inherited requirement that no longer checks a client because of a nested `role`.
 pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Shortfall)> {
-    let (applied, path) = (&file.task.applied, Path::new(&file.task.input.shown));
+    let applied = &file.task.applied;
+    let path = Path::new(&file.task.input.shown);
     let role = &applied.settings.role;
     let Some(outer) = applied.project.requiring_ancestor(path) else { return Vec::new() };
     let expected = outer.settings(path).role.value;
@@ -39,7 +40,8 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Sho
     }
     let document = &*file.document;
     let before = expected.map_or_else(|| classify(document), |role| classify_as(document, role, "")).roles();
-    let (now, span) = (file.classification.roles(), document.entries().next().map(|entry| entry.span()));
+    let now = file.classification.roles();
+    let span = document.entries().next().map(|entry| entry.span());
     let requirements = outer.requirements_of(path, Some(file.parts()[0].identity().service_name()));
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;

@@ -63,7 +63,8 @@ impl<'a> ServiceClients<'a> {
                 .zip(producer.client())
                 .is_none_or(|(one, other)| may_run_together(one, other))
         });
-        let (mut pairing, mut paired) = (Pairing::Nearby, Vec::new());
+        let mut pairing = Pairing::Nearby;
+        let mut paired = Vec::new();
         for link in producer.client().into_iter().flat_map(|client| &client.offset_links) {
             let (producers, is_producer_known) = users(&peers, &link.route, Role::Producer);
             let (consumers, is_consumer_known) = users(&peers, &link.route, Role::Consumer);
@@ -85,7 +86,8 @@ impl<'a> ServiceClients<'a> {
 
 /// Returns the clients of a role that may use a route, and whether they are known to.
 fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId>, bool) {
-    let (mut certain, mut possible) = (Vec::new(), Vec::new());
+    let mut certain = Vec::new();
+    let mut possible = Vec::new();
     for peer in peers.iter().filter(|peer| peer.role == role) {
         let mut links = peer.document.client().into_iter().flat_map(|client| &client.offset_links);
         match links.find(|link| link.route == *route) {
@@ -106,7 +108,8 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
 
 /// Whether two clients of a service share a profile and a container. A client without either runs in all.
 fn may_run_together(one: &LayeredClient, other: &LayeredClient) -> bool {
-    let (own, others) = (&one.profiles.active, &other.profiles.active);
+    let own = &one.profiles.active;
+    let others = &other.profiles.active;
     let shares_profile = own.is_empty() || others.is_empty() || own.iter().any(|name| others.contains(name));
     shares_profile
         && one.container.as_ref().zip(other.container.as_ref()).is_none_or(|(own, other)| own == other)

@@ -21,7 +21,8 @@ use crate::{
 /// Returns the settings common to all brokers under `roots`, except those of tests.
 /// A Compose file counts only if no other file defines any.
 pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<BrokerFacts> {
-    let (file_system, here) = (&*lookup.file_system, &lookup.here);
+    let file_system = &*lookup.file_system;
+    let here = &lookup.here;
     let mut inputs =
         files::find_in(file_system, &Scope { here: here.clone(), ..Scope::default() }, roots).0.inputs;
     inputs.retain(|input| {

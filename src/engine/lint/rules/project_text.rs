@@ -107,7 +107,9 @@ fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
 pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &LoadedFile, files: &Files) {
-    let (finding, source, applied) = (&violation.finding, file.document.source(), &file.task.applied);
+    let finding = &violation.finding;
+    let source = file.document.source();
+    let applied = &file.task.applied;
     if finding.rule != "jaas-config-missing" || finding.severity == Severity::Info || source.name() == STDIN {
         return;
     }

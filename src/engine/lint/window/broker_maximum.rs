@@ -55,7 +55,8 @@ pub(super) fn check(
         if skipped.contains(&client.id) || client.brokers.settings.contains_key(BROKER_MAX_KEY) {
             continue;
         }
-        let (file, mut facts) = (&inventory.files[client.id.file], client.brokers.clone());
+        let file = &inventory.files[client.id.file];
+        let mut facts = client.brokers.clone();
         sizer.project_brokers.fill_missing_limits(
             &mut facts,
             &participants(&client),

@@ -41,8 +41,8 @@ impl Sizer<'_> {
         if let Some(given) = self.brokers {
             facts.settings.retain(|_, _| !given.whole_file);
             facts.settings.extend(given.settings.clone());
-            (facts.version, facts.whole_file) =
-                (given.version.or(facts.version), facts.whole_file || given.whole_file);
+            facts.version = given.version.or(facts.version);
+            facts.whole_file = facts.whole_file || given.whole_file;
         }
         Ok(facts)
     }

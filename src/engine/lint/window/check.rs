@@ -102,7 +102,8 @@ impl SavedWindows {
         }
         let writers: BTreeSet<_> = self.writers().collect();
         let producers = DeployedClients::of(inventory, context, &[], |path| writers.contains(path));
-        let (mut all, mut rejected) = (Vec::new(), Vec::new());
+        let mut all = Vec::new();
+        let mut rejected = Vec::new();
         for (located, clients) in self.size(sizer, &producers, &[], |_| true) {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);

@@ -64,8 +64,8 @@ pub(crate) fn write_timeouts(
         };
         let owner = writer.owner;
         if let Err(reason) = writer.write(&mut edits)? {
-            let (document, key) =
-                (&owner.document, owner.new_timeout_key(writer.release).unwrap_or_default());
+            let document = &owner.document;
+            let key = owner.new_timeout_key(writer.release).unwrap_or_default();
             let entry = owner.timeout_entry(writer.release);
             let place = entry
                 .map_or(document.source().name().into(), |at| format!("{}:{}", at.source().name(), at.line));
@@ -212,7 +212,8 @@ impl<'a> TimeoutWriter<'a> {
 
     /// Returns the reason why a declared client's timeout cannot go in its last own file.
     fn declared_obstacle(&self, owner: &Participant) -> Option<String> {
-        let (declared, entry) = (owner.document.declared()?, owner.timeout_entry(self.release));
+        let declared = owner.document.declared()?;
+        let entry = owner.timeout_entry(self.release);
         let mut later =
             declared.files.iter().rev().take_while(|(_, is_own)| !is_own).map(|(file, _)| file.name());
         if let Some(name) = later.find(|name| entry.is_some_and(|entry| entry.source().name() == *name)) {
@@ -273,7 +274,8 @@ impl<'a> TimeoutWriter<'a> {
 
     /// Returns the candidate edits that set the timeout, least intrusive first.
     fn possible_edits(&self, owner: &Participant) -> Vec<(Source, Change)> {
-        let (document, value) = (&*owner.document, self.timeout.get().to_string());
+        let document = &*owner.document;
+        let value = self.timeout.get().to_string();
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
         let entry = owner.timeout_entry(self.release);
         // A declared client overrides a line of another file.

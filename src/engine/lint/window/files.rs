@@ -53,8 +53,8 @@ impl Sizer<'_> {
         client: Option<&DeployedClient>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Participant>, SizingError> {
-        let (lookup, mut participants) =
-            (&self.lookup, client.map(transactional::participants).unwrap_or_default());
+        let lookup = &self.lookup;
+        let mut participants = client.map(transactional::participants).unwrap_or_default();
         // `--worker` replaces the worker that was found for a connector.
         participants.truncate(if self.flags.worker.is_some() { 1 } else { 2 });
         let mut add = |role: Option<Role>, path: &Path, participants: &mut Vec<Participant>| {
@@ -87,7 +87,8 @@ impl Sizer<'_> {
                 participants.push(if let Some(picked) = select_for_role(&candidates, role, notices) {
                     picked
                 } else {
-                    let (applied, document) = (lookup.settings_for(&input, notices)?, Arc::clone(&file));
+                    let applied = lookup.settings_for(&input, notices)?;
+                    let document = Arc::clone(&file);
                     Participant { role, applied, input: input.clone(), document }
                 });
             }

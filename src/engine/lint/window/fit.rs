@@ -101,7 +101,8 @@ impl Fit {
 
 /// Whether the files give no timeout, or a file that was not applied may replace it. An outside source does not count.
 fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
-    let (answer, timeout) = (solution.answer(), key::TRANSACTION_TIMEOUT_MS.name());
+    let answer = solution.answer();
+    let timeout = key::TRANSACTION_TIMEOUT_MS.name();
     let mut layers =
         query.owner().and_then(|owner| owner.document.client()).into_iter().flat_map(|one| &one.layers);
     answer.judgement.is_none()

@@ -70,7 +70,8 @@ fn unbounded_backlog_note(limits: &JobLimits) -> Option<Note> {
 /// Returns a note on how long slow or failing checkpoints can keep a transaction open, if the job configures
 /// those limits.
 fn slow_checkpoint_note(limits: &JobLimits) -> Option<Note> {
-    let (timeout, failures) = (limits.checkpoint_timeout.as_ref(), limits.tolerable_failures.as_ref());
+    let timeout = limits.checkpoint_timeout.as_ref();
+    let failures = limits.tolerable_failures.as_ref();
     let latency = Millis::new(timeout.map_or(Some(DEFAULT_CHECKPOINT_TIMEOUT), |period| period.millis)?);
     let count = failures.map_or(Some(0), |period| period.millis)?;
     let message = if count == 0 {

@@ -50,7 +50,8 @@ impl Sizer<'_> {
             let has_one_role = inputs.iter().filter(|input| **input == participant.input).count() == 1;
             participant.set_releases(releases, has_one_role);
         }
-        let (flags, configured) = (self.flags.transaction.as_ref(), located.pipeline.transaction.as_ref());
+        let flags = self.flags.transaction.as_ref();
+        let configured = located.pipeline.transaction.as_ref();
         let driver = flags.and_then(|flags| flags.driver).or_else(|| configured?.driver);
         let maximum = flags.and_then(|flags| flags.broker_max).or_else(|| configured?.broker_max);
         let known =
@@ -121,7 +122,8 @@ impl Sizer<'_> {
 impl LatencyFile {
     fn add_inputs(&self, query: &mut Query) {
         let Self { sample, measurements } = self;
-        let (Sample { latencies, percentile, path }, request) = (sample, &mut query.request);
+        let Sample { latencies, percentile, path } = sample;
+        let request = &mut query.request;
         let count = group_thousands(i64::try_from(latencies.samples()).unwrap_or(i64::MAX));
         let origin = Origin::Measured(format!("{} of {count} in {path}", percentile.name()));
         request.sources.offer_time(InputName::CommitLatency, latencies.at(*percentile), origin);

@@ -76,7 +76,8 @@ pub(super) fn lowered_timeout_warning(solution: &Solution) -> Option<Note> {
 /// Returns a warning if the advised timeout exceeds the default broker maximum and only the configured broker
 /// limits it. That broker may be a development one, with a higher maximum than production.
 pub(super) fn raised_timeout_warning(solution: &Solution) -> Option<Note> {
-    let (answer, new) = (solution.answer(), solution.advice.timeout()?);
+    let answer = solution.answer();
+    let new = solution.advice.timeout()?;
     let is_beyond_default = new > DEFAULT_BROKER_MAX && solution.current_timeout()? <= DEFAULT_BROKER_MAX;
     (is_beyond_default && answer.abort_loses_records() && answer.inputs.visibility.is_none()).then(|| {
         Note::warning(format!(

@@ -14,7 +14,8 @@ use crate::{
 /// Sets the timeout key for the client family, and adds notes on how the current and the advised timeout
 /// affect librdkafka.
 pub(super) fn add_key_and_notes(request: &mut Request, participants: &[Participant]) {
-    let (release, family) = (request.client, request.client.family());
+    let release = request.client;
+    let family = request.client.family();
     if family != Family::Java {
         request.timeout_key =
             request.timeout_key.or(key::TRANSACTION_TIMEOUT_MS.counterpart(family).map(KeyId::name));

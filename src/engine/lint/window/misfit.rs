@@ -19,9 +19,11 @@ pub(super) struct Misfit {
 impl Misfit {
     /// Returns the reasons, the most direct first. There is at least one unless the solution passes.
     pub(super) fn all(solution: &Solution) -> Vec<Self> {
-        let (answer, mut all) = (solution.answer(), Vec::new());
+        let answer = solution.answer();
+        let mut all = Vec::new();
         let mut add = |name, description| all.push(Self { name, description });
-        let (window, inputs) = (&answer.window, &answer.inputs);
+        let window = &answer.window;
+        let inputs = &answer.inputs;
         if window.verdict == Verdict::NoLegalValue {
             add(
                 "no-value",
@@ -51,7 +53,8 @@ impl Misfit {
             add("headroom", format!("{}× headroom needs {}", inputs.headroom, window.required));
         }
         if let Some(poll) = answer.poll.filter(|poll| !poll.is_within_limit()) {
-            let (taken, allowed) = (poll.taken, poll.allowed);
+            let taken = poll.taken;
+            let allowed = poll.allowed;
             add(
                 "poll-interval",
                 format!("a commit cycle of {taken} exceeds max.poll.interval.ms ({allowed})"),

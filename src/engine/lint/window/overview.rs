@@ -68,10 +68,11 @@ impl Overview {
         let is_unread = |input| request.unread.iter().any(|(name, _)| *name == input);
         let is_maximum_unread = is_unread(InputName::BrokerMax);
         request.sources.fill_defaults();
-        let (sources, driver) = (&request.sources, request.driver.unwrap_or(Driver::Plain));
+        let sources = &request.sources;
+        let driver = request.driver.unwrap_or(Driver::Plain);
         let known = |input| sources.time(input);
-        let (timeout, broker_max) =
-            (known(InputName::Timeout), known(InputName::BrokerMax).unwrap_or(DEFAULT_BROKER_MAX));
+        let timeout = known(InputName::Timeout);
+        let broker_max = known(InputName::BrokerMax).unwrap_or(DEFAULT_BROKER_MAX);
         let work: i128 = [InputName::CommitInterval, InputName::CommitLatency]
             .into_iter()
             .filter_map(known)

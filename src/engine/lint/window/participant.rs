@@ -199,7 +199,8 @@ impl Participant {
         if is_accepted(from.get()) {
             return Some(from);
         }
-        let (mut rejected, mut accepted) = (from.get(), Some(to.get()).filter(|to| is_accepted(*to))?);
+        let mut rejected = from.get();
+        let mut accepted = Some(to.get()).filter(|to| is_accepted(*to))?;
         while accepted - rejected > 1 {
             let middle = rejected.midpoint(accepted);
             *(if is_accepted(middle) { &mut accepted } else { &mut rejected }) = middle;
@@ -238,7 +239,8 @@ pub(crate) fn select_for_role(
     role: Role,
     notices: &mut dyn Notices,
 ) -> Option<Participant> {
-    let (producer, candidates) = (transactional_producer(all), all.iter().filter(|one| one.role == role));
+    let producer = transactional_producer(all);
+    let candidates = all.iter().filter(|one| one.role == role);
     let picked = candidates.clone().min_by_key(|one| {
         let closeness = producer.map(|producer| Closeness::of(&producer.document, false, &one.document));
         Reverse((one.is_transactional(), closeness))
@@ -247,7 +249,8 @@ pub(crate) fn select_for_role(
     let uses_all =
         picked.is_declared_writer() || role == Role::Consumer && picked.document.declared().is_some();
     if count > 1 && role != Role::Broker && !uses_all {
-        let (path, label) = (picked.document.source().name(), picked.document.label());
+        let path = picked.document.source().name();
+        let label = picked.document.label();
         let has_profiles = candidates.clone().any(|one| one.document.profile(None).is_some());
         let label = label.unwrap_or_else(|| if has_profiles { "no profile" } else { "the first" }.into());
         let hint = if has_profiles { "; select another with --profile" } else { "" };

@@ -177,7 +177,8 @@ impl<'a> LimitSearch<'a> {
             1 => "is",
             _ => "are",
         };
-        let (names, needed) = (join_and(&names), self.needed);
+        let names = join_and(&names);
+        let needed = self.needed;
         Some(Note::info(format!(
             "{names} {verb} unknown; below {needed}, the pause can fail the transaction"
         )))
@@ -295,7 +296,8 @@ impl<'a> LimitSearch<'a> {
     }
 
     fn poll_interval(&self) -> Option<PauseLimit> {
-        let (gap, key) = (self.answer.poll, key::MAX_POLL_INTERVAL_MS);
+        let gap = self.answer.poll;
+        let key = key::MAX_POLL_INTERVAL_MS;
         if gap.is_none() && self.answer.driver != Some(Driver::Streams) {
             return None;
         }

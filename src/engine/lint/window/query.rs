@@ -220,7 +220,8 @@ fn keep_client_running(solution: &mut Solution, owner: &Participant, release: Ve
         }
         return;
     }
-    let (window, [min, max]) = (&solution.answer().window, solution.allowed);
+    let window = &solution.answer().window;
+    let [min, max] = solution.allowed;
     let (from, to) = (window.required.max(min).min(advised), window.ceiling.min(max));
     let Some(lowest) = owner.lowest_accepted_timeout(release, from, to) else {
         return solution.withhold_advice("the client's other settings reject every timeout that fits");

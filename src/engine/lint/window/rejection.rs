@@ -82,7 +82,9 @@ impl<'a> Rejected<'a> {
         inventory: &Inventory,
     ) -> WindowViolation {
         let (query, solution) = self.releases.last().expect("a rejected client has a rejected release");
-        let (answer, misfits, listed) = (solution.answer(), Misfit::all(solution), &self.client.listed);
+        let answer = solution.answer();
+        let misfits = Misfit::all(solution);
+        let listed = &self.client.listed;
         let advised = self.advised.as_ref().map(|(.., timeout)| *timeout);
         let mut details = Details::new([
             (Argument::Value, describe_timeout(answer)),
@@ -205,7 +207,8 @@ impl WindowViolation {
 
 /// Returns the line that sets the timeout, or else the one that makes the client transactional.
 fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
-    let (owner, release) = (query.owner()?, query.request.client);
+    let owner = query.owner()?;
+    let release = query.request.client;
     let entry_place = |entry: Entry<'_>| {
         let (source, span) = entry.document().locate(entry.span());
         Some((inventory.index_of(source)?, span)).filter(|_| !span.is_empty())

@@ -13,7 +13,8 @@ use crate::{
 pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) {
     let Window { floor, ceiling, .. } = solution.answer().window;
     let requirements = owner.applied.project.requirements(owner.document.source().name().as_ref());
-    let (mut ranges, mut demands) = (vec![(i64::MIN, i64::MAX)], Vec::new());
+    let mut ranges = vec![(i64::MIN, i64::MAX)];
+    let mut demands = Vec::new();
     for requirement in requirements.iter().filter(|requirement| applies_to(requirement, owner)) {
         for (_, allowed) in
             requirement.settings.iter().filter(|(key, _)| key.java_or_self() == key::TRANSACTION_TIMEOUT_MS)
@@ -29,7 +30,8 @@ pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) {
     let Some(advised) = solution.advice.timeout().map(Millis::get).filter(|_| !demands.is_empty()) else {
         return;
     };
-    let (demands, fitting) = (join_and(&demands), intersect(&ranges, (floor.get(), ceiling.get())));
+    let demands = join_and(&demands);
+    let fitting = intersect(&ranges, (floor.get(), ceiling.get()));
     // Prefer a longer timeout, which keeps the headroom.
     let nearest = fitting
         .into_iter()

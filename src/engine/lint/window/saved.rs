@@ -69,7 +69,8 @@ impl SavedWindows {
             .filter(|_| request.inputs.is_empty())
             .chain([&lookup.here])
             .map(|root| lookup.project(root));
-        let (mut seen, mut declared) = (HashSet::new(), BTreeMap::new());
+        let mut seen = HashSet::new();
+        let mut declared = BTreeMap::new();
         for project in projects.chain(roots).flatten().filter(|project| seen.insert(Arc::as_ptr(project))) {
             for (_, layer) in project.enclosing_layers() {
                 declared
@@ -82,7 +83,8 @@ impl SavedWindows {
         });
         let saved = declared.into_values().flatten().filter(|located| located.pipeline.transaction.is_some());
         let windows = saved.flat_map(LocatedPipeline::split_by_writer).filter_map(|located| {
-            let (pipeline, (_, writer)) = (&located.pipeline, located.writer()?);
+            let pipeline = &located.pipeline;
+            let (_, writer) = located.writer()?;
             let latencies = pipeline.transaction.as_ref()?.latencies.as_deref();
             let files = pipeline.files().map(|(_, path)| path).chain(latencies);
             let left_out = file_outside_checkout(pipeline, &located.directory, lookup).map(slash_path);
@@ -119,7 +121,8 @@ impl SavedWindows {
     /// Returns the writer of each window that a sparse checkout leaves unchecked, with the reason.
     pub(super) fn left_out(&self) -> impl Iterator<Item = (&Path, String)> {
         self.0.iter().filter_map(|window| {
-            let (name, file) = (&window.located.name, window.left_out.as_ref()?);
+            let name = &window.located.name;
+            let file = window.left_out.as_ref()?;
             Some((
                 &*window.writer,
                 format!(

@@ -46,8 +46,8 @@ pub(crate) fn is_configured_for_transactions(
     listed: &ListedClient,
     participants: &[Participant],
 ) -> Option<bool> {
-    let (primary, release) =
-        (&participants[0], listed.releases.newest().filter(|_| listed.unread.is_none())?);
+    let primary = &participants[0];
+    let release = listed.releases.newest().filter(|_| listed.unread.is_none())?;
     // A client that fails to start has no guarantees, but its settings show the intent.
     let intends = |one: &Participant| {
         one.resolve(release, |_, client| {

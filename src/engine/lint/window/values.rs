@@ -120,7 +120,8 @@ pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
 /// Adds the poll interval of a consumer that the user did not name. Its value counts as it is written, even below an
 /// outside source.
 pub(super) fn add_paired_consumer(request: &mut Request, consumer: Option<&Participant>) {
-    let (input, release) = (InputName::MaxPollInterval, request.client);
+    let input = InputName::MaxPollInterval;
+    let release = request.client;
     let Some((consumer, interval)) = consumer.and_then(|one| Some((one, one.poll_interval(release)?))) else {
         return;
     };
@@ -195,7 +196,8 @@ struct InputValue<'a> {
 impl<'a> InputValue<'a> {
     fn of(part: &'a Participant, name: &str, release: Version) -> Self {
         let document = &*part.document;
-        let (entry, is_overridable) = (document.last(name), part.may_override(name));
+        let entry = document.last(name);
+        let is_overridable = part.may_override(name);
         let Some(key) = KeyId::named(name) else { return Self { entry, millis: None, is_overridable } };
         let value = part.resolve(release, |_, client| Self {
             entry: client.entry(key).map(|entry| document.entry(entry.index)),
@@ -226,7 +228,8 @@ impl<'a> InputValue<'a> {
             }
         }
         let Some(entry) = self.entry else { return };
-        let (path, line) = (entry.source().name(), entry.line);
+        let path = entry.source().name();
+        let line = entry.line;
         let kind = if input == InputName::CommitInterval { Type::Long } else { Type::Int };
         let is_unknown = is_placeholder(entry.value);
         let millis = self.millis.or_else(|| Value::parse(kind, entry.value).ok()?.as_number());

@@ -99,7 +99,8 @@ impl<'a> Accounting<'a> {
             for (index, evidence) in
                 left.iter_mut().filter(|(_, own)| own.iter().any(|(one, _)| round_of(one) == round))
             {
-                let (file, mut roles) = (&files[*index], Roles::new());
+                let file = &files[*index];
+                let mut roles = Roles::new();
                 let path = cache.path(file.document.source());
                 let searched =
                     Searched { file, gaps: file.document.gaps(), patches: patches_in(&path, cache), path };
@@ -128,7 +129,8 @@ impl<'a> Accounting<'a> {
     }
 
     fn new(files: &'a [LoadedFile], found: &Unaccounted, request: &'a FileRequest, cache: &'a Files) -> Self {
-        let (mut clients, mut imports) = (BTreeMap::<_, Vec<_>>::new(), HashMap::<_, bool>::new());
+        let mut clients = BTreeMap::<_, Vec<_>>::new();
+        let mut imports = HashMap::<_, bool>::new();
         for (id, client) in layered_clients(files) {
             if client.has_code() {
                 let service = client
@@ -216,7 +218,8 @@ impl<'a> Accounting<'a> {
         line: Span,
         searched: &Searched<'_>,
     ) -> Option<Standing> {
-        let (file, source) = (searched.file, searched.file.document.source());
+        let file = searched.file;
+        let source = searched.file.document.source();
         if self.is_used(line, searched) || self.fills_used_placeholder(line, searched) {
             return Some(Read);
         }
@@ -246,7 +249,8 @@ impl<'a> Accounting<'a> {
         let change = Change { key, value, role: evidence.role };
         let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
         let line = OwnedLine::of(evidence, &at.source, self.cache);
-        let (owner, is_framework_key) = (&line.owner, spelling.is_of_framework());
+        let owner = &line.owner;
+        let is_framework_key = spelling.is_of_framework();
         if is_reported(evidence, file) && (is_framework_key || overrides.changes(&at, change.key).is_none()) {
             let reached =
                 self.clients.iter().filter(|(service, _)| line.reach(service, self.cache).is_reached());
@@ -279,8 +283,10 @@ impl<'a> Accounting<'a> {
         line: Span,
         searched: &Searched<'_>,
     ) -> Standing {
-        let (source, section, path, cache) =
-            (searched.file.document.source(), &evidence.section, &searched.path, self.cache);
+        let source = searched.file.document.source();
+        let section = &evidence.section;
+        let path = &searched.path;
+        let cache = self.cache;
         if self.is_used(if section.label.is_some() { section.span } else { line }, searched) {
             return Read;
         }
@@ -334,7 +340,8 @@ impl<'a> Accounting<'a> {
     }
 
     fn binding(&self, evidence: &Evidence, Searched { file, path, .. }: &Searched<'_>) -> Standing {
-        let (source, service) = (file.document.source(), service_of(path, self.cache));
+        let source = file.document.source();
+        let service = service_of(path, self.cache);
         if !Dependencies::transitive(&service, self.cache).has_library(&["binder-kafka", "stream-kafka"]) {
             return Unused;
         }
@@ -406,7 +413,8 @@ impl<'a> Accounting<'a> {
 
     /// Whether a client uses a line of the same application file whose placeholder names the property on `line`.
     fn fills_used_placeholder(&self, line: Span, Searched { file, .. }: &Searched<'_>) -> bool {
-        let (document, source) = (&file.document, file.document.source());
+        let document = &file.document;
+        let source = file.document.source();
         let property = document.entry_on(source.line_at(line.start)).filter(|_| file.is_claimed);
         let Some(start) = property.map(|entry| format!("${{{}", entry.key)) else { return false };
         document.entries().any(|entry| {

@@ -64,7 +64,8 @@ impl FileGaps {
         let mut groups = BTreeMap::<Group, Vec<(usize, &Evidence)>>::new();
         for (at, (index, evidence)) in unaccounted.iter().enumerate().filter(|(_, (_, own))| !own.is_empty())
         {
-            let (file, own) = (&files[*index], &mut all[at]);
+            let file = &files[*index];
+            let own = &mut all[at];
             let path = cache.path(file.document.source());
             let unread = evidence.iter().filter(|(_, standing)| *standing == Standing::UnreadClient);
             clients.extend(unread.map(|(one, _)| (at, one.span)));
@@ -101,7 +102,8 @@ impl FileGaps {
                 groups.entry(group).or_default().push((at, one));
             }
             let settings = evidence.iter().filter(|one| matches!(one.subject, Subject::Setting { .. }));
-            let (source, mut seen) = (file.document.source(), HashSet::new());
+            let source = file.document.source();
+            let mut seen = HashSet::new();
             let distinct =
                 settings.filter(|one| one.section.title.is_empty() || seen.insert(&one.section.title));
             own.services = sorted_unique(

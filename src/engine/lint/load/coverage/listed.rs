@@ -41,7 +41,8 @@ impl<'a> Listed<'a> {
             let is_test = || file.task.is_test(&file.task.applied.project.here);
             let mut sources = HashMap::<&str, (&Source, Roles)>::new();
             for (part, classification) in file.classification.zip_parts(&file.document) {
-                let (client, is_client) = (part.client(), classification.is_checked());
+                let client = part.client();
+                let is_client = classification.is_checked();
                 for entry in part.entries().filter(|_| part.is_part()) {
                     let (source, span) = entry.document().locate(entry.key_span);
                     listed.add_lines(source, span, is_client);

@@ -61,7 +61,8 @@ pub(super) fn add_gaps(
         }
     }
     let (unaccounted, mentions) = Accounting::unaccounted(files, found, overrides, request, cache);
-    let (gaps, mut all_places) = (FileGaps::of_all(files, &unaccounted, cache), HashMap::new());
+    let gaps = FileGaps::of_all(files, &unaccounted, cache);
+    let mut all_places = HashMap::new();
     for index in mentions {
         files[index].is_mention = true;
     }

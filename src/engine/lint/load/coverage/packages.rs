@@ -12,7 +12,8 @@ const RELATIVE: [&str; 8] = [".", "@/", "~", "#", "src/", "crate::", "self::", "
 
 /// Whether the file at `path` gets a client from the project's own code.
 pub(super) fn is_in_project(used: &LibraryUse, path: &Path, files: &Files) -> bool {
-    let (package, directory) = (&*used.package, path.parent().unwrap_or(path));
+    let package = &*used.package;
+    let directory = path.parent().unwrap_or(path);
     let roots = || {
         let above = files.ancestors(directory).map(Path::to_owned);
         above.chain(files.project().modules(directory, files))

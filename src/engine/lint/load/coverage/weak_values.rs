@@ -47,7 +47,8 @@ pub(crate) fn weak_evidence(source: &Source) -> Vec<Evidence> {
 
 /// Returns the weak values in the files of a run that may reach a client whose row does not show them.
 pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
-    let (files, cache) = (&inventory.files, &inventory.cache);
+    let files = &inventory.files;
+    let cache = &inventory.cache;
     let is_searched = |file: &&LoadedFile| {
         let source = file.document.source();
         let has_weak_value = || evidence_in(source, cache).iter().any(|one| one.weakening().is_some());

@@ -48,7 +48,8 @@ pub(super) struct ClientBuilder<'a> {
 
 impl ClientBuilder<'_> {
     pub(super) fn assemble(&self, client: &ClientFiles) -> Result<Assembly, Error> {
-        let (mut assembly, mut documents) = (Assembly::default(), Documents::new());
+        let mut assembly = Assembly::default();
+        let mut documents = Documents::new();
         for (path, _) in client.stacks.iter().flat_map(|stack| &stack.files) {
             let unreadable = |error: Arc<_>| read_error(&named_input(path, &self.lookup.here), &error);
             documents.insert(path, self.files.document(path).map_err(unreadable)?);
@@ -177,7 +178,8 @@ impl ClientBuilder<'_> {
             }
             return (clients, Vec::new());
         }
-        let (found, inputs) = (classify(whole), task.applied.settings.preset.value.inputs());
+        let found = classify(whole);
+        let inputs = task.applied.settings.preset.value.inputs();
         let split = assign_families(whole, task, self.lookup, self.files)
             .or_else(|| split_by_prefix(whole, found.kind, found.is_prefixed, inputs));
         if let Some(split) = split {
@@ -196,7 +198,8 @@ impl ClientBuilder<'_> {
     }
 
     fn unread_prefixes(&self, whole: &Document, clients: &[LayeredClient]) -> Vec<Gap> {
-        let (prefixes, has_list) = (PrefixedKeys::all(whole), !self.block.prefixes.is_empty());
+        let prefixes = PrefixedKeys::all(whole);
+        let has_list = !self.block.prefixes.is_empty();
         if prefixes.is_empty() && !has_list {
             return Vec::new();
         }
@@ -244,7 +247,8 @@ impl ClientBuilder<'_> {
         task: &Task,
         documents: &Documents<'_>,
     ) -> DeclaredClient {
-        let (project, last) = (&task.applied.project, task.input.path(&self.lookup.here));
+        let project = &task.applied.project;
+        let last = task.input.path(&self.lookup.here);
         let service = self.configured_service(client, stack, project).or_else(|| client.service.clone());
         let path = slash_path(
             client.template.strip_prefix(project.root(&self.lookup.here)).unwrap_or(&client.template),

@@ -34,7 +34,8 @@ pub(crate) fn assemble_declared<'a>(
     if own.is_empty() && later.is_empty() {
         return Ok(HashSet::new());
     }
-    let (paths, mut assemblies): (HashSet<_>, _) = (paths.collect(), Vec::new());
+    let paths: HashSet<_> = paths.collect();
+    let mut assemblies = Vec::new();
     // A base revision also uses the current blocks for the files that its own do not match, so declaring blocks nothing.
     for (block, is_later) in
         own.iter().map(|block| (block, false)).chain(later.iter().map(|block| (block, true)))

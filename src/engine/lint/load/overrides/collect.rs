@@ -74,7 +74,8 @@ impl Overrides {
         files: &[LoadedFile],
         cache: &Files,
     ) {
-        let (file, harmless) = (&files[id.file], self.harmless.entry(id).or_default());
+        let file = &files[id.file];
+        let harmless = self.harmless.entry(id).or_default();
         let Effect { settings, removes, changes_answer, changes_value } =
             Effect::of(change, harmless, file, id);
         if settings.is_empty() {

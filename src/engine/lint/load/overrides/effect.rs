@@ -45,7 +45,8 @@ impl Effect {
         file: &LoadedFile,
         id: ClientId,
     ) -> Self {
-        let (part, mut effect) = (file.client(id), Self::default());
+        let part = file.client(id);
+        let mut effect = Self::default();
         let key = KeyId::named(change.key).and_then(|key| key.counterpart(part.document.family()));
         let value = literal(change.value).unwrap_or_else(|| UNKNOWN.into());
         let weakened = Weakening::of(change.key, change.value).map(|weak| weak.guarantee);
@@ -85,7 +86,8 @@ impl Effect {
         });
         self.changes_answer |= failed != fails;
         for guarantee in DeliveryGuarantee::for_role(before.role) {
-            let (held, holds) = (guarantee.is_provided_by(before), guarantee.is_provided_by(after));
+            let held = guarantee.is_provided_by(before);
+            let holds = guarantee.is_provided_by(after);
             let is_removed = match held {
                 Some(false) => false,
                 _ if weakened == Some(guarantee) => true,

@@ -55,7 +55,8 @@ pub(in super::super) fn find_named_overrides(
     renders: &Renders,
     cache: &Files,
 ) -> (Overrides, Vec<(Source, Evidence)>) {
-    let (mut overrides, mut foreign) = (Overrides::default(), Vec::new());
+    let mut overrides = Overrides::default();
+    let mut foreign = Vec::new();
     for (id, client) in layered_clients(files) {
         let path = cache.path(&client.file);
         if !files[id.file].task.applied.settings.preset.value.inputs().contains(InputKind::ModuleEnvironments)
@@ -76,8 +77,9 @@ pub(in super::super) fn find_named_overrides(
 
 impl NameSearch<'_> {
     fn names(&self, path: &Path) -> BTreeSet<DecidingName> {
-        let (checked, mut names, mut seen) =
-            (self.cache.project().checked_keys(path), BTreeSet::new(), BTreeSet::new());
+        let checked = self.cache.project().checked_keys(path);
+        let mut names = BTreeSet::new();
+        let mut seen = BTreeSet::new();
         for setting in self.client.settings().rev().filter(|setting| seen.insert(&setting.key)) {
             let java = KeyId::named_in(self.client.library.family(), &setting.key)
                 .map_or(&*setting.key, |key| key.java_or_self().name());
@@ -166,7 +168,8 @@ impl NameSearch<'_> {
             .inspect(|at| add(at, ""));
         let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(..));
         for line in search.assignments(name, cache).iter() {
-            let (FileSpan { source, span }, path) = (&line.at, cache.path(&line.at.source));
+            let FileSpan { source, span } = &line.at;
+            let path = cache.path(&line.at.source);
             let reach = self.reach(source, *span, &line.section);
             let is_foreign = reach == Reach::OtherImage;
             if !(is_foreign || is_chart_value || reach.is_reached()) || !self.may_read(line, route, &path) {
@@ -188,7 +191,8 @@ impl NameSearch<'_> {
             }
             // Without a weak value, the image may as well be this service under another name.
             if is_foreign && let Some(weak) = &weakening {
-                let (role, section) = (Some(weak.guarantee.role()), Arc::clone(&line.section));
+                let role = Some(weak.guarantee.role());
+                let section = Arc::clone(&line.section);
                 let value = value.into();
                 let subject = Subject::Setting { key, spelling: Spelling::Variable, value, weakening };
                 foreign.push((source.clone(), Evidence { span: *span, subject, role, section }));
@@ -214,7 +218,8 @@ impl NameSearch<'_> {
 
     /// Whether a line is in a place from which the client may get it, and no reader has applied it.
     fn may_read(&self, line: &Assignment, route: &Route, path: &Path) -> bool {
-        let (source, cache) = (&line.at.source, self.cache);
+        let source = &line.at.source;
+        let cache = self.cache;
         if *route == Route::LoadedFile {
             let name = source.text(line.at.span);
             if is_source_code(source.file_name()) || self.reads_file(source) {

@@ -15,7 +15,8 @@ use crate::{
 /// Returns the weak values and timeouts that a line passes on from its chart, or from a variable such as a
 /// Dockerfile's `ARG`.
 pub(super) fn suppliers(at: &FileSpan, change: Change<'_>, files: &Files) -> Vec<(FileSpan, String)> {
-    let (path, name) = (files.path(&at.source), at.source.text(at.span));
+    let path = files.path(&at.source);
+    let name = at.source.text(at.span);
     let variable =
         change.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
     let counts = |value: &str| {

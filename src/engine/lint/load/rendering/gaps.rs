@@ -95,7 +95,8 @@ pub(crate) fn mark_ambiguous_workers(
                                 && !own.environment.alternatives.contains(&other.environment.name))
                 })
         };
-        let (settings, mut keys) = (inherited_settings(&files[worker.file]), Vec::new());
+        let settings = inherited_settings(&files[worker.file]);
+        let mut keys = Vec::new();
         for other in files.iter().filter(|file| renders.file(&file.document).is_some_and(may_run)) {
             keys.extend(
                 inherited_settings(other).symmetric_difference(&settings).map(|(key, _)| (*key).to_owned()),

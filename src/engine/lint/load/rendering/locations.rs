@@ -93,7 +93,8 @@ impl<'a> RenderedSetting<'a> {
 
 /// Finds a key in the selected inputs of a rendered file, if it occurs only once there.
 fn find_key(file: &RenderedFile, key: &str, is_searched: impl Fn(&Path) -> bool) -> Option<(PathBuf, Span)> {
-    let (key, mut found) = (key.trim_matches(['"', '\'']), Vec::new());
+    let key = key.trim_matches(['"', '\'']);
+    let mut found = Vec::new();
     let is_in_name = |c: char| c.is_alphanumeric() || "._-".contains(c);
     for (path, text) in file.render.texts().filter(|(path, _)| is_searched(path)) {
         let spans = text.match_indices(key).map(|(start, _)| Span::new(start, start + key.len()));
@@ -148,7 +149,8 @@ pub(crate) fn move_finding(
     let part = &inventory.files[client.file].parts()[client.part];
     let document = |id: FileId| &*inventory.files[id.0].document;
     let is_rendered = |id: FileId| inventory.renders.file(document(id)).is_some();
-    let (first, mut public) = (document(violation.finding.file), Vec::new());
+    let first = document(violation.finding.file);
+    let mut public = Vec::new();
     let mut locate = |setting: &RenderedSetting<'_>, span| {
         setting
             .deciding_line(span, inventory)
@@ -175,7 +177,8 @@ pub(crate) fn move_finding(
             None => place_of_dropped(finding, file, inventory),
         };
         if let Some((id, span)) = place {
-            (finding.file, finding.span) = (id, Some(span));
+            finding.file = id;
+            finding.span = Some(span);
             // The label of such a requirement says that the key is not set.
             if violation.shortfall.as_ref().is_some_and(|facts| !facts.is_set) {
                 finding.label = None;
@@ -276,7 +279,9 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
     row.release_reason = renders.reword(&row.release_reason, part).into();
     row.unread = row.unread.map(|reason| renders.reword(&reason, part));
     if let Some(file) = renders.file(part) {
-        (row.path, row.span, row.line) = (manifest_name(file, inventory), None, None);
+        row.path = manifest_name(file, inventory);
+        row.span = None;
+        row.line = None;
     }
     row
 }

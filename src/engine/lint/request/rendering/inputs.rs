@@ -71,8 +71,8 @@ pub(crate) fn with_rendered_files(
         all.retain(|other| !Arc::ptr_eq(other, &render));
     }
     for render in all.extract_if(.., |render| render.output.is_err() && !may_hide_client(render, files)) {
-        let (name, cause) =
-            (files.name(&render.unit.manifest), render.output.as_ref().err().cloned().unwrap_or_default());
+        let name = files.name(&render.unit.manifest);
+        let cause = render.output.as_ref().err().cloned().unwrap_or_default();
         let note =
             escaped(&format!("{name} shows no Kafka client, and cannot be rendered: {cause}")).into_owned();
         request.lookup.notify_once(&note, |note| notices.note(note));
@@ -82,7 +82,8 @@ pub(crate) fn with_rendered_files(
             request.lookup.notify_once(&note, |note| notices.note(note));
         }
     }
-    let (mut renders, mut memory) = (Renders::default(), Memory::over(file_system));
+    let mut renders = Renders::default();
+    let mut memory = Memory::over(file_system);
     renders.is_enabled = true;
     renders.finds_deciding_lines = request.lookup.gate.finds_deciding_lines;
     renders.finds_lines_of_yes = request.lookup.gate.finds_lines_of_yes;
@@ -110,7 +111,8 @@ pub(crate) fn with_rendered_files(
     }
     request.inputs.retain(|input| !renders.replaced.contains(&input.path(&request.lookup.here)));
     request.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
-    (request.lookup.file_system, request.lookup.renders) = (Arc::new(memory), Arc::new(renders));
+    request.lookup.file_system = Arc::new(memory);
+    request.lookup.renders = Arc::new(renders);
     Ok(request)
 }
 
@@ -211,7 +213,8 @@ fn may_hide_client(render: &Render, files: &Files) -> bool {
 /// Returns a note for each cause of failed renders.
 fn failure_notes(all: &[Arc<Render>], files: &Files) -> Vec<String> {
     let groups = group_by_key(all.iter().filter_map(|render| {
-        let (unit, cause) = (&render.unit, render.output.as_ref().err()?.as_str());
+        let unit = &render.unit;
+        let cause = render.output.as_ref().err()?.as_str();
         let values = unit.values.last().map(|path| format!(" with {}", files.name(path))).unwrap_or_default();
         let without_place =
             cause.strip_suffix(')').and_then(|rest| rest.rsplit_once(" (")).map_or(cause, |(start, _)| start);

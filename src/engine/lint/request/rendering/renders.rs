@@ -72,7 +72,8 @@ impl RenderedFile {
     /// Returns the place in the project that decides the value at `value`. This renders again.
     pub(crate) fn deciding_line(&self, value: Span) -> Option<(PathBuf, Span)> {
         let Render { unit, inputs, output, renderer, file_system } = &*self.render;
-        let (job, range) = (RenderJob { unit, inputs }, self.offset + value.start..self.offset + value.end);
+        let job = RenderJob { unit, inputs };
+        let range = self.offset + value.start..self.offset + value.end;
         let line = renderer.deciding_line(&**file_system, job, output.as_ref().ok()?, range)?;
         Some((line.path, Span::new(line.range.start, line.range.end)))
     }
@@ -102,8 +103,9 @@ impl RenderedFile {
         if let Some(declared) = paths.find_map(|path| project.service_name(path)).filter(|name| {
             !project.renames_required_service(self.manifest(), name, || Some(common_name.into()))
         }) {
-            (identity.service, identity.location, identity.is_service_named) =
-                (declared.into(), String::new(), true);
+            identity.service = declared.into();
+            identity.location = String::new();
+            identity.is_service_named = true;
         } else if !identity.location.is_empty() {
             identity.location = relative(self.base.parent().unwrap_or(&self.base));
             if !identity.is_service_named && self.resource.is_none() {
@@ -171,7 +173,8 @@ impl Renders {
                 .chain([&file.render.unit.manifest])
                 .any(|path| path.parent() == Some(directory))
                 && reader.is_none_or(|reader| {
-                    let (name, other) = (&reader.environment.name, &file.environment);
+                    let name = &reader.environment.name;
+                    let other = &file.environment;
                     reader.base != file.base && (other.name == *name || !other.alternatives.contains(name))
                 })
         };

@@ -35,7 +35,8 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
     let directory = unit.directory().join(format!("{}{MARKER}{:?}", values.concat(), unit.tool));
     let text = render.output.as_deref().unwrap_or_default();
     let describe = |(index, range): (usize, Range<usize>)| {
-        let (offset, text) = (range.start, &text[range]);
+        let offset = range.start;
+        let text = &text[range];
         let source =
             Source::new(files.name(&directory.join(format!("{index:05}{MARKER}.yaml"))), text.into());
         let mut resource = first_resource(text);
