@@ -50,7 +50,8 @@ fn capitalise(text: &str) -> String {
 
 /// Escapes Markdown's special characters outside code spans.
 fn prose(text: &str) -> String {
-    let (mut markdown, mut in_code) = (String::new(), false);
+    let mut markdown = String::new();
+    let mut in_code = false;
     for character in text.trim().chars() {
         in_code ^= character == '`';
         if !in_code && matches!(character, '*' | '<' | '\\' | '|' | '$' | '~') {

@@ -37,12 +37,13 @@ pub(crate) fn write_patch(
         return Ok(None);
     }
     let patch = Patch::new(old, new);
-    let (name, bold) =
-        (escaped(old.source().name()), if style.color { Style::new().bold() } else { Style::new() });
+    let name = escaped(old.source().name());
+    let bold = if style.color { Style::new().bold() } else { Style::new() };
     // `git apply` strips one directory, and `patch -p0` none.
     let dot = if Path::new(old.source().name()).is_relative() && !name.starts_with("./") { "./" } else { "" };
     writeln!(out, "{bold}--- {dot}{name}{bold:#}\n{bold}+++ {dot}{name}{bold:#}")?;
-    let (mut is_verbatim, mut lacks_context) = (true, false);
+    let mut is_verbatim = true;
+    let mut lacks_context = false;
     for hunk in patch.hunks() {
         let rows = &patch.rows[hunk.clone()];
         patch.write_hunk(rows, style, out)?;
@@ -189,7 +190,8 @@ impl Patch {
     fn display_line(&self, row: &DiffLine) -> String {
         let side = &self.sides[row.side_index()];
         let line = Span::new(row.span.start, row.span.start + self.split_line_ending(row).0.len());
-        let (mut text, mut at) = (String::new(), line.start);
+        let mut text = String::new();
+        let mut at = line.start;
         for hidden in side.hidden_within(line) {
             text.push_str(&side.source.text(Span::new(at, hidden.start.max(at))));
             text.push_str(HIDDEN);

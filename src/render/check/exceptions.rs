@@ -26,7 +26,8 @@ pub(crate) fn describe_reason(exception: &Suppressed, secrets: &mut SecretsCache
 pub(crate) fn describe_exceptions(report: &Report, exceptions: &[Suppressed]) -> Vec<String> {
     let mut secrets = SecretsCache::new(report);
     let describe = |exception: &Suppressed| {
-        let (finding, reason) = (&exception.finding, describe_reason(exception, &mut secrets));
+        let finding = &exception.finding;
+        let reason = describe_reason(exception, &mut secrets);
         let path = crate::render::escaped(report.file(finding.file).source().name());
         let position = report.position(finding).map(|position| format!(":{position}")).unwrap_or_default();
         let message = for_people(&secrets.file(finding.file).clean(&finding.message));

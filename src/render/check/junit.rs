@@ -34,7 +34,8 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             r#"  <testsuite name="not checked" tests="{count}" failures="0" errors="0" skipped="{count}">"#
         )?;
         for gap in gaps {
-            let (name, path) = (escape_xml(gap.title), escape_xml(&path_from_root(report, &gap.path)));
+            let name = escape_xml(gap.title);
+            let path = escape_xml(&path_from_root(report, &gap.path));
             writeln!(out, r#"    <testcase name="{name}" classname="{path}" file="{path}">"#)?;
             writeln!(out, "      <skipped message=\"{}\"/>\n    </testcase>", escape_xml(&gap.because))?;
         }
@@ -64,7 +65,8 @@ impl<'a> Suite<'a> {
         out: &mut dyn Write,
     ) -> io::Result<()> {
         let Self { name, .. } = self;
-        let (tests, failures) = (self.test_count(), self.failure_count());
+        let tests = self.test_count();
+        let failures = self.failure_count();
         writeln!(
             out,
             r#"  <testsuite name="{name}" tests="{tests}" failures="{failures}" errors="0" file="{name}">"#

@@ -127,7 +127,8 @@ fn write_table<const N: usize>(
     rows: impl ExactSizeIterator<Item = [String; N]>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (mut omitted, mut length) = (rows.len(), 0);
+    let mut omitted = rows.len();
+    let mut length = 0;
     if omitted > 0 {
         writeln!(out, "\n| {} |\n|{}", headings.join(" | "), "---|".repeat(N))?;
     }

@@ -89,8 +89,10 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     let line_of = |finding: &Finding| {
         (finding.file, finding.span.map(|span| report.file(finding.file).source().line_at(span.start)))
     };
-    let (mut by_line, mut others) = (HashMap::<_, Vec<Mistake<'_>>>::new(), Vec::new());
-    let (mut failures, mut by_failure) = (HashMap::<_, Vec<usize>>::new(), HashMap::new());
+    let mut by_line = HashMap::<_, Vec<Mistake<'_>>>::new();
+    let mut others = Vec::new();
+    let mut failures = HashMap::<_, Vec<usize>>::new();
+    let mut by_failure = HashMap::new();
     // A shared line can stop declared clients whose requirements are reported in other files.
     let mut stopped_by = HashMap::new();
     for (index, finding) in findings.iter().enumerate() {
@@ -289,7 +291,8 @@ impl Mistake<'_> {
     /// of the responsible setting. The rule's own help is avoided, because it may suggest giving up the guarantee.
     fn choose_edit(&self, merged: &mut Finding) {
         if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
-            (merged.help, merged.fix) = (required.help.clone(), required.fix.clone());
+            merged.help = required.help.clone();
+            merged.fix = required.fix.clone();
         } else if let Some(fix) = self.rules.iter().filter_map(|rule| rule.fix.as_ref()).find(|fix| {
             self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))
                 && fix
@@ -297,13 +300,15 @@ impl Mistake<'_> {
                     .iter()
                     .all(|edit| edit.file == merged.file && overlap(Some(edit.span), merged.span))
         }) {
-            (merged.help, merged.fix) = (Some(fix.title.clone()), Some(fix.clone()));
+            merged.help = Some(fix.title.clone());
+            merged.fix = Some(fix.clone());
         }
         // Disabling auto-commit is harmful without the rule's advice on how to commit.
         if self.shortfalls[0].1.key == Some(key::ENABLE_AUTO_COMMIT)
             && let Some(rule) = self.rules.iter().find(|rule| rule.outcome == Outcome::WeakerGuarantee)
         {
-            (merged.help, merged.fix) = (rule.help.clone(), rule.fix.clone());
+            merged.help = rule.help.clone();
+            merged.fix = rule.fix.clone();
         }
     }
 

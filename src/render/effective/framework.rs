@@ -140,7 +140,8 @@ fn write_block(
     writeln!(out, "{}", style.fill(heading, " ", "   "))?;
     let width =
         |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or_default().min(38);
-    let (keys, values) = (width(0), width(1));
+    let keys = width(0);
+    let values = width(1);
     for [key, value, from] in rows {
         let indent = " ".repeat(keys + values + 8);
         let lead = format!("    {key:keys$}  {value:values$}  ");

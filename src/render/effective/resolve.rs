@@ -20,7 +20,8 @@ impl<'a> ClientOfFile<'a> {
         for version in releases.iter() {
             for ResolvedClient { inner, ignored, effective, .. } in config.resolve(version) {
                 let index = clients.iter().position(|client| client.inner == inner).unwrap_or_else(|| {
-                    let (document, role) = (config.document, effective.role);
+                    let document = config.document;
+                    let role = effective.role;
                     clients.push(Self {
                         document,
                         role,

@@ -68,7 +68,8 @@ fn write_client<'a>(
         }
         write_heading(client, run, style, out)?;
         let mut lines = guarantee_rows(&run.effective);
-        let (mut shown, mut rest) = (run.settings(keys), Vec::new());
+        let mut shown = run.settings(keys);
+        let mut rest = Vec::new();
         if let Some(base) = base.map(|client| ComparisonBase { client, run: &client.runs[index] }) {
             let known = guarantee_rows(&base.run.effective);
             lines.retain(|line| !known.contains(line));
@@ -135,10 +136,8 @@ fn write_guarantees(lines: Vec<GuaranteeLine>, style: TextStyle, out: &mut dyn W
     }
     let width =
         |column: usize| lines.iter().map(|line| line[column].chars().count()).max().unwrap_or_default();
-    let (first, second) = (
-        width(0),
-        lines.iter().filter(|line| !line[2].is_empty()).map(|line| line[1].len()).max().unwrap_or(0),
-    );
+    let first = width(0);
+    let second = lines.iter().filter(|line| !line[2].is_empty()).map(|line| line[1].len()).max().unwrap_or(0);
     let bold = if style.color { AnsiColor::Cyan.on_default() } else { Style::new() };
     for [what, answer, reason] in lines {
         let lead = format!("  {what:first$}  {bold}{answer}{bold:#}");

@@ -24,7 +24,9 @@ pub(super) struct DecidingLines {
 
 impl DecidingLines {
     pub(super) fn of(report: &ClientReport) -> Self {
-        let (mut rows, mut numbers, mut count) = (Vec::new(), HashMap::new(), 0);
+        let mut rows = Vec::new();
+        let mut numbers = HashMap::new();
+        let mut count = 0;
         for row in report.by_service() {
             let mut lines = Vec::new();
             for Cause { guarantees, because, line } in row.evidence() {
@@ -50,7 +52,8 @@ impl DecidingLines {
 
     /// Returns a cell of a grid, which links to its first deciding line.
     pub(super) fn cell(&self, report: &ClientReport, row: &Row, guarantee: DeliveryGuarantee) -> Line {
-        let (tone, text) = (report.tone(row, guarantee), answer(row, guarantee));
+        let tone = report.tone(row, guarantee);
+        let text = answer(row, guarantee);
         match self.numbers.get(&(std::ptr::from_ref(row), guarantee.name())) {
             Some(number) => Answer(tone, text, *number),
             None => Mark(tone, text),

@@ -51,7 +51,8 @@ pub(super) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
 fn write_headline(headline: &Headline, out: &mut dyn Write) -> io::Result<()> {
     let Headline { statement, details, shares } = headline;
     writeln!(out, "<div>\n<p>{}</p>", text(statement))?;
-    let (mut start, total) = (0, shares.iter().map(|(_, count)| count).sum::<usize>());
+    let mut start = 0;
+    let total = shares.iter().map(|(_, count)| count).sum::<usize>();
     if total > 0 {
         write!(out, r#"<svg viewBox="0 0 {total} 1" preserveAspectRatio="none" aria-hidden="true">"#)?;
         for (tone, count) in shares {
@@ -108,7 +109,8 @@ fn format_lines(lines: &[Line]) -> String {
 }
 
 fn mark(class: &str, tone: Tone, content: &str) -> String {
-    let (tone, symbol) = (tone.name(), tone.symbol());
+    let symbol = tone.symbol();
+    let tone = tone.name();
     format!("<div class=\"{class} {tone}\"><i aria-hidden=\"true\">{symbol}</i> {content}</div>")
 }
 

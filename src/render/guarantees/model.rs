@@ -83,7 +83,8 @@ impl ClientReport {
     /// Builds the report. `shows_only_failing` hides rows, but does not change the totals.
     pub(crate) fn new(mut audit: Audit, shows_only_failing: bool) -> Self {
         let mut clients = merge_profiles(std::mem::take(&mut audit.clients));
-        let (report, counts) = (&audit.report, format_counts(&clients));
+        let report = &audit.report;
+        let counts = format_counts(&clients);
         let mut secrets = SecretsCache::new(report);
         hide_secrets(&mut clients, report, &mut secrets);
         let mut describe = |index: usize| {
@@ -335,7 +336,8 @@ impl Total {
 
     /// Returns a statement such as `19 of 21 producers meet the policy`.
     pub(super) fn headline(&self) -> String {
-        let (noun, meeting) = (self.noun, self.count(PolicyStatus::Meets));
+        let noun = self.noun;
+        let meeting = self.count(PolicyStatus::Meets);
         match self.statuses.len() - self.count(PolicyStatus::NotInScope) {
             0 => format!("No {noun} is subject to the policy"),
             1 => format!("{meeting} of 1 {noun} meets the policy"),

@@ -290,7 +290,8 @@ fn not_read(report: &ClientReport) -> Section {
 
 fn limits() -> Section {
     let rows = DeliveryGuarantee::ALL.map(|guarantee| {
-        let (meaning, limit) = (guarantee.definition(), guarantee.limits());
+        let meaning = guarantee.definition();
+        let limit = guarantee.limits();
         vec![vec![Name(guarantee.name().into())], vec![Prose(meaning.into())], vec![Prose(limit.into())]]
     });
     let introduction = "The answers come from files, not from running systems. Settings that are applied elsewhere, \

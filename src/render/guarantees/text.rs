@@ -52,7 +52,9 @@ pub(super) fn write(
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (mut abbreviations, mut releases, mut is_shortened) = (Vec::new(), Vec::new(), false);
+    let mut abbreviations = Vec::new();
+    let mut releases = Vec::new();
+    let mut is_shortened = false;
     let item = |text: &str| style.fill(&escaped(text), "  - ", "    ");
     for (title, guarantees, rows) in report.grids() {
         let grid = Grid::fit(report, &guarantees, &rows, style.width);
@@ -203,14 +205,15 @@ impl Grid {
         let growth: usize = headings().map(|(name, column)| name.len() - self.widths[column]).sum();
         if self.width() + growth <= width {
             for (name, column) in headings() {
-                (self.lines[0][column].0, self.widths[column]) = (name.into(), name.len());
+                self.lines[0][column].0 = name.into();
+                self.widths[column] = name.len();
             }
         }
     }
 
     fn new(report: &ClientReport, guarantees: &[DeliveryGuarantee], rows: &[&Row], layout: Layout) -> Self {
-        let (is_short, has_release) =
-            (layout >= Layout::ShortHeadings, layout == Layout::Full && !guarantees.is_empty());
+        let is_short = layout >= Layout::ShortHeadings;
+        let has_release = layout == Layout::Full && !guarantees.is_empty();
         let mut headings = vec!["service", "client", if is_short { "env" } else { "environment" }];
         headings.extend(has_release.then_some("release"));
         headings.extend(guarantees.iter().map(|one| if is_short { abbreviate(*one) } else { one.name() }));
@@ -266,7 +269,8 @@ impl Grid {
     }
 
     fn format_line(&self, line: usize, style: TextStyle) -> String {
-        let (mut text, mut padding) = (String::new(), 0);
+        let mut text = String::new();
+        let mut padding = 0;
         for (column, (cell, look)) in self.lines[line].iter().enumerate() {
             text.extend([" ".repeat(padding + self.gap(column)), paint(cell, *look, style)]);
             padding = self.widths[column].saturating_sub(display_width(cell));

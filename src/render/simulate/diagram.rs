@@ -19,14 +19,16 @@ pub(super) fn draw(events: &[Event]) -> Vec<String> {
     let actors = actors(events);
     let spacing = ((WIDTH - 2 * MARGIN) / (actors.len().max(2) - 1)).min(MAX_SPACING);
     let column = |actor: Actor| MARGIN + spacing * actors.range(..actor).count();
-    let (mut heading, mut lifelines) = (DiagramRow([' '; WIDTH]), DiagramRow([' '; WIDTH]));
+    let mut heading = DiagramRow([' '; WIDTH]);
+    let mut lifelines = DiagramRow([' '; WIDTH]);
     for actor in &actors {
         heading.write_centered(column(*actor), &actor.to_string());
         lifelines.write_centered(column(*actor), "│");
     }
     let mut rows = vec![heading];
     for event in events {
-        let (from, mut row) = (column(event.from), lifelines);
+        let from = column(event.from);
+        let mut row = lifelines;
         if let Some(to) = event.to.map(column) {
             let label = format!(" {}{} ", event.label(), if event.lost { " (lost)" } else { "" });
             row.draw_arrow(from, to, event.lost);

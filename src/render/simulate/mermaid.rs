@@ -20,7 +20,8 @@ pub fn write_mermaid(simulation: &Simulation, out: &mut dyn Write) -> io::Result
     for run in &simulation.runs {
         writeln!(out, "{}", banner(&format!("{}: {}", run.fault.name(), text::title(run))))?;
         for event in &run.events {
-            let (from, label) = (event.from, quote(&event.label()));
+            let from = event.from;
+            let label = quote(&event.label());
             match event.to {
                 Some(to) => {
                     writeln!(out, "    {from:?}{}{to:?}: {label}", if event.lost { "--x" } else { "->>" })?;

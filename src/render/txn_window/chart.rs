@@ -127,8 +127,8 @@ impl PlotArea {
                 Verdict::NoLegalValue => "bad",
             };
             let name = verdict.description();
-            let (left, width) =
-                (self.x_position(edge[0]), self.x_position(edge[1]) - self.x_position(edge[0]));
+            let left = self.x_position(edge[0]);
+            let width = self.x_position(edge[1]) - self.x_position(edge[0]);
             let _ = writeln!(
                 out,
                 "<rect class=\"band {class}\" x=\"{left}\" y=\"{}\" width=\"{width}\" height=\"{HEIGHT}\"/>",
@@ -217,7 +217,8 @@ impl PlotArea {
             return;
         }
         let row = variation.row_at(at.raw());
-        let (x, y) = (self.x_position(at.raw()), self.y_position(row.stall));
+        let x = self.x_position(at.raw());
+        let y = self.y_position(row.stall);
         line(out, "stem", (x, self.top), (x, self.bottom));
         if row.window.verdict == Verdict::Fits {
             let _ = writeln!(out, "<circle class=\"present\" cx=\"{x}\" cy=\"{y}\" r=\"5\"/>");

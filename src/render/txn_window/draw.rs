@@ -33,6 +33,7 @@ pub(super) fn text(out: &mut String, x: i64, y: i64, class: &str, anchor: Anchor
 }
 
 pub(super) fn line(out: &mut String, class: &str, from: (i64, i64), to: (i64, i64)) {
-    let ((x1, y1), (x2, y2)) = (from, to);
+    let (x1, y1) = from;
+    let (x2, y2) = to;
     let _ = writeln!(out, "<line class=\"{class}\" x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\"/>");
 }

@@ -144,7 +144,9 @@ impl Scale {
 
 /// Returns `value * length / full`, rounded to the nearest integer.
 pub(super) fn scale_rounded(value: i64, full: i64, length: i64) -> i64 {
-    let (value, full, length) = (i128::from(value), i128::from(full.max(1)), i128::from(length));
+    let value = i128::from(value);
+    let full = i128::from(full.max(1));
+    let length = i128::from(length);
     i64::try_from((2 * value * length + full).div_euclid(2 * full)).unwrap_or(0)
 }
 
@@ -232,7 +234,8 @@ fn add_labels(axis: Vec<StyledChar>, labels: &[Label]) -> Vec<Vec<StyledChar>> {
     }
     let rows = places.iter().map(|place| place.row + 1).max().unwrap_or(0);
     let blank = vec![(' ', Style::new()); width];
-    let (mut above, mut below) = (vec![blank.clone(); rows], vec![blank; rows]);
+    let mut above = vec![blank.clone(); rows];
+    let mut below = vec![blank; rows];
     for (label, place) in labels.iter().zip(&places) {
         for (side, text, from) in
             [(&mut above, &label.above, place.above), (&mut below, &label.below, place.below)]

@@ -26,7 +26,8 @@ pub fn markdown(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 }
 
 pub(crate) fn write(solution: &Solution, out: &mut dyn Write) -> io::Result<()> {
-    let (answer, advice) = (solution.answer(), solution.advice);
+    let answer = solution.answer();
+    let advice = solution.advice;
     write_header(answer, &summary::rows(solution), out)?;
     write_inputs(answer, out)?;
     write_derivation(answer, advice, out)?;
@@ -131,9 +132,12 @@ fn write_derivation(answer: &Answer, advice: Advice, out: &mut dyn Write) -> io:
 /// Returns an explanation of each step in the window calculation. The only Markdown syntax used is
 /// `**bold**`.
 pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
-    let (inputs, window) = (&answer.inputs, &answer.window);
-    let (interval, latency, restart, headroom) =
-        (inputs.commit_interval, inputs.commit_latency, inputs.restart, inputs.headroom);
+    let inputs = &answer.inputs;
+    let window = &answer.window;
+    let interval = inputs.commit_interval;
+    let latency = inputs.commit_latency;
+    let restart = inputs.restart;
+    let headroom = inputs.headroom;
     let mut steps = vec![format!(
         "**Floor.** A transaction has to outlast its commit interval, the commit itself and the longest \
          pause: Tc + L + R = {interval} + {latency} + {restart} = **{}**. The {} is {} % of it, the \
@@ -183,7 +187,8 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
         window.floor, window.required
     ));
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
-        let (value, (stall, message)) = (assessment.timeout, messages::describe_stall(&assessment));
+        let value = assessment.timeout;
+        let (stall, message) = messages::describe_stall(&assessment);
         steps.push(format!(
             "**Stall.** Consumers wait T + sweep = {value} + {} = **{stall}** {message}.",
             inputs.sweep
@@ -200,7 +205,8 @@ fn format_in_all_units(value: Millis) -> String {
 }
 
 fn critical_interval_step(answer: &Answer) -> String {
-    let (inputs, window) = (&answer.inputs, &answer.window);
+    let inputs = &answer.inputs;
+    let window = &answer.window;
     let headroom = inputs.headroom;
     let others = inputs.commit_latency.wide() + inputs.restart.wide();
     let reserved = Millis::from_wide(headroom.times(others));

@@ -161,7 +161,8 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
     let Some((timeout, stall)) = overview.timeout.zip(overview.stall) else {
         return vec![Statement("timeout", "unknown".into(), "the files do not determine it".into())];
     };
-    let (maximum, source) = (overview.broker_max, origin(InputName::BrokerMax));
+    let maximum = overview.broker_max;
+    let source = origin(InputName::BrokerMax);
     let (accepts, limit) = match overview.acceptance {
         Acceptance::Accepted => ("accepts", format!("its maximum is {maximum}: {source}")),
         Acceptance::Rejected => ("rejects", format!("its maximum is {maximum}: {source}")),

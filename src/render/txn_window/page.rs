@@ -167,7 +167,8 @@ struct StallPoint {
 
 fn stall_chart(answer: &Answer) -> StallChart {
     const SEGMENTS: i64 = 20;
-    let (current, critical) = (answer.inputs.commit_interval, answer.extremes.commit_interval);
+    let current = answer.inputs.commit_interval;
+    let critical = answer.extremes.commit_interval;
     let sweep = Variation {
         input: InputName::CommitInterval,
         base: answer.inputs,

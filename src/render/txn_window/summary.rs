@@ -55,7 +55,8 @@ pub(super) fn rows(solution: &Solution) -> Vec<SummaryRow> {
 /// Returns the rows for the advised timeout, the window and the critical commit interval, followed by each
 /// current setting that must change.
 pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
-    let (answer, advice) = (solution.answer(), solution.advice);
+    let answer = solution.answer();
+    let advice = solution.advice;
     let mut advised = advised_timeout_row(answer, advice);
     advised.reason.extend(solution.obstacle.as_deref().map(escaped));
     let [window, critical] = limit_rows(&answer.inputs, true, answer.driver);
@@ -122,7 +123,8 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
 }
 
 fn fitting_row(solution: &Solution) -> Option<SummaryRow> {
-    let (answer, [from, to]) = (solution.answer(), solution.fitting_range()?);
+    let answer = solution.answer();
+    let [from, to] = solution.fitting_range()?;
     let condition = if messages::poll_interval_problem(answer).is_some() {
         ", once the poll interval is raised"
     } else {
@@ -192,8 +194,8 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
 
 /// Describes a timeout as a multiple of the floor.
 fn describe_headroom(timeout: Millis, answer: &Answer) -> String {
-    let (Window { floor, ceiling, required, recommended, .. }, requested) =
-        (answer.window, answer.inputs.headroom);
+    let Window { floor, ceiling, required, recommended, .. } = answer.window;
+    let requested = answer.inputs.headroom;
     if timeout == ceiling && ceiling < required {
         return format!("{timeout} is the best available; {}", messages::describe_lost_headroom(answer));
     }

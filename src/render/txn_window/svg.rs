@@ -106,7 +106,8 @@ fn heading(answer: &Answer) -> String {
 /// Draws the figure for one pipeline. Returns its SVG markup and its height.
 fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
     let mut out = String::new();
-    let (heading, headline) = (heading(answer), messages::headline_with_advice(answer, advice));
+    let heading = heading(answer);
+    let headline = messages::headline_with_advice(answer, advice);
     let class = if headline == Verdict::Fits.description() {
         "good"
     } else if answer.window.verdict == Verdict::NoLegalValue

@@ -40,7 +40,8 @@ pub(crate) fn write(
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let (answer, advice) = (solution.answer(), solution.advice);
+    let answer = solution.answer();
+    let advice = solution.advice;
     let mut page = Page::new(style, out);
     page.write_header(answer, &summary::rows(solution))?;
     page.write_number_line(answer, advice)?;
@@ -90,7 +91,8 @@ pub(super) struct Statement(pub &'static str, pub String, pub String);
 /// Returns rows that describe the effects of the advised timeout, or of the current one if there is no
 /// advice. Includes the derivation if `verbose` is set.
 pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec<Statement> {
-    let (window, present) = (&answer.window, answer.judgement.as_ref());
+    let window = &answer.window;
+    let present = answer.judgement.as_ref();
     let mut rows = Vec::new();
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let is_new = present.is_some_and(|present| present.timeout != assessment.timeout);

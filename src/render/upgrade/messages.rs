@@ -183,7 +183,8 @@ fn describe_start_failure(
     verdict: StartupVerdict,
     clean: &impl Fn(&str) -> String,
 ) -> String {
-    let (exception, reason) = (refusal.error_name(), effective.cause(refusal).description());
+    let exception = refusal.error_name();
+    let reason = effective.cause(refusal).description();
     if verdict == StartupVerdict::Depends {
         let key = refusal.key_name().map_or_else(String::new, |key| format!(" ({})", clean(key)));
         return format!("depends on the environment{key}: {reason}");

@@ -72,7 +72,8 @@ impl UpgradeReport<'_> {
         PinGroup::from_report(self).into_iter().filter_map(
             |PinGroup { files, mut by_hand, unpinnable, .. }| {
                 by_hand.extend(unpinnable.into_iter().map(|[name, _]| name));
-                let (files, names) = (join_and(&files), join_and(&by_hand));
+                let files = join_and(&files);
+                let names = join_and(&by_hand);
                 (!by_hand.is_empty())
                     .then(|| format!("{files}: the diff does not pin {names}; omit --diff for details"))
             },

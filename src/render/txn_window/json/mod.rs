@@ -127,7 +127,9 @@ pub fn schema() -> Schema {
 impl TxnWindowJson {
     fn of(solution: &Solution) -> Self {
         let answer = &solution.requested;
-        let (inputs, window, extremes) = (&answer.inputs, &answer.window, &answer.extremes);
+        let inputs = &answer.inputs;
+        let window = &answer.window;
+        let extremes = &answer.extremes;
         let assessment = answer.timeout().map(|value| Assessment::of(value, inputs));
         Self {
             version: 1,

@@ -157,7 +157,8 @@ pub fn describe_abort_rate(assessment: &Assessment, answer: &Answer) -> Option<S
         0 => "fewer than 1 in 1,000".to_owned(),
         thousandths => format!("about {} %", format_percentage(thousandths)),
     };
-    let (by, word) = (overrun.by, answer.word_for(InputName::Restart));
+    let by = overrun.by;
+    let word = answer.word_for(InputName::Restart);
     let which = if overrun.without_pause {
         format!(
             "the slowest transaction exceeds the timeout even without a pause ({}), and by {by} with a full \

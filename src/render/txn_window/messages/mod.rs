@@ -74,7 +74,8 @@ pub fn excess(answer: &Answer) -> String {
 
 /// Explains what the requested headroom needs if that is above the ceiling, and which limits it would exceed.
 pub(super) fn describe_lost_headroom(answer: &Answer) -> String {
-    let (window, headroom) = (&answer.window, answer.inputs.headroom);
+    let window = &answer.window;
+    let headroom = answer.inputs.headroom;
     let stall = window
         .exceeds
         .visibility
