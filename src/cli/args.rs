@@ -126,7 +126,8 @@ impl Cli {
 }
 
 fn format_groups(command: &clap::Command) -> String {
-    let (heading, literal) = (command.get_styles().get_header(), command.get_styles().get_literal());
+    let heading = command.get_styles().get_header();
+    let literal = command.get_styles().get_literal();
     let format_command = |name: &&str| {
         let about = command.find_subcommand(name)?.get_about()?;
         Some(format!("  {literal}{name:<11}{literal:#}  {about}\n"))

@@ -49,7 +49,8 @@ impl Target {
         clap_complete::generate(shell, &mut command, "ackward", &mut out);
         if self == Self::Fish {
             // The generator leaves out positional arguments.
-            let (condition, ids) = ("__fish_ackward_using_subcommand explain", rule_ids().join(" "));
+            let condition = "__fish_ackward_using_subcommand explain";
+            let ids = rule_ids().join(" ");
             writeln!(out, "complete -c ackward -n \"{condition}\" -a \"{ids}\"")?;
         }
         Ok(out)

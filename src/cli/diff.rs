@@ -88,7 +88,8 @@ pub(super) fn run(args: &DiffArgs, terminal: &mut Terminal) -> Result<Status, Cl
     for message in Sides::unpaired_notes(&subjects, &report.clients) {
         terminal.warning(&message);
     }
-    let (format, style) = (args.format.to_format(false), terminal.look);
+    let format = args.format.to_format(false);
+    let style = terminal.look;
     format.write_diff(&report, style, terminal.out())?;
     Ok(if report.clients.iter().any(|client| client.changes.is_worse()) {
         Status::Findings

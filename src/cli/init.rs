@@ -28,7 +28,8 @@ pub(super) fn run(terminal: &mut Terminal) -> Result<Status, CliError> {
     files.insert(&path, b"".as_slice());
     let mut reading =
         Reading::prepare_in(Arc::new(files), &Scope { here: working_dir, ..Scope::default() }, terminal)?;
-    let (mut survey, mut releases) = (init::RepositorySummary::default(), BTreeMap::new());
+    let mut survey = init::RepositorySummary::default();
+    let mut releases = BTreeMap::new();
     for (task, document) in reading.read(terminal) {
         let classification = classify(&document);
         if matches!(classification.kind, Kind::NotKafka | Kind::Dialect(_)) || !classification.is_checked() {

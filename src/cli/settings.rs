@@ -132,7 +132,8 @@ fn describe_client(client: &Document, found: &Classification) -> String {
 /// Returns the files that `--tracked` reads if `file` is named, and whether only that makes it one of them.
 fn tracked_view(args: &ReadingArgs, file: &Path, here: &Path) -> Result<(Arc<dyn FileSystem>, bool), Error> {
     let config = args.project.config.iter().map(|path| here.join(path));
-    let (work_tree, path) = (WorkTree::at(here)?, normalize_path(here.join(file)));
+    let work_tree = WorkTree::at(here)?;
+    let path = normalize_path(here.join(file));
     let is_untracked = work_tree.tracked_files(config.clone())?.kind(&path).is_none();
     Ok((Arc::new(work_tree.tracked_files(config.chain([path]))?), is_untracked))
 }

@@ -87,7 +87,9 @@ impl Terminal {
 
     /// Sends the results to a file instead, without colours. [`Self::flush`] writes it.
     pub(super) fn redirect_to(&mut self, path: PathBuf) {
-        (self.report_file, self.look.color, self.links) = (Some((path, Vec::new())), false, false);
+        self.report_file = Some((path, Vec::new()));
+        self.look.color = false;
+        self.links = false;
     }
 
     /// Standard error.

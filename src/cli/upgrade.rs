@@ -155,7 +155,8 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
         terminal.verbatim_out().write_all(input.bytes())?;
         piped = true;
     }
-    let (format, style) = (args.format.to_format(args.pin), terminal.look);
+    let format = args.format.to_format(args.pin);
+    let style = terminal.look;
     if piped {
         format.write(&report, TextStyle { color: false, ..style }, terminal.err())?;
     } else if !args.diff {
@@ -179,7 +180,9 @@ fn apply_edits(
 ) -> Result<bool, CliError> {
     let rewriting = RewriteOptions { pin: args.pin, adopt: args.adopt };
     crate::analysis::fix::finish_writes_on_signal();
-    let (mut rewritten, mut files, mut piped) = (Vec::new(), 0, false);
+    let mut rewritten = Vec::new();
+    let mut files = 0;
+    let mut piped = false;
     for file_clients in clients.chunk_by(|one, other| one.file == other.file) {
         let file = file_clients[0].file;
         let before = &prepared.report.file(file).document;

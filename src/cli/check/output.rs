@@ -39,7 +39,8 @@ pub(super) fn write(
     if let Some(piped) = &run.piped {
         terminal.verbatim_out().write_all(piped.source().bytes())?;
     }
-    let (style, plain) = (terminal.look, TextStyle { color: false, ..terminal.look });
+    let style = terminal.look;
+    let plain = TextStyle { color: false, ..terminal.look };
     for notice in result.review.shown_notices() {
         terminal.notice(&format!("{}: {}: {}", notice.path, notice.title(), notice.message));
     }

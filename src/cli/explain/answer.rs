@@ -111,7 +111,8 @@ impl Inquiry<'_> {
             });
         }
 
-        let (style, out) = (terminal.look, terminal.out());
+        let style = terminal.look;
+        let out = terminal.out();
         if self.is_answered && !report.findings.is_empty() {
             write_findings(report, false, style, out)?;
         } else if self.is_empty() {

@@ -66,7 +66,8 @@ fn of_symptom(symptom: &'static Symptom, audience: &Audience) -> Entry {
 
 /// Returns an entry for each item of a topic, because a topic covers too many subjects to rank as a whole.
 fn of_topic(name: &'static str, text: &'static str) -> Vec<Entry> {
-    let (mut entries, mut heading) = (Vec::new(), "");
+    let mut entries = Vec::new();
+    let mut heading = "";
     // A line with a placeholder needs the user's figures.
     for line in text.lines().filter(|line| !line.is_empty() && !line.contains('{')) {
         let Some(item) = line.strip_prefix("- ") else {

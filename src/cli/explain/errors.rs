@@ -18,7 +18,8 @@ pub(super) fn explain(
     args: &ExplainArgs,
     terminal: &mut Terminal,
 ) -> Result<Option<Status>, CliError> {
-    let (style, mut diagnoses) = (terminal.look, diagnose(text));
+    let style = terminal.look;
+    let mut diagnoses = diagnose(text);
     // The findings about a named setting are more exact than those about any ignored one.
     diagnoses.retain(|diagnosis| settings.is_empty() || !diagnosis.symptom.any_ignored_setting);
     let mut inquiry = Inquiry { settings, ..Inquiry::default() };
@@ -71,7 +72,8 @@ pub(super) fn explain_unmatched(
     args: &ExplainArgs,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let (style, has_paths) = (terminal.look, !args.reading.paths.is_empty());
+    let style = terminal.look;
+    let has_paths = !args.reading.paths.is_empty();
     match search::write_suggestions(text, &audience(args)?, style, terminal.out()) {
         Err(CliError::NothingToExplain { .. }) if has_paths && is_about_kafka(text) => {
             writeln!(terminal.out(), "No entry matches this question; `ackward explain errors` lists them.")?;

@@ -42,7 +42,8 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
         statements.map(|statement| with_streams_switch(statement, client)).collect()
     })?;
     let audience = audience(args)?;
-    let (style, out) = (terminal.look, terminal.out());
+    let style = terminal.look;
+    let out = terminal.out();
     writeln!(out, "Exactly-once needs three settings, and code that uses them.")?;
     for (guarantee, heading) in SETTINGS {
         let mut lines =

@@ -188,7 +188,8 @@ fn render_page(name: &str, style: TextStyle) -> io::Result<Vec<u8>> {
 }
 
 fn read_text(name: &str, stream: io::Result<impl Read>) -> Result<String, lint::Error> {
-    let (path, mut bytes) = (name.to_owned(), Vec::new());
+    let path = name.to_owned();
+    let mut bytes = Vec::new();
     match stream.and_then(|stream| stream.take(MAX_INPUT_SIZE + 1).read_to_end(&mut bytes)) {
         Ok(length) if length as u64 > MAX_INPUT_SIZE => {
             Err(lint::Error::TooLarge { path, limit: MAX_INPUT_SIZE })

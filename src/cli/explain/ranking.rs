@@ -33,7 +33,8 @@ pub(super) fn rank(query: &str, shown: &[&str], audience: &Audience) -> Vec<Hit>
     let query: String = query.chars().take(MAX_QUERY_CHARACTERS).collect();
     let is_name = !query.contains(char::is_whitespace);
     let query = if is_name { query } else { correct_typos(&query, &texts) };
-    let (wanted, wanted_stems) = (terms(&query), stems(&query));
+    let wanted = terms(&query);
+    let wanted_stems = stems(&query);
     let documents: Vec<_> = texts.iter().map(|text| terms(text)).collect();
     let scores = bm25_scores(&wanted, &documents).into_iter().enumerate().filter(|(_, score)| *score > 0.0);
     let mut scores: Vec<_> = scores.map(|(index, score)| (index, score * entries[index].weight)).collect();

@@ -39,7 +39,8 @@ impl Unchecked<'_> {
         terminal.flush()?;
         let mut paths: Vec<&Path> = self.undecided.iter().map(|client| client.path.as_ref()).collect();
         for sized in self.incomplete {
-            let (client, query) = (&sized.listed, sized.newest());
+            let client = &sized.listed;
+            let query = sized.newest();
             let flags: Vec<String> =
                 query.missing_inputs().iter().map(|input| format!("--{input}")).collect();
             let title = overview::title(client);

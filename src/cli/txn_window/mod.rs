@@ -38,7 +38,8 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     if let Some(path) = args.output_file() {
         refuse_input(path, args.files.named_files().chain(&args.broker.broker))?;
     }
-    let (mut sizing, profiles) = (build_sizing(args)?, &args.files.profile);
+    let mut sizing = build_sizing(args)?;
+    let profiles = &args.files.profile;
     if args.save {
         if sizing.repair_pipelines(terminal)? && sizing.is_empty() && !args.fix {
             return Ok(Status::Clean);
@@ -100,7 +101,8 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
 }
 
 fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
-    let (files, flags) = (&args.files, args.to_pipeline());
+    let files = &args.files;
+    let flags = args.to_pipeline();
     let roles =
         [&flags.producer, &flags.consumer, &flags.streams, &flags.worker, &flags.connector, &flags.broker];
     let clients_on_stdin =
@@ -122,7 +124,8 @@ fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
 
 /// Whether the command line has paths but no measurements or pipeline, so that no window can be computed.
 fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
-    let (inputs, files) = (&args.inputs, &args.files);
+    let inputs = &args.inputs;
+    let files = &args.files;
     let has_inputs = inputs.commit_latency.or(inputs.restart).is_some() || files.latencies.is_some();
     let has_pipeline = sizing.pipeline.is_some() || sizing.config.is_some() || files.role_flag().is_some();
     !(has_inputs || has_pipeline || sizing.paths.is_empty() || sizing.given.is_some()) && args.vary.is_empty()
@@ -290,7 +293,9 @@ fn solve_all(
         return Session { args, sizing, prompter: Prompter::new(terminal)?, found: None }
             .run(newest.clone(), false);
     }
-    let (mut solutions, mut advice, mut partial) = (Vec::new(), Vec::new(), Vec::new());
+    let mut solutions = Vec::new();
+    let mut advice = Vec::new();
+    let mut partial = Vec::new();
     for queries in pipelines {
         let without_interval = solve_without_interval(args, &queries)?;
         let solved =

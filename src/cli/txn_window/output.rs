@@ -127,8 +127,8 @@ pub(super) fn apply_advice(
     finish_writes_on_signal();
     for (name, [before, after]) in &edits.files {
         if args.diff {
-            let ([before, after], style) =
-                ([before, after].map(|source| reader::read(source.clone())), terminal.look);
+            let [before, after] = [before, after].map(|source| reader::read(source.clone()));
+            let style = terminal.look;
             write_patch(&before, &after, style, terminal.verbatim_out())?.inspect(|note| terminal.note(note));
         } else {
             replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;

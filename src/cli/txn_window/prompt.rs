@@ -92,7 +92,8 @@ pub(super) fn change_inputs(
 
 /// Prints the partial result and a hint for each missing input.
 fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), CliError> {
-    let (missing, style) = (query.missing_inputs(), terminal.look);
+    let missing = query.missing_inputs();
+    let style = terminal.look;
     writeln!(terminal.out())?;
     query.request.sources.default_to_shortest_interval();
     if let Ok(solution) = query.solve_window() {
@@ -265,8 +266,10 @@ fn prompt_next_change(answer: &Answer, prompter: &mut Prompter<'_>) -> Result<Op
 fn describe_changes(before: &Solution, after: &Solution) -> String {
     let show = |value: Option<Millis>| value.map_or_else(|| "none".to_owned(), |value| value.to_string());
     let figures = |solution: &Solution| {
-        let (answer, advised) = (solution.answer(), solution.advice.timeout());
-        let (window, value) = (&answer.window, advised.or(solution.current_timeout()));
+        let answer = solution.answer();
+        let advised = solution.advice.timeout();
+        let window = &answer.window;
+        let value = advised.or(solution.current_timeout());
         let stall = value.map(|value| Millis::from_wide(value.wide() + answer.inputs.sweep.wide()));
         [
             ("floor", window.floor.to_string()),

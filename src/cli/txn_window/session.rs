@@ -35,7 +35,8 @@ enum Decision {
 impl Session<'_> {
     /// Runs the session. `is_one_of_several` says that the client's file has other transactional clients.
     pub(super) fn run(mut self, mut query: Query, is_one_of_several: bool) -> Result<Status, CliError> {
-        let (args, sizing) = (self.args, &self.ask_questions(&mut query)?);
+        let args = self.args;
+        let sizing = &self.ask_questions(&mut query)?;
         let Some(mut solution) = prompt::show_result(&mut query, args.verbose, &mut self.prompter)? else {
             let needs_result =
                 args.save || args.fix || args.diff || !args.prints_text() || !args.vary.is_empty();
@@ -82,8 +83,8 @@ impl Session<'_> {
     /// Asks for the type of application and the missing inputs. Returns the options, with that type as `--for`.
     fn ask_questions(&mut self, query: &mut Query) -> Result<Sizing, CliError> {
         let asks_all = self.sizing.is_empty() && query.pipeline.is_none();
-        let (needs_driver, mut sizing) =
-            (query.request.driver.is_none(), self.sizing.with_paths(self.sizing.paths.clone()));
+        let needs_driver = query.request.driver.is_none();
+        let mut sizing = self.sizing.with_paths(self.sizing.paths.clone());
         self.prompter.explain("Esc goes back one question. Type ? to see a hint again.")?;
         // Enter must not discard a consumer that the files show.
         let has_consumer = query.participants.iter().any(|one| one.role == Role::Consumer);
@@ -121,8 +122,8 @@ impl Session<'_> {
         if let Some(mut again) =
             again.and_then(|mut queries| queries.pop()).filter(|own| own.client_id() == query.client_id())
         {
-            (again.request.pipeline, again.request.vary) =
-                (query.request.pipeline.take(), self.args.vary.clone());
+            again.request.pipeline = query.request.pipeline.take();
+            again.request.vary = self.args.vary.clone();
             if self.args.save {
                 again.request.sources.drop_replaced_saved_values();
             }
@@ -151,10 +152,8 @@ impl Session<'_> {
         if edits.files.is_empty() {
             return Ok(Decision::No);
         }
-        let (setting, files) = (
-            timeout.format_assignment(solution.answer().timeout_key),
-            join_and(&edits.files.keys().collect::<Vec<_>>()),
-        );
+        let setting = timeout.format_assignment(solution.answer().timeout_key);
+        let files = join_and(&edits.files.keys().collect::<Vec<_>>());
         self.offer(&format!("write {setting} to {files}?"), solution)
     }
 
