@@ -93,7 +93,8 @@ impl ActionBuilder<'_> {
     /// Builds the action that applies all safe fixes in the document. A fix that touches an earlier one is
     /// left for the next request.
     fn fix_all<'s>(&self, findings: impl Iterator<Item = &'s DisplayFinding<'s>>) -> Option<CodeAction> {
-        let (mut edits, mut fixed) = (Vec::<Edit>::new(), Vec::new());
+        let mut edits = Vec::<Edit>::new();
+        let mut fixed = Vec::new();
         for DisplayFinding { finding, fix, .. } in findings {
             let is_disjoint = |new: &Edit| {
                 new.file == finding.file

@@ -87,10 +87,8 @@ impl Buffer {
             Change::TextDocumentContentChangeWholeDocument(whole) => self.text = whole.text,
             Change::TextDocumentContentChangePartial(part) => {
                 let source = self.source();
-                let (start, end) = (
-                    position_to_offset(&source, part.range.start),
-                    position_to_offset(&source, part.range.end),
-                );
+                let start = position_to_offset(&source, part.range.start);
+                let end = position_to_offset(&source, part.range.end);
                 self.text.replace_range(start..end.max(start), &part.text);
             }
         }

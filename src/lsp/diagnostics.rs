@@ -123,7 +123,8 @@ fn finding_to_diagnostic(
 }
 
 fn error_at(range: Range, message: &str) -> Diagnostic {
-    let (severity, source) = (Some(DiagnosticSeverity::Error), Some("ackward".into()));
+    let severity = Some(DiagnosticSeverity::Error);
+    let source = Some("ackward".into());
     Diagnostic::new(range, severity, None, None, source, message.to_owned().into(), None, None, None)
 }
 

@@ -28,7 +28,8 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
         values: Vec::new(),
         notes: Vec::new(),
     };
-    let (mut range, mut all_releases) = (None, VersionSet::NONE);
+    let mut range = None;
+    let mut all_releases = VersionSet::NONE;
     for (config, releases) in clients.configs() {
         for target in targets_at(document, config.document, position) {
             let secrets = Secrets::of(config.document);
@@ -122,7 +123,8 @@ impl HoverContent<'_> {
         version: Version,
         secrets: &Secrets,
     ) {
-        let (markup, release) = (self.markup, VersionSet::one(version));
+        let markup = self.markup;
+        let release = VersionSet::one(version);
         let mut resolved = Vec::from_iter(resolve_framework_key(config, target, version));
         if resolved.is_empty() {
             let clients = ClientOfFile::resolve(config, release, None);

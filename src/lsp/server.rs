@@ -122,7 +122,8 @@ impl Server {
             (Phase::ShutDown, _) => Err((ErrorCode::InvalidRequest, "the server is shut down")),
             (_, "initialize") => Err((ErrorCode::InvalidRequest, "the server is already initialized")),
             (_, "shutdown") => {
-                (self.phase, self.has_work) = (Phase::ShutDown, false);
+                self.phase = Phase::ShutDown;
+                self.has_work = false;
                 Ok(Value::Null)
             }
             (_, "textDocument/hover") => {

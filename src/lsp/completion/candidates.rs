@@ -40,8 +40,8 @@ pub(super) fn find(
     let mut clients = DocumentClients::load_without_code(document, &cursor.text_with_keys(&[]))?;
     let source_kinds: Vec<_> =
         clients.configs().map(|(config, _)| config.document.source_kind(None)).collect();
-    let (typed, is_application) =
-        (format!("{}{}", cursor.parents, cursor.key), application::has_application_file_name(file_name));
+    let typed = format!("{}{}", cursor.parents, cursor.key);
+    let is_application = application::has_application_file_name(file_name);
     let mut candidates = Vec::new();
     if typed.starts_with("spring.k")
         || is_application

@@ -34,7 +34,8 @@ pub(super) struct Cursor<'a> {
 impl<'a> Cursor<'a> {
     /// Creates a cursor at `offset`. Returns `None` in comments, continuation lines and unsupported files.
     pub(super) fn at(source: &'a Source, offset: usize) -> Option<Self> {
-        let (name, number) = (source.file_name(), source.line_at(offset));
+        let name = source.file_name();
+        let number = source.line_at(offset);
         let text = std::str::from_utf8(source.bytes()).ok()?;
         let lines = (1..)
             .map_while(|number| source.line_span(number))
@@ -91,7 +92,8 @@ impl<'a> Cursor<'a> {
                 continue;
             }
             if line.rest.trim_start_matches([':', ' ']).starts_with('|') {
-                (self.is_embedded, self.is_in_map) = (true, is_yaml(line.key.as_ref()));
+                self.is_embedded = true;
+                self.is_in_map = is_yaml(line.key.as_ref());
                 return;
             }
             self.parents = format!("{}.{}", line.key, self.parents);
