@@ -92,7 +92,8 @@ impl Run {
             )
         });
         let files: Vec<LoadedFile> = files.collect();
-        let (mut reported, mut suppressed) = (Vec::new(), Vec::new());
+        let mut reported = Vec::new();
+        let mut suppressed = Vec::new();
         for Violation { mut finding, .. } in
             ClientGroup::all(&files, &[], context).iter().flat_map(|group| group.check(&files, context))
         {
