@@ -76,7 +76,8 @@ pub(super) fn solve(form: &FormValues) -> io::Result<SolvedForm> {
 
 /// Builds a request from the valid form values, and returns an error message for each invalid one.
 fn parse_form(form: &FormValues) -> (Request, FormValues) {
-    let (mut request, mut errors) = (Request::new(Version::NEWEST), FormValues::new());
+    let mut request = Request::new(Version::NEWEST);
+    let mut errors = FormValues::new();
     let text = |name: &str| form.get(name).map(|text| text.trim()).filter(|text| !text.is_empty());
     request.driver = Driver::VARIANTS.iter().copied().find(|driver| Some(driver.name()) == text("for"));
     if let (Some(name), None) = (text("for"), request.driver) {
