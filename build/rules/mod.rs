@@ -34,7 +34,7 @@ pub(crate) fn generate_files(
     releases: &Releases,
     directory: &Path,
     source: &Path,
-) -> [(&'static str, String); 6] {
+) -> [(&'static str, String); 7] {
     let vocabulary = Vocabulary::read(releases, source);
     let (categories, rules): (Vec<_>, Vec<_>) = read_rules(directory).into_iter().unzip();
     [
@@ -43,11 +43,22 @@ pub(crate) fn generate_files(
             "frozen_enums.rs",
             frozen::generate_enums(&natives::variants_in_use(&rules).into_keys().map(camel_case).collect()),
         ),
+        ("rule_ids.rs", generate_ids(&rules)),
         ("rule_variants.rs", natives::generate_variant_enum(&rules)),
         ("native_rules.rs", natives::generate_rule_enums(&rules)),
         ("native_calls.rs", natives::generate_dispatch(&rules)),
         ("foreign_names.rs", generate_foreign_names(&source.join("analysis/rule/native/names.tsv"))),
     ]
+}
+
+/// Generates a constant for the id of each rule.
+fn generate_ids(rules: &[(String, RuleFile)]) -> String {
+    let mut out = String::new();
+    for (id, _) in rules {
+        let name = id.to_uppercase().replace('-', "_");
+        writeln!(out, "pub(crate) const {name}: &str = {id:?};").expect(INFALLIBLE);
+    }
+    out
 }
 
 /// Generates `RULES`, `DEFINITIONS`, `SHOWN_EXAMPLES` and the indexes that select the rules that may fire.

@@ -3,6 +3,7 @@
 #[cfg(feature = "system")]
 pub(crate) mod line_diff;
 pub(crate) mod placeholder;
+pub(crate) mod rule_id;
 pub(crate) mod sort;
 pub mod source;
 pub(crate) mod spelling;

@@ -6,6 +6,7 @@
 use std::{collections::BTreeMap, path::PathBuf, sync::Arc};
 
 use crate::{
+    base::rule_id,
     base::sort::group_by_key,
     base::source::Source,
     input::client::{Caveat, LayerSetting, LayerValue, Problem},
@@ -242,7 +243,7 @@ fn null_value_problems(environment: &Environment) -> Vec<Problem> {
     let nulls = winners.filter(|property| property.shape == Shape::Null && is_setting(&property.name));
     let problem = |property: &Property| {
         property
-            .problem("micronaut-value-null")
+            .problem(rule_id::MICRONAUT_VALUE_NULL)
             .with_arg("key", &property.name)
             .with_exception("NullPointerException")
     };

@@ -2,6 +2,8 @@
 
 use gen_lsp_types::{Code, Diagnostic};
 
+use crate::base::rule_id;
+
 /// The text and the diagnostics of a document when it last had no syntax error.
 pub(super) struct LastValid {
     pub(super) text: String,
@@ -9,7 +11,7 @@ pub(super) struct LastValid {
 }
 
 pub(super) fn is_syntax_error(diagnostic: &Diagnostic) -> bool {
-    matches!(&diagnostic.code, Some(Code::String(rule)) if rule == "broken-syntax")
+    matches!(&diagnostic.code, Some(Code::String(rule)) if rule == rule_id::BROKEN_SYNTAX)
 }
 
 impl LastValid {

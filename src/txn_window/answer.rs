@@ -17,10 +17,7 @@ use super::{
 };
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::txn_window_answer::*;
-use crate::{analysis::finding::Severity, base::version::VersionSet};
-
-/// The rule that reports a `transactional.id` that changes on every start.
-pub(crate) const RANDOM_ID_RULE: &str = "transactional-id-random";
+use crate::{analysis::finding::Severity, base::rule_id, base::version::VersionSet};
 
 /// The solver's result for one pipeline.
 ///
@@ -264,7 +261,7 @@ impl Answer {
     /// Returns a short explanation of which interruptions `--restart` covers.
     #[must_use]
     pub fn restart_explanation(&self) -> &'static str {
-        if self.notes.iter().any(|note| note.rule == Some(RANDOM_ID_RULE)) {
+        if self.notes.iter().any(|note| note.rule == Some(rule_id::TRANSACTIONAL_ID_RANDOM)) {
             return "--restart covers only pauses of a running producer; a replacement has another transactional.id, \
                     so after a crash consumers are blocked for the whole stall";
         }

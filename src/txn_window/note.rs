@@ -1,7 +1,7 @@
 //! Notes that accompany the solver's result: findings in the input files, and warnings about input values.
 
 use super::inputs::InputName;
-use crate::analysis::finding::Severity;
+use crate::{analysis::finding::Severity, base::rule_id};
 
 /// A diagnostic message that accompanies the solver's result.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -69,10 +69,10 @@ impl Note {
     /// knowing the window, so theirs is shown without that value.
     pub(crate) fn help_without_timeout(&self) -> Option<&str> {
         match self.rule {
-            Some("transaction-timeout-above-default-maximum") => {
+            Some(rule_id::TRANSACTION_TIMEOUT_ABOVE_DEFAULT_MAXIMUM) => {
                 Some("lower the timeout, or specify the broker's limit with --broker or --broker-max")
             }
-            Some("transaction-timeout-above-broker-maximum") => {
+            Some(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM) => {
                 Some("lower the timeout, or raise the broker's maximum (requires a rolling restart)")
             }
             _ => self.help.as_deref(),

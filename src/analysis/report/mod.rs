@@ -33,6 +33,7 @@ pub use crate::compat::renamed::report::*;
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::suppress::Suppressed,
+    base::rule_id,
     base::source::{Position, Source},
     base::version::{Version, VersionSet},
     base::wording::for_people,
@@ -154,7 +155,7 @@ impl ReportedFile {
 impl Report {
     /// Returns the `not_checked` entries whose file has no `not-checked` finding.
     pub(crate) fn gaps_without_finding(&self) -> Vec<&NotChecked> {
-        let findings = self.findings.iter().filter(|finding| finding.rule == "not-checked");
+        let findings = self.findings.iter().filter(|finding| finding.rule == rule_id::NOT_CHECKED);
         let reported: std::collections::HashSet<&str> =
             findings.map(|finding| self.file(finding.file).source().name()).collect();
         self.not_checked.iter().filter(|gap| !reported.contains(gap.path.as_str())).collect()

@@ -13,5 +13,5 @@ pub(crate) use self::{
     constructions::{merge_branches, rows_to_show},
     listed_guarantee::ListedGuarantee,
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
-    uncommitted_reads::{UNCOMMITTED_READS, report_uncommitted_reads},
+    uncommitted_reads::report_uncommitted_reads,
 };

@@ -15,6 +15,7 @@ use crate::{
         target::CheckTarget,
     },
     base::{
+        rule_id,
         text::simple_name,
         version::{Version, VersionSet, release, releases},
     },
@@ -22,9 +23,6 @@ use crate::{
     kafka::{DeliveryGuarantee::ReadCommitted, Role, java_trim, key},
     model::resolve::{ClientConfig, ResolvedClient},
 };
-
-/// The id of the rule that compares a consumer with a transactional producer.
-pub(crate) const UNCOMMITTED_READS: &str = "read-uncommitted-behind-transactions";
 
 /// Returns the finding for `reader`, a row of the file `target`. `writer` describes the client that uses transactions,
 /// as in "a producer with a transactional.id".
@@ -93,7 +91,12 @@ fn finding_on_release(
         roles: vec![Role::Consumer],
         inner: Vec::from_iter(inner),
         clients: VersionSet::one(client.effective.version),
-        ..bare_finding(rule(UNCOMMITTED_READS)?, file, entry.map(|entry| entry.span()), &details)
+        ..bare_finding(
+            rule(rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS)?,
+            file,
+            entry.map(|entry| entry.span()),
+            &details,
+        )
     };
     if let Some(fix) = &mut finding.fix {
         fix.title = format!("set {setting}").into();

@@ -14,6 +14,7 @@ use crate::{
         message::Details,
         report::report,
     },
+    base::rule_id,
     base::version::Family,
     kafka::{
         Client, KeyId, Role, Value,
@@ -25,7 +26,7 @@ use crate::{
 
 /// The rules for unused credentials: the first applies if the security protocol is set, the second if it is
 /// not. Their predicates cover only the Java client's keys.
-const CREDENTIAL_RULES: [&str; 2] = ["sasl-settings-unread", "security-protocol-missing"];
+const CREDENTIAL_RULES: [&str; 2] = [rule_id::SASL_SETTINGS_UNREAD, rule_id::SECURITY_PROTOCOL_MISSING];
 
 /// Returns the rules whose predicates work unchanged for every client family that they list.
 pub(super) fn shared_rules() -> RuleSet {
@@ -72,7 +73,7 @@ fn check_reordering(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
         let acks =
             effective.setting(key::ENABLE_IDEMPOTENCE).and_then(|setting| setting.because).map(|_| key::ACKS);
         let keys = [&[key::RETRIES, in_flight, key::ENABLE_IDEMPOTENCE], acks.as_slice()].concat();
-        warn("reordering-possible", &keys, Details::default(), cx, check);
+        warn(rule_id::REORDERING_POSSIBLE, &keys, Details::default(), cx, check);
     }
 }
 

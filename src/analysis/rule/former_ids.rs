@@ -1,7 +1,7 @@
 //! Rule ids that earlier versions gave to findings, so that flags, `ackward.toml`, suppression comments and
 //! baselines that name them keep working.
 
-use crate::{analysis::finding::Finding, kafka::Role, model::effective::Era};
+use crate::{analysis::finding::Finding, base::rule_id, kafka::Role, model::effective::Era};
 
 /// The id of a removed rule, whose findings are now reported by other rules.
 #[derive(Debug)]
@@ -20,47 +20,47 @@ const REMOVED: &[FormerId] = &[
     FormerId {
         id: "client-value-refused",
         successors: &[
-            "value-not-accepted",
-            "auto-offset-reset-old-value",
-            "framework-value-refused",
-            "isolation-level-not-lower-case",
-            "list-element-empty",
-            "value-empty",
-            "value-not-a-boolean",
-            "value-not-a-number",
-            "value-out-of-range",
+            rule_id::VALUE_NOT_ACCEPTED,
+            rule_id::AUTO_OFFSET_RESET_OLD_VALUE,
+            rule_id::FRAMEWORK_VALUE_REFUSED,
+            rule_id::ISOLATION_LEVEL_NOT_LOWER_CASE,
+            rule_id::LIST_ELEMENT_EMPTY,
+            rule_id::VALUE_EMPTY,
+            rule_id::VALUE_NOT_A_BOOLEAN,
+            rule_id::VALUE_NOT_A_NUMBER,
+            rule_id::VALUE_OUT_OF_RANGE,
         ],
         roles: &[Role::Streams, Role::ConnectWorker, Role::Connector, Role::MirrorMaker],
     },
     FormerId {
         id: "connect-task-refuses",
         successors: &[
-            "idempotence-without-acks-all",
-            "delivery-timeout-too-short",
-            "heartbeat-not-below-session",
-            "idempotence-above-five-in-flight",
-            "idempotence-without-retries",
-            "incremental-buffer-with-compression",
-            "key-of-other-group-protocol",
-            "rack-aware-partitioner-without-rack",
-            "transactional-without-idempotence",
-            "two-phase-commit-with-timeout",
+            rule_id::IDEMPOTENCE_WITHOUT_ACKS_ALL,
+            rule_id::DELIVERY_TIMEOUT_TOO_SHORT,
+            rule_id::HEARTBEAT_NOT_BELOW_SESSION,
+            rule_id::IDEMPOTENCE_ABOVE_FIVE_IN_FLIGHT,
+            rule_id::IDEMPOTENCE_WITHOUT_RETRIES,
+            rule_id::INCREMENTAL_BUFFER_WITH_COMPRESSION,
+            rule_id::KEY_OF_OTHER_GROUP_PROTOCOL,
+            rule_id::RACK_AWARE_PARTITIONER_WITHOUT_RACK,
+            rule_id::TRANSACTIONAL_WITHOUT_IDEMPOTENCE,
+            rule_id::TWO_PHASE_COMMIT_WITH_TIMEOUT,
         ],
         roles: &[Role::ConnectWorker, Role::Connector],
     },
     FormerId {
         id: "connect-value-refused",
-        successors: &["framework-value-refused"],
+        successors: &[rule_id::FRAMEWORK_VALUE_REFUSED],
         roles: &[Role::ConnectWorker],
     },
-    FormerId { id: "list-empty", successors: &["value-empty"], roles: CLIENTS },
+    FormerId { id: "list-empty", successors: &[rule_id::VALUE_EMPTY], roles: CLIENTS },
     FormerId {
         id: "streams-exactly-once-contradicted",
         successors: &[
-            "idempotence-without-acks-all",
-            "idempotence-above-five-in-flight",
-            "idempotence-without-retries",
-            "streams-refuses-client-setting",
+            rule_id::IDEMPOTENCE_WITHOUT_ACKS_ALL,
+            rule_id::IDEMPOTENCE_ABOVE_FIVE_IN_FLIGHT,
+            rule_id::IDEMPOTENCE_WITHOUT_RETRIES,
+            rule_id::STREAMS_REFUSES_CLIENT_SETTING,
         ],
         roles: &[Role::Streams],
     },
@@ -69,15 +69,15 @@ const REMOVED: &[FormerId] = &[
 /// Rules that took over some findings from existing rules, each paired with the ids that used to report them.
 const MOVED: &[(&str, &[&str])] = &[
     // A choice at run time used to count as a no. An accepted no also accepts an unknown.
-    ("requirement-not-proved", &["requirement-not-met"]),
+    (rule_id::REQUIREMENT_NOT_PROVED, &[rule_id::REQUIREMENT_NOT_MET]),
     (
-        "value-empty",
+        rule_id::VALUE_EMPTY,
         &[
-            "bootstrap-without-address",
-            "class-not-found",
-            "value-not-a-boolean",
-            "value-not-a-number",
-            "value-not-accepted",
+            rule_id::BOOTSTRAP_WITHOUT_ADDRESS,
+            rule_id::CLASS_NOT_FOUND,
+            rule_id::VALUE_NOT_A_BOOLEAN,
+            rule_id::VALUE_NOT_A_NUMBER,
+            rule_id::VALUE_NOT_ACCEPTED,
         ],
     ),
 ];
@@ -100,10 +100,10 @@ pub(crate) fn current_and_former_ids(finding: &Finding) -> impl Iterator<Item = 
     let removed = REMOVED.iter().filter(|former| former.covers(finding)).map(|former| former.id);
     let moved = MOVED.iter().filter(|(to, _)| *to == finding.rule).flat_map(|(_, from)| from.iter().copied());
     // On 3.0.0 and 3.1.0, earlier versions reported too many requests in flight only as a risk to the order.
-    let was_reordering = finding.rule == "idempotence-silently-off-by-in-flight"
+    let was_reordering = finding.rule == rule_id::IDEMPOTENCE_SILENTLY_OFF_BY_IN_FLIGHT
         && finding.clients.iter().all(|release| Era::of(release) == Era::DefaultNotApplied);
     std::iter::once(finding.rule)
         .chain(removed)
         .chain(moved)
-        .chain(was_reordering.then_some("reordering-possible"))
+        .chain(was_reordering.then_some(rule_id::REORDERING_POSSIBLE))
 }

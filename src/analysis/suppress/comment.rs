@@ -2,6 +2,7 @@
 
 use crate::{
     analysis::finding::Finding,
+    base::rule_id,
     base::source::{Encoding, Source, Span},
     input::document::{Comment, Document},
 };
@@ -55,10 +56,9 @@ pub(super) enum DirectiveError {
     UnclosedList,
 }
 
-pub(crate) const GUARANTEE_LOST: &str = "guarantee-lost";
-
 /// The rules that report lines without a setting.
-pub(super) const LINE_RULES: [&str; 3] = ["requirement-not-proved", "not-checked", GUARANTEE_LOST];
+pub(super) const LINE_RULES: [&str; 3] =
+    [rule_id::REQUIREMENT_NOT_PROVED, rule_id::NOT_CHECKED, rule_id::GUARANTEE_LOST];
 
 /// Parses all directives in a document, in source order.
 pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, MalformedDirective>> {
@@ -81,10 +81,9 @@ pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, Mal
 /// Returns the lines below the comments that accept an unread client or an unchecked part.
 pub(crate) fn lines_with_gap_exception(document: &Document) -> std::collections::HashSet<usize> {
     let line = |directive: Directive| {
-        directive
-            .rules
-            .iter()
-            .find(|(_, item)| item != GUARANTEE_LOST && LINE_RULES.contains(&split_demand(item).0))?;
+        directive.rules.iter().find(|(_, item)| {
+            item != rule_id::GUARANTEE_LOST && LINE_RULES.contains(&split_demand(item).0)
+        })?;
         match directive.scope {
             DirectiveScope::Entry(index) => Some(document.entry(index).line),
             DirectiveScope::Line(line) => Some(line),
@@ -101,12 +100,12 @@ pub(crate) fn all_comments(document: &Document) -> Vec<Span> {
 
 /// Returns the comments that accept a lost guarantee.
 pub(crate) fn loss_comments(document: &Document) -> Vec<Span> {
-    if !document.source().contains_any(&[GUARANTEE_LOST]) {
+    if !document.source().contains_any(&[rule_id::GUARANTEE_LOST]) {
         return Vec::new();
     }
     let directives = parse_directives(document).into_iter().flatten();
     directives
-        .filter(|one| one.rules.iter().any(|(_, item)| item == GUARANTEE_LOST))
+        .filter(|one| one.rules.iter().any(|(_, item)| item == rule_id::GUARANTEE_LOST))
         .map(|one| one.span)
         .collect()
 }
@@ -179,7 +178,9 @@ pub(super) type DemandsOf<'a> = &'a dyn Fn(&Finding) -> Vec<&'static str>;
 /// Splits an item of a rule list, such as `requirement-not-met:idempotent`, into its rule id and its demand.
 pub(super) fn split_demand(item: &str) -> (&str, Option<&str>) {
     match item.split_once(':').map(|(id, demand)| (id.trim_end(), demand.trim_start())) {
-        Some((id @ ("requirement-not-met" | "requirement-not-proved"), demand)) => (id, Some(demand)),
+        Some((id @ (rule_id::REQUIREMENT_NOT_MET | rule_id::REQUIREMENT_NOT_PROVED), demand)) => {
+            (id, Some(demand))
+        }
         _ => (item, None),
     }
 }

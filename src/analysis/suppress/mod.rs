@@ -17,7 +17,7 @@ mod index;
 
 pub use self::add::add;
 pub(crate) use self::add::{IF_INTENDED, add_with_demands, describe_comment};
-pub(crate) use self::comment::{GUARANTEE_LOST, all_comments, lines_with_gap_exception, loss_comments};
+pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comments};
 pub use self::filter::{apply, silence};
 pub(crate) use self::filter::{apply_with_demands, silence_except, silence_with_demands};
 use crate::analysis::finding::Finding;

@@ -8,6 +8,7 @@ use crate::{
         finding::{Finding, Severity},
         symptom::{Audience, Diagnosis, Exposure, Hazard, Risk, Subject, is_spelling_of},
     },
+    base::rule_id,
     cli::{CliError, Status, Terminal, reading::build_scope},
     engine::lint::{Check, GateOptions, Notices, Overrides, inspect_clients},
     kafka::KeyId,
@@ -22,8 +23,11 @@ use crate::{
 };
 
 /// Rules that report a whole block of ignored settings without naming each of them.
-const BLOCK_RULES: [&str; 3] =
-    ["binding-setting-misplaced", "channel-without-connector", "consumer-factory-ignored"];
+const BLOCK_RULES: [&str; 3] = [
+    rule_id::BINDING_SETTING_MISPLACED,
+    rule_id::CHANNEL_WITHOUT_CONNECTOR,
+    rule_id::CONSUMER_FACTORY_IGNORED,
+];
 
 /// The things to look for in the files. If there are none, all warnings and errors are shown.
 #[derive(Default)]

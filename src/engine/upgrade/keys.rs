@@ -8,6 +8,7 @@ use crate::{
         definition::{Predicate, Rule},
         rule, rules,
     },
+    base::rule_id,
     base::version::{Family, Version},
     kafka::{KeyId, key},
     model::effective::{Effective, SetBy},
@@ -16,9 +17,9 @@ use crate::{
 
 /// The ids of the rules that report deprecations, each with the key that it checks.
 static DEPRECATED: [(&str, KeyId); 3] = [
-    ("dns-lookup-default-deprecated", key::CLIENT_DNS_LOOKUP),
-    ("group-id-deprecated-empty", key::GROUP_ID),
-    ("partitioner-deprecated", key::PARTITIONER_CLASS),
+    (rule_id::DNS_LOOKUP_DEFAULT_DEPRECATED, key::CLIENT_DNS_LOOKUP),
+    (rule_id::GROUP_ID_DEPRECATED_EMPTY, key::GROUP_ID),
+    (rule_id::PARTITIONER_DEPRECATED, key::PARTITIONER_CLASS),
 ];
 
 /// The status of an explicitly set key in the target release.

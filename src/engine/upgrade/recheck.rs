@@ -3,6 +3,7 @@
 use super::run::Upgrade;
 use crate::{
     analysis::report::Report,
+    base::rule_id,
     base::source::Source,
     engine::lint::{Error, Overrides, Scope, check_with_overlay},
 };
@@ -19,7 +20,7 @@ impl Upgrade {
         if names.is_empty() {
             return Ok(Report::default());
         }
-        let ignore = vec!["requirement-not-met".into()];
+        let ignore = vec![rule_id::REQUIREMENT_NOT_MET.into()];
         let scope = Scope {
             here: working_dir.clone(),
             paths: [paths.clone(), names].concat(),

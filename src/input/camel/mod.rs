@@ -6,6 +6,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 
 pub(crate) use self::endpoints::find_endpoint_uri;
 use crate::{
+    base::rule_id,
     input::client::{LayerSetting, LayerValue, Problem},
     input::config_source::{
         ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role, known_text,
@@ -130,7 +131,7 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
 /// Returns the problem for a dotted map key without brackets. Spring Boot binds `a.b=c` in a map of objects
 /// as `a={b=c}`, and Camel passes that to the client unchanged.
 fn missing_brackets_problem(definition: PropertyDefinition<'_>, key: &str) -> Problem {
-    let problem = definition.property.problem("key-unknown-to-spring").variant("brackets");
+    let problem = definition.property.problem(rule_id::KEY_UNKNOWN_TO_SPRING).variant("brackets");
     problem.with_arg("part", key).with_arg("meant", format!("{MAP}[{key}]"))
 }
 

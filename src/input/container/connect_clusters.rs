@@ -8,6 +8,7 @@ use super::{
     strimzi::{IDENTITY_FIELDS, read_strimzi_resource},
 };
 use crate::{
+    base::rule_id,
     base::source::Source,
     input::client::Problem,
     input::document::{ClientKind, Host},
@@ -90,7 +91,7 @@ pub(super) fn report_shared_groups(
         let Some(at) = setting(key).or_else(|| setting("bootstrap.servers")) else { continue };
         let file =
             first.source.as_ref().map(|source| format!(" in {}", source.file_name())).unwrap_or_default();
-        let problem = Problem::new("connect-clusters-share-group", key)
+        let problem = Problem::new(rule_id::CONNECT_CLUSTERS_SHARE_GROUP, key)
             .with_span(at.key_span.cover(at.value_span))
             .variant(if key == "group.id" { "group" } else { "topic" });
         part.client_problems

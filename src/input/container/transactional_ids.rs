@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use crate::{
+    base::rule_id,
     base::version::{VersionSet, releases},
     input::{
         client::{LayerValue, LayeredClient, Problem, SettingLocation},
@@ -32,7 +33,8 @@ pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
         if first != service {
             // Before 3.0, spring-kafka's listener containers append the input partition.
             let is_per_partition = Host::Spring.is_source_of(&client.metadata) && !client.serves_no_listener;
-            let problem = Problem::new("transactional-id-shared", &at.raw_key).with_location(at.entry());
+            let problem =
+                Problem::new(rule_id::TRANSACTIONAL_ID_SHARED, &at.raw_key).with_location(at.entry());
             let problem = problem.variant("services").with_arg("owner", service).with_arg("part", &*first);
             client.problems.push(problem.with_releases(if is_per_partition {
                 releases!("3.3.0"..)

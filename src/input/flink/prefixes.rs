@@ -2,8 +2,11 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use crate::input::client::{
-    ExactlyOnceSink, FileSpan, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
+use crate::{
+    base::rule_id,
+    input::client::{
+        ExactlyOnceSink, FileSpan, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
+    },
 };
 
 /// The bootstrap servers and transactional id prefix of a sink.
@@ -61,7 +64,7 @@ pub(crate) fn report_shared_prefixes(clients: &mut [LayeredClient], others: &Sin
         };
         if let Some(other) = in_same_job.or_else(|| candidates().find(is_other_job)).cloned() {
             let first = prefix_location(&other);
-            let problem = Problem::new("flink-prefix-shared", sink.prefix_name)
+            let problem = Problem::new(rule_id::FLINK_PREFIX_SHARED, sink.prefix_name)
                 .with_location(at.clone())
                 .variant(if in_same_job.is_some() { "sink" } else { "job" })
                 .with_arg("path", format!("{}:{}", first.source.file_name(), first.line()));

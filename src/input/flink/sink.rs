@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::{
+    base::rule_id,
     input::client::{
         Caveat, CaveatEffect, ClientLayer, ExactlyOnceSink, FileSpan, LayerSetting, LayerValue,
         LayeredClient, Problem, TransactionalIdPrefix,
@@ -65,13 +66,13 @@ impl ExactlyOnceSink {
             client.site = Some(self.guarantee.span);
         }
         if let TransactionalIdPrefix::Missing(exception) = self.prefix {
-            let problem = Problem::new("flink-prefix-missing", self.prefix_name);
+            let problem = Problem::new(rule_id::FLINK_PREFIX_MISSING, self.prefix_name);
             client.problems.push(problem.with_location(self.guarantee.clone()).with_exception(exception));
         }
         if let Some(mode) = &self.limits.at_least_once {
-            client
-                .problems
-                .push(Problem::for_setting("flink-checkpoints-at-least-once").with_location(mode.clone()));
+            client.problems.push(
+                Problem::for_setting(rule_id::FLINK_CHECKPOINTS_AT_LEAST_ONCE).with_location(mode.clone()),
+            );
         }
         if self.may_lack_checkpoints() {
             client.caveats.push(self.checkpoints_caveat());

@@ -11,6 +11,7 @@ use super::{
     sink::{DEFAULT_PREFIX, mark_run_time_choice},
 };
 use crate::{
+    base::rule_id,
     input::client::{
         ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
     },
@@ -198,7 +199,9 @@ impl<'a> TableReader<'a> {
             && self.table.is_read
             && reset.location().is_none()
         {
-            client.problems.push(Problem::new("flink-offset-reset-missing", group.key).with_location(group));
+            client
+                .problems
+                .push(Problem::new(rule_id::FLINK_OFFSET_RESET_MISSING, group.key).with_location(group));
         }
         client.layers.push(ClientLayer::new([reset]));
     }
@@ -236,7 +239,7 @@ fn validate_option(option: Entry<'_>) -> Option<Problem> {
         accepted_by_clients(key).contains(&true).then_some("name")?
     };
     Some(
-        Problem::new("flink-option-invalid", key)
+        Problem::new(rule_id::FLINK_OPTION_INVALID, key)
             .with_location(option)
             .variant(variant)
             .with_exception("ValidationException"),

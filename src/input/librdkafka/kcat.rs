@@ -2,6 +2,7 @@
 
 use super::section::Section;
 use crate::{
+    base::rule_id,
     input::client::{ClientLayer, ClientLibrary, LayerSetting, LayerValue, LayeredClient, Problem},
     input::document::{Document, Entry},
 };
@@ -20,7 +21,7 @@ pub(crate) fn client(document: &Document) -> LayeredClient {
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(readable.into_iter().flat_map(settings)) };
     let is_template = |entry: &Entry<'_>| entry.key.starts_with(['{', '<', '$']);
     let problems = malformed.into_iter().filter(|entry| !is_template(entry)).map(|entry| {
-        Problem::new("binding-rejects-setting", entry.key)
+        Problem::new(rule_id::BINDING_REJECTS_SETTING, entry.key)
             .with_location(entry)
             .variant("line")
             .with_exception("")

@@ -10,6 +10,7 @@ use super::{
     declared::DeclaredChannels,
 };
 use crate::{
+    base::rule_id,
     base::version::{VersionSet, release, releases},
     input::client::{CaveatEffect, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
     input::config_source::audit::SMALLRYE,
@@ -198,7 +199,7 @@ fn check_auto_commit(draft: &ClientDraft, channel: &Channel<'_>) -> Option<Probl
         .winning_setting("enable.auto.commit")
         .filter(|_| channel.attribute("commit-strategy").is_none())?;
     let at = setting.location().filter(|_| known_text(setting) == Some("true"))?;
-    Some(Problem::new("channel-auto-commit", &at.raw_key).with_location(at.entry()))
+    Some(Problem::new(rule_id::CHANNEL_AUTO_COMMIT, &at.raw_key).with_location(at.entry()))
 }
 
 /// Reports a producer that loses idempotence only because of the connector's default.
@@ -206,7 +207,8 @@ fn check_default_acks(draft: &ClientDraft, channel: &Channel<'_>) -> Option<Prob
     let last = |key| draft.settings.iter().rfind(|setting| setting.key == key);
     let first = channel.definitions.first()?;
     (last("acks")?.location().is_none() && last("enable.idempotence").is_none()).then(|| {
-        let problem = Problem::new("channel-default-acks", "acks").with_location(first.property.file_span());
+        let problem =
+            Problem::new(rule_id::CHANNEL_DEFAULT_ACKS, "acks").with_location(first.property.file_span());
         let releases = releases!("3.0.1"..).difference(VersionSet::one(release!("3.1.0")));
         problem.with_arg("part", &channel.prefix).with_releases(releases)
     })

@@ -7,14 +7,13 @@ use super::{
     channels::Channel,
 };
 use crate::{
+    base::rule_id,
     base::spelling,
     input::client::{LayerOrigin, LayerSetting, Problem},
     input::config_source::{Environment, PropertyDefinition, known_text, relaxed_name},
     input::document::ClientKind,
     kafka::KeyId,
 };
-
-const UNREAD: &str = "setting-unread-by-quarkus";
 
 /// Finds the properties that Quarkus ignores. Returns each definition paired with a setting that records the
 /// problem.
@@ -72,7 +71,7 @@ fn check_property_name(name: &str, kafka_channels: &HashSet<&str>) -> Option<Pro
 }
 
 fn ignored_property_problem(variant: &'static str, suggestion: String) -> Problem {
-    Problem::for_setting(UNREAD).variant(variant).with_arg("meant", suggestion)
+    Problem::for_setting(rule_id::SETTING_UNREAD_BY_QUARKUS).variant(variant).with_arg("meant", suggestion)
 }
 
 fn check_channel<'a>(
@@ -110,13 +109,16 @@ fn check_channel_names<'a>(channels: &[Channel<'a>]) -> Vec<(PropertyDefinition<
         let problem = |rule| Problem::for_setting(rule).with_arg("part", channel.name);
         match channel.attribute("connector") {
             Some(connector) => (channel.role == ClientKind::Producer && incoming.contains(channel.name))
-                .then(|| (connector, problem("channel-for-both-ways"))),
+                .then(|| (connector, problem(rule_id::CHANNEL_FOR_BOTH_WAYS))),
             None if bare.contains_key(&channel.role) => {
                 let first = channel
                     .definitions
                     .iter()
                     .min_by_key(|found| (found.rank, found.property.location.value_span))?;
-                Some((*first, problem("channel-without-connector").with_arg("meant", bare[&channel.role])))
+                Some((
+                    *first,
+                    problem(rule_id::CHANNEL_WITHOUT_CONNECTOR).with_arg("meant", bare[&channel.role]),
+                ))
             }
             None => None,
         }
@@ -140,7 +142,7 @@ pub(super) fn unknown_strategies(environment: &Environment, channel: &Channel<'_
         let suggestion = known.into_iter().find(|name| {
             is_short_form && name.starts_with("dead") || spelling::distance(&relaxed_name(name), &value) < 2
         })?;
-        let problem = definition.property.problem("channel-strategy-unknown");
+        let problem = definition.property.problem(rule_id::CHANNEL_STRATEGY_UNKNOWN);
         let problem = problem
             .with_arg("part", channel.name.escape_debug().to_string())
             .with_arg("other-key", attribute);

@@ -7,6 +7,7 @@ use super::{
     values::{Converted, convert},
 };
 use crate::{
+    base::rule_id,
     base::version::VersionSet,
     input::assembly::InputKind,
     input::client::{LayerOrigin, LayerSetting, LayerValue, Problem},
@@ -82,7 +83,7 @@ impl<'a> Binder<'a> {
                 LayerOrigin::File(location) if definition.property.is_list() => {
                     location.raw_key.push_str("[0]");
                     let problem =
-                        Problem::for_setting("list-in-map-of-texts").with_arg("meant", &setting.key);
+                        Problem::for_setting(rule_id::LIST_IN_MAP_OF_TEXTS).with_arg("meant", &setting.key);
                     setting.mark_ignored(problem)
                 }
                 _ => setting,
@@ -110,7 +111,7 @@ impl<'a> Binder<'a> {
             (SpringType::Size, _) => ("size", kind.description().into()),
             _ => ("type", kind.description().into()),
         };
-        let problem = definition.property.problem("spring-value-invalid").variant(variant);
+        let problem = definition.property.problem(rule_id::SPRING_VALUE_INVALID).variant(variant);
         let problem =
             problem.with_arg("accepted", accepted).with_exception("ConfigurationPropertiesBindException");
         failures.push(problem.with_releases(releases));

@@ -5,13 +5,14 @@ use super::{
     bindings::{Binding, KAFKA, STREAM, role_by_name},
     misplaced::{correct_misplaced_property, kafka_binding_properties},
 };
-use crate::input::{
-    client::Problem,
-    config_source::{Environment, Property, PropertyDefinition, is_for_other_role, relaxed_name},
-    document::{ClientKind, Syntax},
+use crate::{
+    base::rule_id,
+    input::{
+        client::Problem,
+        config_source::{Environment, Property, PropertyDefinition, is_for_other_role, relaxed_name},
+        document::{ClientKind, Syntax},
+    },
 };
-
-pub(crate) const MISPLACED_IN_BINDING: &str = "binding-setting-misplaced";
 
 /// Returns the fields of `ProducerProperties` or `ConsumerProperties`, which all binders share.
 fn common_properties(role: ClientKind) -> &'static [&'static str] {
@@ -98,7 +99,7 @@ pub(super) fn check_levels(binder: &Binder<'_>, binding: &Binding<'_>) -> Vec<Pr
             found.extend(correct.map(|correct| (definition, correct)));
         }
     }
-    group_into_problems(MISPLACED_IN_BINDING, found)
+    group_into_problems(rule_id::BINDING_SETTING_MISPLACED, found)
 }
 
 /// Reports `bindings` and `kafka` under `default`, which only has the properties of a single binding.
@@ -119,7 +120,7 @@ pub(super) fn check_default_block(environment: &Environment) -> Vec<Problem> {
             found.extend(is_ignored(environment, definition, &correct).then_some((definition, correct)));
         }
     }
-    group_into_problems(MISPLACED_IN_BINDING, found)
+    group_into_problems(rule_id::BINDING_SETTING_MISPLACED, found)
 }
 
 /// Creates a problem for each misplaced property. Those of a YAML block that move together are one problem.

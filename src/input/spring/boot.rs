@@ -9,6 +9,7 @@ use super::{
     variables::match_name_style,
 };
 use crate::{
+    base::rule_id,
     base::version::{VersionSet, releases},
     input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
     input::config_source::{
@@ -30,7 +31,6 @@ pub(crate) fn is_transaction_prefix(name: &str) -> bool {
     letters(name) == letters(TRANSACTION_PREFIX)
 }
 pub(crate) const ACK_MODE: &str = "spring.kafka.listener.ack-mode";
-pub(super) const OVERRULED: &str = "overruled-by-spring";
 const DEFAULT: &str = "Spring Boot's default";
 
 /// The releases that come with Spring Boot 3.1 and later, which have `KafkaConnectionDetails`.
@@ -116,7 +116,7 @@ pub(super) fn bind_section(binder: &Binder<'_>, role: ClientKind) -> Vec<LayerSe
         let ignored = bound.last().filter(|_| !missing.is_empty()).cloned();
         settings.extend(ignored.map(|setting| {
             let suggestion = match_name_style(name_in_file(&setting), format!("{PREFIX}.properties.{key}"));
-            let problem = Problem::for_setting("key-unknown-to-spring").variant("unknown");
+            let problem = Problem::for_setting(rule_id::KEY_UNKNOWN_TO_SPRING).variant("unknown");
             let problem = problem.with_arg("key", name_in_file(&setting)).with_arg("meant", suggestion);
             setting.with_releases(missing).mark_ignored(problem)
         }));
@@ -170,8 +170,9 @@ pub(super) fn client(binder: &Binder<'_>, role: ClientKind, declared: PropertyDe
             .for_each(|setting| setting.value = "0".into());
         let own_id = draft.settings.iter().rfind(|setting| setting.key == "transactional.id").cloned();
         if let Some((id, prefix)) = own_id.zip(prefix.last()) {
-            let problem =
-                Problem::for_setting(OVERRULED).variant("prefix").with_arg("key", name_in_file(&id));
+            let problem = Problem::for_setting(rule_id::OVERRULED_BY_SPRING)
+                .variant("prefix")
+                .with_arg("key", name_in_file(&id));
             draft.settings.push(id.mark_ignored(problem.with_arg("other-key", name_in_file(prefix))));
         }
         draft.settings.extend(prefix);
@@ -285,7 +286,7 @@ fn check_default_override(
     let value = known_text(default).filter(|_| matches!(default.origin, LayerOrigin::Framework(_)))?;
     let written = name_in_file(setting);
     let suggestion = match_name_style(written, format!("{}.{}", prefix(role), setting.key.replace('.', "-")));
-    let problem = Problem::new(OVERRULED, &setting.key).with_arg("key", written);
+    let problem = Problem::new(rule_id::OVERRULED_BY_SPRING, &setting.key).with_arg("key", written);
     let problem = problem.variant("default").with_arg("given", value).with_arg("meant", suggestion);
     (known_text(setting).map(str::trim) != Some(value))
         .then(|| setting.clone().with_releases(releases).mark_ignored(problem))

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{
     binder::Binder,
-    binding_levels::{MISPLACED_IN_BINDING, check_default_block, check_levels},
+    binding_levels::{check_default_block, check_levels},
     bindings::{self, KAFKA, STREAM},
     boot::{self, PREFIX, TRANSACTION_PREFIX},
     declared::RequestedClients,
@@ -19,6 +19,7 @@ use super::{
 #[cfg(feature = "tree-sitter")]
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
+    base::rule_id,
     input::assembly::InputKind,
     input::client::{Caveat, LayerSetting, OffsetLink, OffsetRoute, OtherReader},
     input::config_source::{
@@ -176,9 +177,10 @@ fn binder_clients(binder: &Binder<'_>, code: &RequestedClients) -> Vec<ClientDra
             let is_shared = (next.role, &next.name) == (previous.role, &previous.name);
             previous.is_unused &= !is_shared || next.is_unused;
             previous.caveats.extend(next.caveats.extract_if(.., |_| is_shared));
-            previous
-                .problems
-                .extend(next.problems.extract_if(.., |one| is_shared && one.rule == MISPLACED_IN_BINDING));
+            previous.problems.extend(
+                next.problems
+                    .extract_if(.., |one| is_shared && one.rule == rule_id::BINDING_SETTING_MISPLACED),
+            );
             is_shared
         });
         for client in &mut binding_clients {

@@ -42,11 +42,9 @@ pub(crate) use self::sources::binding_properties;
 pub(crate) use self::variables::match_name_style;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::{
-    binding_levels::MISPLACED_IN_BINDING,
     conditions::{BeanCondition, stage_profiles},
     declared::FunctionBean,
     framework::kafka_properties_in,
-    stray_keys::UNKNOWN_TO_SPRING,
 };
 pub use self::{
     description::PropertyDescription,

@@ -8,6 +8,7 @@ use super::{
     sources::APPLICATION_JSON,
 };
 use crate::{
+    base::rule_id,
     base::stage::Stage,
     base::version::{VersionSet, releases},
     input::client::{LayerValue, Problem},
@@ -323,6 +324,6 @@ fn invalid_property(
     exception: &'static str,
     releases: VersionSet,
 ) -> Problem {
-    let problem = property.problem("profile-property-invalid").with_arg("key", &property.name);
+    let problem = property.problem(rule_id::PROFILE_PROPERTY_INVALID).with_arg("key", &property.name);
     problem.variant(variant).with_exception(exception).with_releases(releases)
 }

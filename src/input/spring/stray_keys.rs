@@ -10,13 +10,14 @@ use super::{
     misplaced::{client_key, correct_misplaced_property},
     names::elements,
 };
-use crate::input::{
-    client::Problem,
-    config_source::{BoundClients, ClientDraft, Environment, Property, is_for_other_role, relaxed_name},
-    document::ClientKind,
+use crate::{
+    base::rule_id,
+    input::{
+        client::Problem,
+        config_source::{BoundClients, ClientDraft, Environment, Property, is_for_other_role, relaxed_name},
+        document::ClientKind,
+    },
 };
-
-pub(crate) const UNKNOWN_TO_SPRING: &str = "key-unknown-to-spring";
 
 /// The settings whose names no other part of Spring uses.
 const DISTINCTIVE_KEYS: [&str; 11] = [
@@ -92,7 +93,7 @@ pub(super) fn check_stray_keys(environment: &Environment, bound: &BoundClients) 
             found.push((definition, correct));
         }
     }
-    group_into_problems(UNKNOWN_TO_SPRING, found)
+    group_into_problems(rule_id::KEY_UNKNOWN_TO_SPRING, found)
 }
 
 impl<'a> KafkaProperty<'a> {

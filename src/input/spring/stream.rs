@@ -10,6 +10,7 @@ use super::{
     keys::SpringType,
 };
 use crate::{
+    base::rule_id,
     base::sort::sorted_unique,
     base::version::{VersionSet, releases},
     input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, Problem},
@@ -100,7 +101,8 @@ fn finish(binder: &Binder<'_>, mut draft: ClientDraft) -> ClientDraft {
     }
     let is_set_by_binder = |key: &str| draft.winning_setting(key).and_then(LayerSetting::location).is_some();
     let is_stale = |setting: &LayerSetting| {
-        let overruled = setting.problem.as_ref().filter(|problem| problem.rule == boot::OVERRULED);
+        let overruled =
+            setting.problem.as_ref().filter(|problem| problem.rule == rule_id::OVERRULED_BY_SPRING);
         overruled.is_some_and(|problem| problem.keys.iter().any(|key| is_set_by_binder(key)))
     };
     draft.settings = draft.settings.iter().filter(|setting| !is_stale(setting)).cloned().collect();
@@ -112,7 +114,7 @@ fn finish(binder: &Binder<'_>, mut draft: ClientDraft) -> ClientDraft {
 fn check_servers_in_configuration(binder: &Binder<'_>) -> Option<Problem> {
     let servers =
         binder.environment.placeholder_target(&format!("{BINDER}.configuration.{BOOTSTRAP_SERVERS}"))?;
-    let problem = servers.property.problem("binder-servers-in-configuration");
+    let problem = servers.property.problem(rule_id::BINDER_SERVERS_IN_CONFIGURATION);
     Some(
         problem
             .with_exception("IllegalStateException")
@@ -234,13 +236,13 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
         return Some(
             prefix
                 .property
-                .problem("binder-transaction-with-default-acks")
+                .problem(rule_id::BINDER_TRANSACTION_WITH_DEFAULT_ACKS)
                 .with_releases(releases_defaulting_to_acks_1(binder.versions)),
         );
     }
     // Point at the binder's properties if there are any, so that all bindings share one finding.
     let at = environment.definitions_under(BINDER).first().copied().unwrap_or(binding.declared);
-    let problem = Problem::new("binder-default-acks", format!("{BINDER}.required-acks"));
+    let problem = Problem::new(rule_id::BINDER_DEFAULT_ACKS, format!("{BINDER}.required-acks"));
     Some(
         problem
             .with_location(at.property.file_span())
@@ -275,7 +277,7 @@ fn double_encoding_problem(class: &str) -> Option<Problem> {
         ("org.springframework.kafka.support.serializer", "JsonSerializer") => "twice",
         _ => return None,
     };
-    Some(Problem::for_setting("payload-encoded-twice").variant(variant).with_arg("part", class))
+    Some(Problem::for_setting(rule_id::PAYLOAD_ENCODED_TWICE).variant(variant).with_arg("part", class))
 }
 
 fn configure_consumer(

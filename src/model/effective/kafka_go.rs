@@ -5,11 +5,14 @@ use super::{
     go::{self, is_called, is_non_empty, require_at_least},
     resolution::{LoggedValue, Resolution},
 };
-use crate::kafka::{
-    Client, Value,
-    family::keys::kafka_go::{
-        CALLS, CONSTRUCTOR, ENABLE_AUTO_COMMIT, GROUP_ID, ISOLATION_LEVEL, MAX_ATTEMPTS, MAX_BYTES,
-        MIN_BYTES, PARTITION, REQUIRED_ACKS, RETRIES, START_OFFSET,
+use crate::{
+    base::rule_id,
+    kafka::{
+        Client, Value,
+        family::keys::kafka_go::{
+            CALLS, CONSTRUCTOR, ENABLE_AUTO_COMMIT, GROUP_ID, ISOLATION_LEVEL, MAX_ATTEMPTS, MAX_BYTES,
+            MIN_BYTES, PARTITION, REQUIRED_ACKS, RETRIES, START_OFFSET,
+        },
     },
 };
 
@@ -32,11 +35,11 @@ fn resolve_writer(config: &mut Resolution<'_>) -> Guarantees {
     match config.integer(REQUIRED_ACKS) {
         Some(0) if is_literal && config.is_set(REQUIRED_ACKS) => {}
         Some(0) if is_literal => {
-            config.report(Impact::STARTS, Cause::Named("acks-zero-by-default"), &[REQUIRED_ACKS]);
+            config.report(Impact::STARTS, Cause::Named(rule_id::ACKS_ZERO_BY_DEFAULT), &[REQUIRED_ACKS]);
         }
         Some(0) => {
             if config.is_set(REQUIRED_ACKS) {
-                config.report(Impact::STARTS, Cause::Named("acks-zero-replaced"), &[REQUIRED_ACKS]);
+                config.report(Impact::STARTS, Cause::Named(rule_id::ACKS_ZERO_REPLACED), &[REQUIRED_ACKS]);
             }
             config.replace(REQUIRED_ACKS, Value::Number(-1), "NewWriter takes 0 to mean all");
         }
@@ -105,7 +108,7 @@ fn resolve_reader(config: &mut Resolution<'_>) -> Guarantees {
             "kafka-go still returns aborted records",
             LoggedValue::After,
         );
-        config.report(Impact::STARTS, Cause::Named("aborted-records-returned"), &[ISOLATION_LEVEL]);
+        config.report(Impact::STARTS, Cause::Named(rule_id::ABORTED_RECORDS_RETURNED), &[ISOLATION_LEVEL]);
     }
     let [reads, fetches, commits] =
         ["ReadMessage", "FetchMessage", "CommitMessages"].map(|method| is_called(config, CALLS, method));
@@ -117,7 +120,7 @@ fn resolve_reader(config: &mut Resolution<'_>) -> Guarantees {
         _ => (None, "it depends on whether the code calls ReadMessage or FetchMessage"),
     };
     if is_non_empty(config, GROUP_ID) != Some(false) && fetches && !reads && !commits {
-        config.report(Impact::STARTS, Cause::Named("offsets-never-committed"), &[GROUP_ID]);
+        config.report(Impact::STARTS, Cause::Named(rule_id::OFFSETS_NEVER_COMMITTED), &[GROUP_ID]);
     }
     config.derive_from(
         ENABLE_AUTO_COMMIT,

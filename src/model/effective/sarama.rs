@@ -6,6 +6,7 @@ use super::{
     resolution::Resolution,
 };
 use crate::{
+    base::rule_id,
     base::version::Version,
     kafka::{
         Client, KeyId,
@@ -103,14 +104,15 @@ fn validate_consumer(config: &mut Resolution<'_>) {
 fn require_version(config: &mut Resolution<'_>, key: KeyId, needed: &'static [&'static str; 1]) {
     let actual = config.text(VERSION).and_then(Version::parse);
     if actual.is_some() && actual < Version::parse(&needed[0][1..].replace('_', ".")) {
-        config.report(ERROR, Cause::Named("protocol-version-too-old"), &[VERSION, key]).accepted = needed;
+        config.report(ERROR, Cause::Named(rule_id::PROTOCOL_VERSION_TOO_OLD), &[VERSION, key]).accepted =
+            needed;
     }
 }
 
 fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
     let idempotent = config.flag(IDEMPOTENT);
     if config.client == Client::Producer && !config.is_set(ACKS) && idempotent == Some(false) {
-        config.report(Impact::STARTS, Cause::Named("acks-one-by-default"), &[ACKS]);
+        config.report(Impact::STARTS, Cause::Named(rule_id::ACKS_ONE_BY_DEFAULT), &[ACKS]);
     }
     let never_retries = config.integer(RETRIES).map(|retries| retries == 0);
     let transactional = match (idempotent, is_non_empty(config, TRANSACTION_ID)) {
@@ -129,7 +131,7 @@ fn consumer_guarantees(config: &mut Resolution<'_>, has_group: bool) -> Guarante
     config.set_note(ENABLE_AUTO_OFFSET_STORE, "only the offsets that the application marks are committed");
     let commits = is_called(config, CALLS, "Commit") || is_called(config, CALLS, "ToTxn");
     if has_group && config.flag(AUTO_COMMIT) == Some(false) && is_called(config, CALLS, "Mark") && !commits {
-        config.report(Impact::STARTS, Cause::Named("offsets-never-committed"), &[AUTO_COMMIT]);
+        config.report(Impact::STARTS, Cause::Named(rule_id::OFFSETS_NEVER_COMMITTED), &[AUTO_COMMIT]);
     }
     let auto_commit = if has_group { config.flag(AUTO_COMMIT) } else { Some(false) };
     Guarantees { auto_commit, reads: go::read_isolation(config, ISOLATION), ..Guarantees::default() }

@@ -16,6 +16,7 @@ use crate::{
     analysis::finding::Finding,
     analysis::report::{GateNotice, Report, Review, SecretsCache},
     analysis::suppress::Suppressed,
+    base::rule_id,
     base::sort::{group_by_key, sorted_unique},
     base::wording::for_people,
     render::{escaped, pluralize},
@@ -78,7 +79,7 @@ fn heading(report: &Report, review: &Review) -> String {
 /// Groups the findings that are accepted at one place for one reason. A lost guarantee comes first.
 fn group_by_place(exceptions: &[Suppressed]) -> Vec<Vec<&Suppressed>> {
     let mut sorted: Vec<&Suppressed> = exceptions.iter().collect();
-    sorted.sort_by_key(|one| (one.finding.rule != "guarantee-lost", Reverse(one.finding.severity)));
+    sorted.sort_by_key(|one| (one.finding.rule != rule_id::GUARANTEE_LOST, Reverse(one.finding.severity)));
     let keyed = sorted
         .into_iter()
         .map(|one| ((one.finding.file, one.finding.span.map(|span| span.start), &one.reason), one));

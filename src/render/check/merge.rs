@@ -14,6 +14,7 @@ use crate::{
         },
     },
     base::{
+        rule_id,
         sort::{group_by_key, sorted_unique},
         source::Span,
         text::{join_and, pluralize},
@@ -66,7 +67,7 @@ pub(super) fn count_merged(report: &Report, findings: &[&Finding]) -> usize {
 
 /// Whether a shortfall follows from a syntax error, or from a conflict of settings that prevents start-up.
 fn follows_from(failure: &Finding, finding: &Finding, facts: &Shortfall) -> bool {
-    if failure.rule == "broken-syntax" {
+    if failure.rule == rule_id::BROKEN_SYNTAX {
         return !facts.is_certain;
     }
     let related = failure.related.iter().filter(|related| related.file == finding.file);
@@ -99,7 +100,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
         if finding.outcome == Outcome::RefusesToStart {
             stopped_by.extend(report.declared_clients(finding).into_iter().map(|client| (client, index)));
         }
-        if finding.rule == "broken-syntax"
+        if finding.rule == rule_id::BROKEN_SYNTAX
             || finding.outcome == Outcome::RefusesToStart && !finding.related.is_empty()
         {
             failures.entry(finding.file).or_default().push(index);
@@ -317,8 +318,10 @@ impl Mistake<'_> {
         let losses: Vec<&Finding> = self.losses().collect();
         let unmet: Vec<_> = self.requirements().map(|(_, unmet)| unmet).collect();
         let is_stopped = self.shortfalls.iter().all(|(_, facts)| is_of_stopped_clients(facts));
-        if let Some(error) =
-            self.rules.iter().find(|rule| is_stopped || rule.rule == "broken-syntax" && losses.is_empty())
+        if let Some(error) = self
+            .rules
+            .iter()
+            .find(|rule| is_stopped || rule.rule == rule_id::BROKEN_SYNTAX && losses.is_empty())
         {
             return format!("{}; {}, which cannot be proved", error.message, describe_policy(unmet));
         }

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::report::{Redactions, Report},
-    analysis::suppress::GUARANTEE_LOST,
+    base::rule_id,
     base::source::{Span, slash_path},
     base::wording::for_people,
     render::escaped,
@@ -97,7 +97,7 @@ impl FindingBlock<'_> {
         writeln!(out, "{}", style.fill(&heading, "", "  "))?;
         // A setting that a file lacks has no line to underline.
         let is_absent = matches!(&finding.keys[..], [key] if finding.label.as_deref() == Some(&format!("{key} is not set")));
-        let has_no_own_line = finding.rule == GUARANTEE_LOST && finding.label.is_none();
+        let has_no_own_line = finding.rule == rule_id::GUARANTEE_LOST && finding.label.is_none();
         if (has_no_own_line || is_absent && file.document.parts().is_empty())
             && finding.related.is_empty()
             && let Some(at) = report.position(finding)

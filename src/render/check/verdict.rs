@@ -16,6 +16,7 @@ use crate::{
         rule::definition::PolicyFlag,
     },
     base::{
+        rule_id,
         sort::sorted_unique,
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
@@ -157,7 +158,8 @@ impl RunVerdict<'_> {
             _ => format!("Found {}", format_counts(self.displayed.iter().copied())),
         };
         let Some(first) = rows.first() else { return self.format_result_without_clients(&found, files) };
-        let is_unproved = self.displayed.iter().any(|finding| finding.rule == "requirement-not-proved");
+        let is_unproved =
+            self.displayed.iter().any(|finding| finding.rule == rule_id::REQUIREMENT_NOT_PROVED);
         let mut checked = describe_roles(&distinct_clients(&rows), is_unproved);
         if !first.releases.is_empty()
             && rows.iter().all(|row| !row.is_release_assumed && row.releases == first.releases)

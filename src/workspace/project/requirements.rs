@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::{finding::Severity, rows::Requirement, rule::rule},
-    base::{sort::sorted_unique, source::normalize_path},
+    base::{rule_id, sort::sorted_unique, source::normalize_path},
     input::document::ServiceName,
 };
 
@@ -120,11 +120,13 @@ impl Project {
         let toggle = |id: &str, applies| RuleToggle { rule: Sourced::default(id.into()), applies };
         if self.exclusion(file).is_some() {
             settings.select = Some(Vec::new());
-            settings.steps = vec![toggle("not-checked", false)];
+            settings.steps = vec![toggle(rule_id::NOT_CHECKED, false)];
         }
         let own = Selection::of(settings);
         let enabled = Selection::of(&outer).rules;
-        for rule in ["requirement-not-met", "requirement-not-proved"].into_iter().filter_map(rule) {
+        for rule in
+            [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule)
+        {
             if own.rules.contains(rule) != enabled.contains(rule) {
                 settings.steps.push(toggle(rule.id, enabled.contains(rule)));
             }

@@ -13,6 +13,7 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::rule::{Rule, RuleSet, definition::RuleStatus, former_ids::FormerId, rule, rules},
+    base::rule_id,
 };
 
 /// The rules enabled for a file, and the severities of their findings.
@@ -66,7 +67,7 @@ impl Selection {
         // These rules report only checks that the user enabled elsewhere, so every preset and selection
         // includes them.
         selected.add(
-            ["requirement-not-met", "requirement-not-proved", "not-checked"]
+            [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED, rule_id::NOT_CHECKED]
                 .into_iter()
                 .filter_map(rule)
                 .collect(),

@@ -10,6 +10,7 @@ use import_graph::{Edge, ImportGraph};
 /// The modules in dependency order, lowest layer first.
 const ORDER: &[&str] = &[
     "base/placeholder",
+    "base/rule_id",
     "base/sort",
     "base/stage",
     "base/spelling",

@@ -9,17 +9,18 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     analysis::rule::{definition::PolicyFlag, native::intended_key, options::Options},
+    base::rule_id,
     input::document::Document,
 };
 
 /// The rules for a producer that silently runs without idempotence, in priority order. Each also mentions the
 /// causes that the later ones report.
 const LOST_IDEMPOTENCE: [&str; 5] = [
-    "idempotence-silently-off",
-    "idempotence-silently-off-by-retries",
-    "idempotence-silently-off-by-in-flight",
-    "idempotence-default-not-applied",
-    "reordering-possible",
+    rule_id::IDEMPOTENCE_SILENTLY_OFF,
+    rule_id::IDEMPOTENCE_SILENTLY_OFF_BY_RETRIES,
+    rule_id::IDEMPOTENCE_SILENTLY_OFF_BY_IN_FLIGHT,
+    rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED,
+    rule_id::REORDERING_POSSIBLE,
 ];
 
 /// Reduces the findings about a producer's loss of idempotence to one. Findings of a rule whose severity the

@@ -7,6 +7,7 @@ use crate::{
         finding::{Finding, Outcome, Severity},
         rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
     },
+    base::rule_id,
     base::text::join_and,
     input::{
         client::{ClientLibrary, EvidenceLevel, Inference},
@@ -49,7 +50,7 @@ fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
 pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let Some(client) = input.document.client() else { return false };
     // A poll interval that is too short for any session is reported without the session's key.
-    let needs_no_other_key = finding.rule == "poll-interval-below-session" && finding.keys.len() == 1;
+    let needs_no_other_key = finding.rule == rule_id::POLL_INTERVAL_BELOW_SESSION && finding.keys.len() == 1;
     if needs_no_other_key || PolicyFlag::UnparsedSetting.applies_to(finding) {
         return false;
     }

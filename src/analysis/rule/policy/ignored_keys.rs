@@ -11,6 +11,7 @@ use crate::{
             native::{Foreign, intended_key},
         },
     },
+    base::rule_id,
     input::evidence::mentions,
     kafka::key,
 };
@@ -28,7 +29,9 @@ pub(crate) fn calls_key_unread(finding: &Finding) -> bool {
     is_unread && rule(finding.rule).is_some_and(|rule| rule.category() == "keys")
         || matches!(
             finding.rule,
-            "binding-setting-misplaced" | "key-unknown-to-spring" | "setting-unread-by-quarkus"
+            rule_id::BINDING_SETTING_MISPLACED
+                | rule_id::KEY_UNKNOWN_TO_SPRING
+                | rule_id::SETTING_UNREAD_BY_QUARKUS
         )
 }
 
@@ -36,7 +39,7 @@ pub(crate) fn calls_key_unread(finding: &Finding) -> bool {
 pub(crate) fn calls_line_ignored(finding: &Finding) -> bool {
     finding.outcome == Outcome::Ignored
         || calls_key_unread(finding)
-        || finding.rule == "setting-not-passed-on"
+        || finding.rule == rule_id::SETTING_NOT_PASSED_ON
 }
 
 pub(crate) fn concerns_delivery_or_security(finding: &Finding) -> bool {
@@ -46,7 +49,9 @@ pub(crate) fn concerns_delivery_or_security(finding: &Finding) -> bool {
 
 /// Whether a setting of the Scala clients or of librdkafka can be deleted without losing anything.
 pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if input.edition < Edition::V2027_3 || !matches!(finding.rule, "librdkafka-name" | "old-client-name") {
+    if input.edition < Edition::V2027_3
+        || !matches!(finding.rule, rule_id::LIBRDKAFKA_NAME | rule_id::OLD_CLIENT_NAME)
+    {
         return false;
     }
     let Some(foreign) = entries(finding, input.document).next().and_then(|entry| Foreign::named(entry.key))

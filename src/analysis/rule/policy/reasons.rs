@@ -13,6 +13,7 @@ use crate::{
         input::RuleInput,
         native::intended_key,
     },
+    base::rule_id,
     base::spelling,
     base::stage::Stage,
     input::client::{BranchVariation, Explicit, Inference, OtherReader},
@@ -110,7 +111,7 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
         word.split(['_', '-']).all(|part| !part.is_empty() && part.chars().all(char::is_alphabetic))
             && accepted.iter().all(|known| spelling::distance(known, &word) > 1 + known.len() / 8)
     };
-    finding.rule == "value-not-accepted"
+    finding.rule == rule_id::VALUE_NOT_ACCEPTED
         && Host::of(input.document) != Some(Host::Code)
         && matches!(
             inference_for_finding(input, finding),
@@ -124,7 +125,7 @@ pub(super) fn own_provider_may_support_the_name(input: &RuleInput<'_>, finding: 
     let registers_provider = |entry: Entry<'_>| {
         input.keys[entry.index] == Some(key::SECURITY_PROVIDERS) && !java_trim(entry.value).is_empty()
     };
-    finding.rule == "tls-name-unknown" && input.document.entries().any(registers_provider)
+    finding.rule == rule_id::TLS_NAME_UNKNOWN && input.document.entries().any(registers_provider)
 }
 
 /// Whether the finding is about an ignored URL scheme in a localhost fallback address, and
@@ -132,7 +133,7 @@ pub(super) fn own_provider_may_support_the_name(input: &RuleInput<'_>, finding: 
 pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_local =
         |address: &str| ["localhost:", "127.0.0.1:", "[::1]:"].iter().any(|host| address.starts_with(host));
-    finding.rule == "address-scheme-ignored"
+    finding.rule == rule_id::ADDRESS_SCHEME_IGNORED
         && input.sets_key(key::SECURITY_PROTOCOL)
         && entries(finding, input.document).next().is_some_and(|entry| {
             let is_fallback =
@@ -350,7 +351,7 @@ pub(super) fn value_is_a_sample_placeholder(input: &RuleInput<'_>, finding: &Fin
 /// checked as a separate client.
 pub(super) fn setting_may_be_absent(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let document = input.document;
-    if finding.rule == "jaas-config-missing"
+    if finding.rule == rule_id::JAAS_CONFIG_MISSING
         && document.client().is_some_and(|client| client.has_guarded_login)
     {
         return true;
@@ -414,7 +415,7 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
 
 /// Whether a client without `sasl.jaas.config` uses Kerberos on purpose, and not just because that is the default.
 pub(super) fn logs_in_with_kerberos(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if finding.rule != "jaas-config-missing" || input.edition < Edition::V2027_3 {
+    if finding.rule != rule_id::JAAS_CONFIG_MISSING || input.edition < Edition::V2027_3 {
         return false;
     }
     let written = |name: &'static str| input.document.entries().filter(move |entry| entry.key.contains(name));
@@ -424,7 +425,7 @@ pub(super) fn logs_in_with_kerberos(input: &RuleInput<'_>, finding: &Finding) ->
 
 /// Whether unused SASL settings are for a stage before production, or have no login that the client could lose.
 pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if finding.rule != "sasl-settings-unread" {
+    if finding.rule != rule_id::SASL_SETTINGS_UNREAD {
         return false;
     }
     let document = input.document;
@@ -479,7 +480,7 @@ pub(super) fn pair_uses_different_topics(
     };
     // A binding's topic is not in the code.
     let is_binding = producer.name.is_some() && producer.call.is_none();
-    finding.rule == "read-uncommitted-behind-transactions"
+    finding.rule == rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
         && consumer.reads_only_external_topics
         && consumer.application == producer.application
         && Host::of(other.document) == Some(Host::Spring)

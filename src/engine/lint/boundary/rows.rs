@@ -4,9 +4,10 @@ use std::{collections::HashMap, sync::Arc};
 
 use crate::{
     analysis::{
-        rows::{ListedClient, UNCOMMITTED_READS},
+        rows::ListedClient,
         rule::{ClientKey, rule},
     },
+    base::rule_id,
     engine::lint::{
         load::{
             inventory::Inventory,
@@ -46,7 +47,8 @@ impl Writer<'_> {
 
 /// Whether the settings of a file enable the rule that compares readers with writers.
 pub(super) fn has_boundary_rule(file: &LoadedFile) -> bool {
-    rule(UNCOMMITTED_READS).is_some_and(|rule| file.task.applied.selection.rules.contains(rule))
+    rule(rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS)
+        .is_some_and(|rule| file.task.applied.selection.rules.contains(rule))
 }
 
 /// Decides which rows are writers, by the same test as `txn-window`.

@@ -8,6 +8,7 @@ use crate::{
         finding::{Finding, Severity},
         rows::ListedClient,
     },
+    base::rule_id,
     base::source::Source,
     engine::lint::pass::run::Pass,
     input::evidence::mentions,
@@ -20,7 +21,8 @@ pub(super) fn deleted_logins(
     now: &Pass,
     pairs: &[[&ListedClient; 2]],
 ) -> Vec<WeakerLine> {
-    let is_lowered = |one: &&Finding| one.rule == "jaas-config-missing" && one.severity == Severity::Info;
+    let is_lowered =
+        |one: &&Finding| one.rule == rule_id::JAAS_CONFIG_MISSING && one.severity == Severity::Info;
     let findings = now.run.report.findings.iter().filter(is_lowered);
     let subjects = findings.filter_map(|finding| now.subjects.get(&finding.file)?.get(finding));
     let without_login: HashSet<_> = subjects.flat_map(|subject| &subject.clients).collect();

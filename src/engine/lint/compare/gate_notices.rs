@@ -10,6 +10,7 @@ use crate::{
     analysis::report::{GateNotice, Report},
     analysis::rows::ListedClient,
     analysis::rule::rule,
+    base::rule_id,
     base::sort::{group_by_key, sorted_unique},
     base::source::normalize_path,
     base::text::pluralize,
@@ -113,7 +114,7 @@ fn pair_services<'a>(
 /// Returns the files that have a requirement although a rule that enforces it is disabled.
 pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeSet<FileStatement> {
     let mut found = BTreeSet::new();
-    for rule in ["requirement-not-met", "requirement-not-proved"].into_iter().filter_map(rule) {
+    for rule in [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule) {
         for task in pass.run.tasks.iter().filter(|task| !task.applied.selection.rules.contains(rule)) {
             let project = &task.applied.project;
             let name = &task.input.shown;

@@ -10,8 +10,9 @@ use crate::{
             engine_finding, intended_key,
             message::Details,
         },
-        suppress::{self, GUARANTEE_LOST, Suppressed, SuppressedBy},
+        suppress::{self, Suppressed, SuppressedBy},
     },
+    base::rule_id,
     base::source::{Source, Span},
     input::{document::Document, evidence::squash},
     kafka::{DeliveryGuarantee, DeliveryUse, KeyId, delivery_name_endings},
@@ -53,7 +54,7 @@ pub(super) fn expired_comments(
 pub(super) fn unneeded_comment(file: FileId, comment: Span) -> Finding {
     let details = Details {
         variant: Some(Variant::Expired),
-        ..Details::new([(Argument::Rule, GUARANTEE_LOST.into())])
+        ..Details::new([(Argument::Rule, rule_id::GUARANTEE_LOST.into())])
     };
     engine_finding(SuppressionRule::Unused, file, Some(comment), &details)
 }
@@ -79,7 +80,9 @@ pub(super) fn newly_accepted(
 /// Whether a rule's finding is about the setting that causes `loss`. `has_line` is false if a default causes it.
 pub(super) fn has_same_cause(finding: &Finding, loss: &Finding, has_line: bool) -> bool {
     let names: Vec<_> = finding.keys.iter().chain(&intended_key(finding)).map(|name| squash(name)).collect();
-    if loss.rule != GUARANTEE_LOST || !names.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(name)) {
+    if loss.rule != rule_id::GUARANTEE_LOST
+        || !names.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(name))
+    {
         return false;
     }
     // A client that fails to start has no guarantee, whichever key would decide it.

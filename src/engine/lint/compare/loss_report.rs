@@ -22,9 +22,10 @@ use crate::{
             message::Details,
             shortfall::Shortfall,
         },
-        suppress::{self, GUARANTEE_LOST, IF_INTENDED, Suppressed, SuppressedBy},
+        suppress::{self, IF_INTENDED, Suppressed, SuppressedBy},
     },
     base::{
+        rule_id,
         sort::{group_by_key, sorted_unique},
         source::{Source, Span},
         version::VersionSet,
@@ -171,7 +172,7 @@ impl<'a> LossReport<'a> {
     pub(super) fn has_startup_error(&self, row: &ListedClient) -> bool {
         let run = &self.pass.run;
         self.findings_about(row).any(|RuleFinding { finding, is_excused }| {
-            let prevents_start = finding.rule == "broken-syntax"
+            let prevents_start = finding.rule == rule_id::BROKEN_SYNTAX
                 || finding.outcome == Outcome::RefusesToStart && finding.clients.overlaps(row.failing_on);
             prevents_start && !is_excused && run.is_failed_by(finding)
         })
@@ -270,7 +271,7 @@ impl<'a> LossReport<'a> {
         finding.help.get_or_insert_with(|| {
             format!(
                 "{remedy}{IF_INTENDED}{}",
-                suppress::describe_comment(document, finding.span, &[GUARANTEE_LOST])
+                suppress::describe_comment(document, finding.span, &[rule_id::GUARANTEE_LOST])
             )
             .into()
         });
@@ -312,9 +313,11 @@ impl<'a> LossReport<'a> {
                     .map(|span| unneeded_comment(id, *span)),
             );
             let disabled = findings.extract_if(.., |finding| !settings(finding).is_selected(finding));
-            let notice =
-                |loss: &Finding| GateNotice::new(GUARANTEE_LOST, &task.input.shown, loss.message.clone());
-            self.notices.extend(disabled.filter(|one| one.rule == GUARANTEE_LOST).map(|one| notice(&one)));
+            let notice = |loss: &Finding| {
+                GateNotice::new(rule_id::GUARANTEE_LOST, &task.input.shown, loss.message.clone())
+            };
+            self.notices
+                .extend(disabled.filter(|one| one.rule == rule_id::GUARANTEE_LOST).map(|one| notice(&one)));
             if findings.is_empty() {
                 continue;
             }

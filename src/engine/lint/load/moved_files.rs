@@ -10,6 +10,7 @@ use super::reading::load_clients;
 use crate::{
     analysis::rule::rule,
     base::{
+        rule_id,
         sort::group_by_key,
         source::{normalize_path, relative_path},
         stage::Stage,
@@ -165,7 +166,7 @@ pub(crate) fn verify_pipeline_files(request: &FileRequest, notices: &mut dyn Not
             continue;
         }
         let settings = project.settings(directory);
-        let checks_windows = rule("transaction-timeout-does-not-fit")
+        let checks_windows = rule(rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT)
             .is_some_and(|rule| Selection::of(&settings).rules.contains(rule));
         // A file that is extended from another directory may describe files that this checkout never has.
         let layers = project.layers.iter().filter(|layer| layer.folder == *directory);

@@ -13,6 +13,7 @@ use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rows::ListedClient,
     analysis::rule::rule,
+    base::rule_id,
     base::source::{file_name, slash_path},
     input::layout::{MAIN_RESOURCES, build_root, module_of},
     input::{
@@ -234,7 +235,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
         let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
         let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
         let mut loaders = readers.iter().flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
-        if own.rule == "key-of-other-client" {
+        if own.rule == rule_id::KEY_OF_OTHER_CLIENT {
             let name = file.document.source().name();
             return loaders.any(|client| {
                 loads(client, name) && client.role.is_some_and(|role| !own.roles.contains(&role))

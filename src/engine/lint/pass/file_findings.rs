@@ -13,6 +13,7 @@ use crate::{
         rule::{Violation, with_profile_suffix},
         suppress::{self, Suppressed},
     },
+    base::rule_id,
     base::sort::sorted_unique,
     engine::lint::{
         Detail,
@@ -92,7 +93,7 @@ pub(super) fn apply_file_settings(
         let scope = super::declared_scope::describe(clients.clone(), file.document.source().name());
         finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
         let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
-        let unproved = clients.clone().filter(|_| finding.rule == "requirement-not-proved");
+        let unproved = clients.clone().filter(|_| finding.rule == rule_id::REQUIREMENT_NOT_PROVED);
         let patches =
             unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
         let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();

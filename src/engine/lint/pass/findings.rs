@@ -14,8 +14,8 @@ use super::{
 #[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
 use crate::{
-    analysis::rows::UNCOMMITTED_READS,
     analysis::rule::{Evaluation, Rule, Violation, rule},
+    base::rule_id,
     engine::lint::{
         boundary::{BoundaryResults, compare_pipelines},
         load::{
@@ -179,7 +179,7 @@ fn drop_unaffected_clients(found: &mut Vec<ClientViolation>, file: &LoadedFile, 
 fn add_pipeline_results(all: &mut Vec<ClientViolation>, boundary: &mut BoundaryResults) {
     let mut from_pipelines = std::mem::take(&mut boundary.findings);
     all.retain_mut(|found| {
-        if found.violation.finding.rule != UNCOMMITTED_READS {
+        if found.violation.finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS {
             return true;
         }
         boundary.compared_readers.insert(found.client);

@@ -9,6 +9,7 @@ use crate::{
         rows::ListedClient,
         rule::{ClientKey, Evaluation, Proof},
     },
+    base::rule_id,
     base::sort::sorted_unique,
     kafka::DeliveryGuarantee,
 };
@@ -40,8 +41,8 @@ impl PolicyStatus {
     /// Returns the status that a reported finding gives its clients, if it is about a requirement.
     pub(crate) fn of_finding(finding: &Finding) -> Option<Self> {
         match finding.rule {
-            "requirement-not-met" => Some(Self::Fails),
-            "requirement-not-proved" => Some(Self::Unproved),
+            rule_id::REQUIREMENT_NOT_MET => Some(Self::Fails),
+            rule_id::REQUIREMENT_NOT_PROVED => Some(Self::Unproved),
             _ => None,
         }
     }

@@ -11,6 +11,7 @@ use super::{context::Context, groups::ClientGroup};
 use crate::{
     analysis::finding::{Finding, Severity},
     analysis::rule::{DowngradeReason, Edition, Rule, Violation, keys_assumed_absent, rule},
+    base::rule_id,
     base::source::Source,
     engine::lint::load::{
         inventory::Inventory,
@@ -50,10 +51,10 @@ impl<'a> Assumptions<'a> {
     }
 
     pub(crate) fn is_superseded(&self, finding: &Finding, client: ClientId) -> bool {
-        if finding.rule == "override-needs-policy" {
+        if finding.rule == rule_id::OVERRIDE_NEEDS_POLICY {
             return self.with_worker.contains(&client);
         }
-        if finding.rule == "acknowledgment-without-manual-mode" {
+        if finding.rule == rule_id::ACKNOWLEDGMENT_WITHOUT_MANUAL_MODE {
             return self.may_be_set_by_container(ACK_MODE, client);
         }
         rule(finding.rule)

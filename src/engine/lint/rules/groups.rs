@@ -7,10 +7,10 @@ use std::{collections::HashMap, path::PathBuf};
 
 use super::{context::Context, members::Member, siblings::Siblings};
 use crate::{
-    analysis::rows::UNCOMMITTED_READS,
     analysis::rule::{
         BrokerFacts, File, Options, Violation, check_against_broker, check_application, check_group,
     },
+    base::rule_id,
     base::sort::group_by_key,
     base::source::normalize_path,
     engine::lint::load::loaded::{ClientId, LoadedFile},
@@ -113,7 +113,7 @@ impl<'a> ClientGroup<'a> {
                 let mut violations = check_group(&targets, &options);
                 // The step `boundary` decides this rule for all clients of a pipeline.
                 violations.retain(|Violation { finding, .. }| {
-                    finding.rule != UNCOMMITTED_READS
+                    finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
                         || !files[finding.file.0].task.applied.compares_all_pipeline_clients()
                 });
                 violations

@@ -7,7 +7,7 @@ use crate::{
         finding::{Outcome, Severity},
         rule::{DowngradeReason, Edition, Violation, calls_key_unread, concerns_delivery_or_security},
     },
-    base::{source::Source, version::VersionSet},
+    base::{rule_id, source::Source, version::VersionSet},
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
@@ -110,7 +110,10 @@ pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &L
     let finding = &violation.finding;
     let source = file.document.source();
     let applied = &file.task.applied;
-    if finding.rule != "jaas-config-missing" || finding.severity == Severity::Info || source.name() == STDIN {
+    if finding.rule != rule_id::JAAS_CONFIG_MISSING
+        || finding.severity == Severity::Info
+        || source.name() == STDIN
+    {
         return;
     }
     let path = files.path(source);

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     analysis::rule::{DowngradeReason, Options, check_file, rule},
+    base::rule_id,
     engine::lint::{
         Context,
         load::{
@@ -71,7 +72,7 @@ pub(super) fn check(
         else {
             continue;
         };
-        let rules = rule("transaction-timeout-above-broker-maximum").into_iter().collect();
+        let rules = rule(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM).into_iter().collect();
         let target = context.target(&file.task, &file.client(client.id), client.listed.releases);
         let violations = check_file(&target, &Options { facts, rules, ..context.options(&file.task) });
         if !violations.is_empty() && !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {

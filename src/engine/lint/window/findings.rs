@@ -11,6 +11,7 @@ use crate::{
         definition::{KeyRef, KeyTest},
         intended_key, rule,
     },
+    base::rule_id,
     base::source::Source,
     base::version::{Family, Version, VersionSet, release},
     engine::lint::{Context, Task},
@@ -18,7 +19,7 @@ use crate::{
     kafka::{Role, key},
     model::classify::classify_as,
     txn_window::{
-        answer::{Answer, RANDOM_ID_RULE},
+        answer::Answer,
         driver::Driver,
         inputs::{BROKER_MAX_KEY, InputName},
         keys::{WindowKey, window_key},
@@ -54,7 +55,7 @@ pub(super) fn check_files(
             }
             let known = affected_window_key(&finding);
             let unreadable = finding.severity == Severity::Error && finding.keys.is_empty();
-            if known.is_none() && !unreadable && finding.rule != RANDOM_ID_RULE {
+            if known.is_none() && !unreadable && finding.rule != rule_id::TRANSACTIONAL_ID_RANDOM {
                 continue;
             }
             let about = known.and_then(|(_, input)| *input);

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use super::{beans::FrameworkUsage, libraries::client_kind_of};
 use crate::{
+    base::rule_id,
     base::version::Version,
     input::assembly::{InputKind, InputKinds},
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Problem, SettingLocation},
     input::code::keys::is_delivery_key,
     input::document::{ClientKind, Host},
-    input::spring::{ACK_MODE, MISPLACED_IN_BINDING, is_transaction_prefix},
+    input::spring::{ACK_MODE, is_transaction_prefix},
     kafka::{self, KeyId, Role},
 };
 
@@ -130,7 +131,7 @@ fn adjust_spring_client(
 ) -> bool {
     retain_settings(client, |setting| !is_unbound(setting) || !usage.reads_property(&setting.key));
     client.problems.retain(|problem| {
-        problem.rule != MISPLACED_IN_BINDING
+        problem.rule != rule_id::BINDING_SETTING_MISPLACED
             || !problem.keys.iter().any(|key| usage.property_reads.contains(key))
     });
     let is_role =
@@ -239,7 +240,7 @@ fn unused_setting_problem(
 }
 
 fn not_passed_on(at: &SettingLocation, role: Role) -> Problem {
-    Problem::new("setting-not-passed-on", &at.raw_key)
+    Problem::new(rule_id::SETTING_NOT_PASSED_ON, &at.raw_key)
         .with_location(at.entry())
         .variant(if is_transaction_prefix(&at.raw_key) { "prefix" } else { "default" })
         .with_arg("client", role.name())

@@ -3,6 +3,7 @@
 use memchr::memmem;
 
 use crate::{
+    base::rule_id,
     base::version::{Family, VersionSet},
     input::client::{
         ClientLayer, ClientLibrary, Explicit, FileSpan, LayerSetting, LayerValue, LayeredClient, Problem,
@@ -14,8 +15,6 @@ use crate::{
     },
     kafka::Role,
 };
-
-const RULE: &str = "binding-rejects-setting";
 
 /// Turns a setting's value into the text that the library's resolver expects.
 pub(super) fn convert_setting(setting: &mut LayerSetting, conversion: Conversion, write: &Write) {
@@ -124,7 +123,7 @@ fn mark_topic_settings_unknown(client: &mut LayeredClient, code: &CodeClient) {
 fn go_binding_problem(code: &CodeClient, write: &Write) -> Option<Problem> {
     let actual = write.value.runtime_type.as_ref()?;
     let is_binding_key = (code.target.client_key)(code.target.role, &write.key).is_none();
-    let problem = write.problem(RULE).with_exception("");
+    let problem = write.problem(rule_id::BINDING_REJECTS_SETTING).with_exception("");
     let type_name = match (&*write.key, actual) {
         ("delivery.report.only.error", RuntimeType::Boolean) if code.target.role == Role::Producer => {
             return (write.value.known_text() == Some("true")).then(|| problem.variant("unsupported"));
@@ -156,7 +155,7 @@ fn missing_group_problem(client: &LayeredClient, code: &CodeClient) -> Option<Pr
     let is_missing = client.is_complete && client.settings().all(|setting| setting.key != "group.id");
     (is_missing && code.target.role == Role::Consumer).then(|| {
         let at = FileSpan { source: code.site.source.clone(), span: code.site.callee_span() };
-        Problem::new(RULE, "group.id")
+        Problem::new(rule_id::BINDING_REJECTS_SETTING, "group.id")
             .with_location(at)
             .variant(variant)
             .with_exception(exception)

@@ -1,6 +1,7 @@
 //! The settings that Spark's and Flink's Kafka sources and sinks reject or replace before they create a client.
 
 use crate::{
+    base::rule_id,
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Problem},
     input::code::{
         jvm::{FLINK, SPARK},
@@ -36,14 +37,16 @@ fn spark_option_problem(role: Role, write: &Write) -> Option<Problem> {
         _ => return None,
     };
     Some(
-        write.problem("option-rejected-by-spark").variant(variant).with_exception("IllegalArgumentException"),
+        write
+            .problem(rule_id::OPTION_REJECTED_BY_SPARK)
+            .variant(variant)
+            .with_exception("IllegalArgumentException"),
     )
 }
 
 /// Applies the defaults and validation of Flink's source builder. Follows
 /// `KafkaSourceBuilder.parseAndSetRequiredProperties` and `sanityCheck`.
 fn check_flink_source(client: &mut LayeredClient, code: &CodeClient) {
-    const RULE: &str = "flink-source-rejects-setting";
     const BYTES: &str = "org.apache.kafka.common.serialization.ByteArrayDeserializer";
     let lacks_group =
         !code.is_branch && !client.is_open() && code.writes().all(|write| &*write.key != "group.id");
@@ -63,11 +66,13 @@ fn check_flink_source(client: &mut LayeredClient, code: &CodeClient) {
                     reason,
                 )]));
             }
-            (_, Some("true")) if lacks_group => client.problems.push(write.problem(RULE).variant("group")),
+            (_, Some("true")) if lacks_group => {
+                client.problems.push(write.problem(rule_id::FLINK_SOURCE_REJECTS_SETTING).variant("group"))
+            }
             (_, Some(class))
                 if class.starts_with("org.apache.kafka.common.serialization.") && class != BYTES =>
             {
-                client.problems.push(write.problem(RULE).variant("bytes"));
+                client.problems.push(write.problem(rule_id::FLINK_SOURCE_REJECTS_SETTING).variant("bytes"));
             }
             _ => {}
         }
@@ -94,5 +99,5 @@ fn offset_reset_problem(code: &CodeClient) -> Option<Problem> {
         }
     };
     let is_replaced = write.is_certain && !write.value.known_text()?.trim().eq_ignore_ascii_case(instead);
-    is_replaced.then(|| write.problem("flink-offset-reset-replaced").with_arg("instead", instead))
+    is_replaced.then(|| write.problem(rule_id::FLINK_OFFSET_RESET_REPLACED).with_arg("instead", instead))
 }

@@ -6,6 +6,7 @@ use memchr::memmem;
 
 use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments, scan::ScannedFile};
 use crate::{
+    base::rule_id,
     base::source::Span,
     input::assembly::InputKind,
     input::client::{
@@ -67,7 +68,7 @@ pub(super) fn apply_connector_settings(
         && !code.is_branch
         && let Some(deployment) = find_job_without_checkpoints(scanned.file, module)
     {
-        let problem = Problem::for_setting("flink-sink-without-checkpoints")
+        let problem = Problem::for_setting(rule_id::FLINK_SINK_WITHOUT_CHECKPOINTS)
             .with_location(file_span(guarantee))
             .variant(if is_legacy { "legacy" } else { "default" })
             .with_arg("path", deployment.file_name().escape_debug().to_string());
@@ -139,8 +140,9 @@ fn find_repeated_prefix(
         else {
             return None;
         };
-        (!seen.insert((brokers, prefix)))
-            .then(|| Problem::new("flink-prefix-shared", SET_PREFIX).with_location(at).variant("repeated"))
+        (!seen.insert((brokers, prefix))).then(|| {
+            Problem::new(rule_id::FLINK_PREFIX_SHARED, SET_PREFIX).with_location(at).variant("repeated")
+        })
     })
 }
 

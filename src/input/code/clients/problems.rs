@@ -2,6 +2,7 @@
 
 use super::libraries::preserves_value_types;
 use crate::{
+    base::rule_id,
     base::version::{VersionSet, releases},
     input::client::{FileSpan, LayeredClient, Problem},
     input::code::{
@@ -29,7 +30,7 @@ const STREAMS_TYPES: &[(&str, Type)] = &[
 
 pub(super) fn find(code: &CodeClient, client: &LayeredClient) -> Vec<Problem> {
     let writes = code.writes().filter_map(|write| match write.place.key_form {
-        KeyForm::Documentation => Some(write.problem("doc-constant-as-key")),
+        KeyForm::Documentation => Some(write.problem(rule_id::DOC_CONSTANT_AS_KEY)),
         _ => wrong_type_problem(code.target, write, client),
     });
     let late = code.late_writes.iter().filter_map(|write| late_write_problem(code, write));
@@ -50,7 +51,7 @@ fn late_write_problem(code: &CodeClient, write: &Write) -> Option<Problem> {
     let key = KeyId::named(&write.key)
         .filter(|key| code.target.role.client().is_none_or(|client| key.is_known_to(client)));
     let is_streams_key = code.target.role == Role::Streams && write.key.contains('.');
-    (key.is_some() || is_streams_key).then(|| write.problem("write-after-construction"))
+    (key.is_some() || is_streams_key).then(|| write.problem(rule_id::WRITE_AFTER_CONSTRUCTION))
 }
 
 fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
@@ -75,7 +76,7 @@ fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
         _ => "several",
     };
     let names = crate::base::text::join_and(&keys);
-    let problem = Problem { rule: "properties-defaults-ignored", keys, ..Problem::default() };
+    let problem = Problem { rule: rule_id::PROPERTIES_DEFAULTS_IGNORED, keys, ..Problem::default() };
     let at = FileSpan { source: call.source.clone(), span: call.callee_span() };
     Some(
         problem
@@ -105,7 +106,7 @@ fn wrong_type_problem(target: &ClientTarget, write: &Write, client: &LayeredClie
         Type::Class => "a Class or its name",
     };
     let problem =
-        write.problem("value-of-wrong-type").with_arg("given", actual).with_arg("accepted", accepted);
+        write.problem(rule_id::VALUE_OF_WRONG_TYPE).with_arg("given", actual).with_arg("accepted", accepted);
     let mut problem = problem.with_exception("ConfigException").with_releases(releases);
     problem.exception.take_if(|_| client.may_override(&write.key));
     Some(problem)

@@ -9,6 +9,7 @@ use std::{
 use foldhash::HashSet;
 
 use crate::{
+    base::rule_id,
     base::text::simple_name,
     input::assembly::Files,
     input::client::{LayeredClient, OtherReader},
@@ -19,7 +20,7 @@ use crate::{
     input::config_source::relaxed_name,
     input::evidence::without_comments,
     input::layout::{MAIN_SOURCES, Walk, is_source_code, search_root},
-    input::spring::{UNKNOWN_TO_SPRING, documented_name},
+    input::spring::documented_name,
     kafka::KeyId,
 };
 
@@ -94,7 +95,8 @@ pub(super) fn drop_read_stray_keys(clients: &mut [LayeredClient], root: &Path, f
     };
     for client in clients {
         client.problems.retain(|problem| {
-            problem.rule != UNKNOWN_TO_SPRING || !problem.keys.iter().any(|key| is_read(key, true))
+            problem.rule != rule_id::KEY_UNKNOWN_TO_SPRING
+                || !problem.keys.iter().any(|key| is_read(key, true))
         });
         for layer in &mut client.layers {
             layer.settings.retain(|setting| {

@@ -11,6 +11,7 @@ use super::{
     interpolation::{Definitions, Interpolator},
 };
 use crate::{
+    base::rule_id,
     base::source::{Source, normalize_path},
     input::client::{Problem, UnreadSource, Workload},
     input::container::{
@@ -220,7 +221,7 @@ fn interpolate_variable(variable: &EnvVar, scopes: &[&Definitions], problems: &m
     Interpolator(scopes).resolve_variable(variable).unwrap_or_else(|| {
         // `${{ … }}` is replaced by a CI system before Compose sees it.
         if !variable.text().contains("{{") {
-            problems.push(variable.problem("compose-interpolation-invalid"));
+            problems.push(variable.problem(rule_id::COMPOSE_INTERPOLATION_INVALID));
         }
         EnvVar { value: None, ..variable.clone() }
     })

@@ -5,6 +5,7 @@
 
 use super::images::Image;
 use crate::{
+    base::rule_id,
     base::version::VersionSet,
     input::client::Problem,
     input::container::{Part, env_var::ContainerEnv},
@@ -32,8 +33,8 @@ const DEBEZIUM_UNCHANGED: [(&str, &str); 4] = [
 /// The variables required by Confluent's worker image but not by the worker itself, each with the rule that
 /// reports its absence. The container exits without them.
 const CONFLUENT_REQUIRED: [(&str, &str); 2] = [
-    ("CONNECT_BOOTSTRAP_SERVERS", "image-variable-missing"),
-    ("CONNECT_REST_ADVERTISED_HOST_NAME", "rest-host-name-missing"),
+    ("CONNECT_BOOTSTRAP_SERVERS", rule_id::IMAGE_VARIABLE_MISSING),
+    ("CONNECT_REST_ADVERTISED_HOST_NAME", rule_id::REST_HOST_NAME_MISSING),
 ];
 
 /// The keys that a service must set to be treated as a complete worker configuration rather than an excerpt.
@@ -109,9 +110,9 @@ fn report_overwritten_variables(image: Image, environment: &ContainerEnv, worker
         let problem = if used.is_none() && is_complete && key.ends_with("storage.topic") {
             // The worker never starts, so its own check for missing keys has nothing to add.
             worker.metadata.is_completed = true;
-            lost.problem("image-variable-missing").variant("ignored")
+            lost.problem(rule_id::IMAGE_VARIABLE_MISSING).variant("ignored")
         } else {
-            lost.problem("image-variable-ignored")
+            lost.problem(rule_id::IMAGE_VARIABLE_IGNORED)
         };
         worker.client_problems.push(problem.with_arg("meant", alias));
     }

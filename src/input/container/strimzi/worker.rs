@@ -3,6 +3,7 @@
 //! Sources: `KafkaConnectConfiguration` and `KafkaConnectConfigurationBuilder`, Strimzi 0.45 to 1.0.
 
 use crate::{
+    base::rule_id,
     base::text::join_and,
     base::version::VersionSet,
     input::client::Problem,
@@ -74,7 +75,7 @@ pub(super) fn apply_operator_defaults(worker: &mut Part<'_>, spec: &Node<'_>, is
     let (fields, keys): (Vec<String>, Vec<&str>) =
         missing.map(|(field, key, _)| (format!("spec.{field}"), key)).unzip();
     let problem = |key: &str, span| {
-        Problem::new("strimzi-field-missing", key).with_span(span).with_arg("keys", join_and(&fields))
+        Problem::new(rule_id::STRIMZI_FIELD_MISSING, key).with_span(span).with_arg("keys", join_and(&fields))
     };
     if let Some(misplaced) = worker.settings.iter().find(|setting| keys.contains(&&*setting.key)) {
         let span = misplaced.key_span.cover(misplaced.value_span);

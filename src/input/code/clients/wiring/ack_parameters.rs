@@ -7,6 +7,7 @@ use super::{
     visibility::Surroundings,
 };
 use crate::{
+    base::rule_id,
     base::source::Span,
     input::application::{Application, Scenario},
     input::assembly::WrittenDefault,
@@ -89,7 +90,7 @@ impl UnfilledAckParameters {
     pub(in super::super) fn report(&self, consumer: &mut LayeredClient) {
         if consumer.application == self.application && !consumer.is_open() {
             consumer.problems.extend(self.locations.iter().cloned().map(|Location { source, span }| {
-                Problem::new("acknowledgment-without-manual-mode", ACK_MODE)
+                Problem::new(rule_id::ACKNOWLEDGMENT_WITHOUT_MANUAL_MODE, ACK_MODE)
                     .with_location(FileSpan { source, span })
             }));
         }

@@ -13,6 +13,7 @@ use super::{
     visibility::{APPLICATION, Surroundings, scanned_factory},
 };
 use crate::{
+    base::rule_id,
     base::sort::sorted_unique,
     base::source::Source,
     input::client::{FileSpan, LayeredClient, Problem},
@@ -197,9 +198,9 @@ impl Wiring {
             && let Some((_, cause)) = self.ignored.iter().find(|(bean, _)| encloses(bean, &code.site))
         {
             let at = FileSpan { source: code.site.source.clone(), span: code.site.callee_span() };
-            client
-                .problems
-                .push(Problem::for_setting("consumer-factory-ignored").variant(cause).with_location(at));
+            client.problems.push(
+                Problem::for_setting(rule_id::CONSUMER_FACTORY_IGNORED).variant(cause).with_location(at),
+            );
         }
     }
 

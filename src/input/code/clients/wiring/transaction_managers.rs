@@ -9,6 +9,7 @@ use super::{
     visibility::APPLICATION,
 };
 use crate::{
+    base::rule_id,
     base::version::releases,
     input::application::Application,
     input::client::{FileSpan, LayeredClient, Problem},
@@ -88,7 +89,7 @@ impl DefaultTransaction {
             .find_map(|setting| setting.location().filter(|at| is_transaction_prefix(&at.raw_key)));
         let is_known = producer.application.as_ref() == Some(&self.application) && !producer.is_open();
         let Some(prefix) = prefix.filter(|_| is_known) else { return };
-        let problem = Problem::new("database-transaction-manager-lost", &*prefix.raw_key)
+        let problem = Problem::new(rule_id::DATABASE_TRANSACTION_MANAGER_LOST, &*prefix.raw_key)
             .with_location(FileSpan { source: prefix.source().clone(), span: prefix.entry().span() })
             .variant(self.variant)
             .with_arg(
