@@ -62,6 +62,7 @@ fn unread_statements(row: &ListedClient, subjects: &[Subject]) -> Vec<Statement>
         exposure: Exposure::Unknown,
         location: row.location(),
         is_written: false,
+        cites_default: false,
         text: for_people(reason),
     };
     subjects.iter().filter(applies).map(unknown).collect()
@@ -85,7 +86,7 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
             };
             if !shown.contains(&reason) && !lines.contains(&reason) {
                 lines.push(match format_verdict(statement) {
-                    Some(verdict) if shown.is_empty() && reason.ends_with(", the default") => {
+                    Some(verdict) if shown.is_empty() && statement.cites_default => {
                         format!("{verdict} ({reason})")
                     }
                     Some(verdict) if shown.is_empty() => format!("{verdict}. {reason}"),

@@ -118,7 +118,7 @@ impl ListedGuarantee {
                 std::mem::swap(self, &mut other);
             }
             if self.answer.holds.take().is_some() {
-                self.answer.because = format!("{} {scope}", self.answer.because);
+                self.answer.set_reason(format!("{} {scope}", self.answer.because));
             }
         }
         self.lacking_on = lacking_on;
@@ -142,7 +142,7 @@ impl ListedGuarantee {
         }
         if self.answer.holds.is_some() && holds != self.answer.holds {
             self.answer.holds = None;
-            self.answer.because = format!("it differs on {}", release.format_with_library());
+            self.answer.set_reason(format!("it differs on {}", release.format_with_library()));
         }
         if let Some((cell, written)) = self.written.as_mut().zip(written) {
             cell.add_release(config, written, None);

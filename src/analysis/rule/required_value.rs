@@ -102,7 +102,7 @@ impl ValueConstraint {
         // Otherwise the reason is a failure to start.
         if status.holds == holds {
             status.entry = entry.map(|entry| entry.index);
-            status.because = format!("{PROCESSING_GUARANTEE}{state}");
+            status.set_reason(format!("{PROCESSING_GUARANTEE}{state}"));
         }
         status
     }

@@ -13,7 +13,7 @@ use crate::{
     },
     model::{
         effective::Certainty,
-        resolve::{GuaranteeStatus, ResolvedClient},
+        resolve::{Basis, GuaranteeStatus, ResolvedClient},
     },
 };
 
@@ -73,6 +73,8 @@ pub(crate) struct Statement {
     /// assumed release.
     pub location: String,
     pub is_written: bool,
+    /// Whether the text only names a default that protects the client.
+    pub cites_default: bool,
     pub text: String,
 }
 
@@ -294,7 +296,7 @@ impl Assessment<'_, '_> {
     }
 
     fn add(&mut self, status: GuaranteeStatus, exposure: Exposure, effect: &str) {
-        let GuaranteeStatus { key, entry, mut because, holds, .. } = status;
+        let GuaranteeStatus { key, entry, mut because, holds, basis, .. } = status;
         let document = self.client.document;
         let effective = &self.client.effective;
         if let Some(setting) = effective.setting(key).filter(|setting| setting.by.is_some()) {
@@ -317,9 +319,9 @@ impl Assessment<'_, '_> {
             let (source, span) = document.locate(span);
             format!("{}:{}", source.name(), source.line_at(span.start))
         });
-        if let Some(setting) =
-            effective.setting(key).filter(|_| because.contains(" defaults to ") && holds == Some(true))
-        {
+        let protective_default =
+            effective.setting(key).filter(|_| basis == Basis::Default && holds == Some(true));
+        if let Some(setting) = protective_default {
             because = format!("{}={}, the default", key.name(), setting.display_value());
         }
         let because = because.replace("acks=-1", "acks=all");
@@ -328,6 +330,7 @@ impl Assessment<'_, '_> {
             subject: self.subject,
             exposure,
             is_written: line.is_some(),
+            cites_default: protective_default.is_some(),
             location: line.unwrap_or_else(|| if is_guess { String::new() } else { self.row.location() }),
             text: if effect.is_empty() { because.into() } else { format!("{because}; {effect}") },
         });
@@ -337,7 +340,14 @@ impl Assessment<'_, '_> {
     fn add_note(&mut self, exposure: Exposure, text: &str) {
         let subject = self.subject;
         let location = self.row.location();
-        self.statements.push(Statement { subject, exposure, location, is_written: false, text: text.into() });
+        self.statements.push(Statement {
+            subject,
+            exposure,
+            location,
+            is_written: false,
+            cites_default: false,
+            text: text.into(),
+        });
     }
 }
 

@@ -113,6 +113,7 @@ impl Hazard {
                         .line
                         .map_or_else(|| self.path.clone(), |line| format!("{}:{line}", self.path)),
                     is_written: self.line.is_some(),
+                    cites_default: false,
                     text: self.text.clone(),
                 });
             }

@@ -65,13 +65,19 @@ fn with_streams_switch(statement: Statement, client: &ResolvedClient<'_>) -> Sta
         return statement;
     }
     let Some(entry) = client.document.last(STREAMS_SWITCH) else {
-        return Statement { text: format!("{STREAMS_SWITCH} is not set"), ..statement };
+        return Statement { text: format!("{STREAMS_SWITCH} is not set"), cites_default: false, ..statement };
     };
     let Some(mode) = PROCESSING_MODES.iter().find(|mode| entry.known_value() == Some(**mode)) else {
         return statement;
     };
     let location = format!("{}:{}", entry.source().name(), entry.line);
-    Statement { location, is_written: true, text: format!("{STREAMS_SWITCH}={mode}"), ..statement }
+    Statement {
+        location,
+        is_written: true,
+        text: format!("{STREAMS_SWITCH}={mode}"),
+        cites_default: false,
+        ..statement
+    }
 }
 
 fn describe_client(

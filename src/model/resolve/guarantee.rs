@@ -70,9 +70,35 @@ pub(crate) struct GuaranteeStatus {
     pub(crate) value: Option<String>,
     /// A short explanation without secrets, such as `acks=1`.
     pub(crate) because: String,
+    pub(crate) basis: Basis,
+}
+
+/// What the reason of a [`GuaranteeStatus`] says about its key.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Basis {
+    /// A file, a framework or the client itself gives the key its value.
+    Assigned,
+    /// The key has the default of its release.
+    Default,
+    /// The key has no value.
+    NotSet,
+    /// The value is unknown, or something other than the value decides.
+    Other,
 }
 
 impl GuaranteeStatus {
+    /// Replaces the reason with one that is not about the key's value.
+    pub(crate) fn set_reason(&mut self, because: String) {
+        self.because = because;
+        self.basis = Basis::Other;
+    }
+
+    /// Returns the setting as in `acks=1`, if its value is the reason.
+    pub(crate) fn assignment(&self) -> Option<String> {
+        let value = self.value.as_ref().filter(|_| self.basis == Basis::Assigned)?;
+        Some(format!("{}={value}", self.key.name()))
+    }
+
     /// Returns the deciding setting, under the Java client's key.
     pub(crate) fn setting(&self) -> Option<(KeyId, &str)> {
         Some((self.key.java_or_self(), self.value.as_deref()?))
@@ -109,14 +135,17 @@ impl ResolvedClient<'_> {
         };
         let status = self.status_for_key(deciding.unwrap_or(keys[0]), holds);
         if let Some(line) = self.deciding_overrides(Some(guarantee), &status).first() {
-            return GuaranteeStatus { because: line.reason.clone() + &reference_to(&line.at), ..status };
+            let because = line.reason.clone() + &reference_to(&line.at);
+            return GuaranteeStatus { because, basis: Basis::Other, ..status };
         }
         if let Some(caveat) = client.deciding_caveat(guarantee) {
             let because = caveat.reason.clone() + &caveat.at.as_ref().map(reference_to).unwrap_or_default();
-            return GuaranteeStatus { entry: None, value: None, because, ..status };
+            return GuaranteeStatus { entry: None, value: None, because, basis: Basis::Other, ..status };
         }
         match library_limitation(guarantee, client).filter(|_| deciding.is_none() && holds != Some(true)) {
-            Some(because) => GuaranteeStatus { value: None, because: because.into(), ..status },
+            Some(because) => {
+                GuaranteeStatus { value: None, because: because.into(), basis: Basis::Other, ..status }
+            }
             None => status,
         }
     }
@@ -164,10 +193,17 @@ impl ResolvedClient<'_> {
         let fails = holds == Some(true) && self.effective.construction().verdict == StartupVerdict::Refuses;
         let syntax_error = parse_failure(self.document).map(|_| "the file has a syntax error");
         if let Some(because) = syntax_error.or(fails.then_some(FAILS_TO_START)) {
-            return GuaranteeStatus { holds: None, key, entry: None, value: None, because: because.into() };
+            return GuaranteeStatus {
+                holds: None,
+                key,
+                entry: None,
+                value: None,
+                because: because.into(),
+                basis: Basis::Other,
+            };
         }
-        let mut because = setting.map_or_else(
-            || format!("this release has no {}", key.name()),
+        let (basis, mut because) = setting.map_or_else(
+            || (Basis::Other, format!("this release has no {}", key.name())),
             |setting| describe_setting(setting, &self.effective, holds.is_some()),
         );
         if holds.is_none() && self.effective.certainty(key) == Certainty::Overridable {
@@ -183,7 +219,7 @@ impl ResolvedClient<'_> {
             entry.and_then(|at| self.document.entries_from(at).next()?.setting()?.declaration_note()),
         );
         let key = setting.map_or(key, |setting| setting.definition.key);
-        GuaranteeStatus { holds, key, entry, value: setting.map(Setting::display_value), because }
+        GuaranteeStatus { holds, key, entry, value: setting.map(Setting::display_value), because, basis }
     }
 }
 
@@ -247,39 +283,46 @@ fn disables_idempotence(client: &Effective<'_>, key: KeyId) -> bool {
     }
 }
 
-fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> String {
+fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> (Basis, String) {
     let key = setting.definition.key;
     let value = setting.display_value();
     let name = key.name();
+    let assigned = |because: &str| (Basis::Assigned, format!("{name}={value} ({because})"));
+    let other = |text: String| (Basis::Other, text);
     match (client.certainty(key), setting.by, setting.because) {
         (Certainty::Overridable, ..) if !is_decided => {
-            format!("{name} may be set elsewhere ({})", client.open_reasons.join("; "))
+            other(format!("{name} may be set elsewhere ({})", client.open_reasons.join("; ")))
         }
-        (Certainty::Unknown, _, Some(Setting::SET_AT_RUN_TIME)) => format!("{name} is set at run time"),
+        (Certainty::Unknown, _, Some(Setting::SET_AT_RUN_TIME)) => {
+            other(format!("{name} is set at run time"))
+        }
         (Certainty::Unknown, _, Some(because))
             if because == Setting::OPTIONAL_ID || client.version.family().is_go() =>
         {
-            because.into()
+            other(because.into())
         }
         (Certainty::Unknown, Some(SetBy::Framework { because, .. }), _)
-        | (Certainty::Unknown, None, Some(because)) => {
-            format!("{name} is unknown ({because})")
-        }
-        (Certainty::Unknown, ..) => format!("the value of {name} is invalid or unknown"),
-        (_, Some(SetBy::Framework { because, .. }), _) => format!("{name}={value} ({because})"),
-        (_, _, Some(because)) if client.version.family().is_go() => format!("{name}={value} ({because})"),
+        | (Certainty::Unknown, None, Some(because)) => other(format!("{name} is unknown ({because})")),
+        (Certainty::Unknown, ..) => other(format!("the value of {name} is invalid or unknown")),
+        (_, Some(SetBy::Framework { because, .. }), _) => assigned(because),
+        (_, _, Some(because)) if client.version.family().is_go() => assigned(because),
         _ if !is_decided && auto_commit_depends_on_group_id(client) => {
-            format!("{name} depends on whether code sets group.id")
+            other(format!("{name} depends on whether code sets group.id"))
         }
-        _ if !is_decided => format!("{name} conflicts with another setting"),
+        _ if !is_decided => other(format!("{name} conflicts with another setting")),
         (_, _, Some(because)) if setting.origin == ValueOrigin::Override || setting.declared.is_some() => {
-            format!("{name}={value} ({because})")
+            assigned(because)
         }
-        (_, Some(SetBy::Entry(_)), _) => format!("{name}={value}"),
+        (_, Some(SetBy::Entry(_)), _) => (Basis::Assigned, format!("{name}={value}")),
         _ if setting.value == Value::Null || setting.value.as_text() == Some("") => {
-            format!("{name} is not set")
+            (Basis::NotSet, format!("{name} is not set"))
         }
-        _ if setting.value == Value::Unknown => format!("other settings decide it, whatever {name} is"),
-        _ => format!("{name} defaults to {value} in this release of {}", client.version.family()),
+        _ if setting.value == Value::Unknown => {
+            other(format!("other settings decide it, whatever {name} is"))
+        }
+        _ => (
+            Basis::Default,
+            format!("{name} defaults to {value} in this release of {}", client.version.family()),
+        ),
     }
 }

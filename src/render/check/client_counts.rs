@@ -3,7 +3,8 @@
 use crate::{
     analysis::rows::ListedClient,
     base::{sort::group_by_key, text, version::VersionSet},
-    kafka::{DeliveryGuarantee, Role},
+    kafka::{DeliveryGuarantee, Role, key},
+    model::resolve::Basis,
     render::{effective::role_name, escaped, join_and, pluralize},
 };
 
@@ -57,10 +58,15 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
     }
     let acks = client.cell(AcksAll)?;
     // A framework's own weak value has no line.
-    let of_framework = Some(acks)
-        .filter(|cell| cell.answer.holds == Some(false) && cell.answer.because.starts_with("acks="));
+    let of_framework = Some(acks).filter(|cell| {
+        let answer = &cell.answer;
+        answer.holds == Some(false)
+            && answer.basis == Basis::Assigned
+            && answer.key.name() == key::ACKS.name()
+    });
     if let Some(weak) = acks.weak_value().or(of_framework) {
-        return Some((4, format!("with {}", escaped(weak.answer.because.split(" (").next()?))));
+        let setting = weak.answer.assignment().unwrap_or_else(|| weak.answer.because.clone());
+        return Some((4, format!("with {}", escaped(&setting))));
     }
     let lacking = client.releases_lacking(Idempotent);
     match client.has_guarantee_as_written(Idempotent) {

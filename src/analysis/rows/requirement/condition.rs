@@ -71,7 +71,7 @@ impl RequiredCondition<'_> {
                 let family = client.effective.version.family();
                 let mut status = client.status_for_key(key, holds);
                 if key.counterpart(family).is_none() {
-                    status.because = format!("ackward reads no counterpart of {} in {family}", key.name());
+                    status.set_reason(format!("ackward reads no counterpart of {} in {family}", key.name()));
                 }
                 status
             }

@@ -20,7 +20,7 @@ use crate::{
     },
     base::version::{Version, VersionSet},
     input::client::Caveat,
-    model::resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
+    model::resolve::{Basis, ClientConfig, GuaranteeStatus, ResolvedClient},
 };
 
 /// The requirements of one part of a file.
@@ -127,7 +127,7 @@ impl DemandCheck<'_> {
         let unproved = |variant, because| Unmet {
             is_written: false,
             variant,
-            status: GuaranteeStatus { holds: None, value: None, because, ..status },
+            status: GuaranteeStatus { holds: None, value: None, because, basis: Basis::Other, ..status },
         };
         if status.holds != Some(true) {
             return Err(Unmet { is_written: false, variant: self.variant(client, &status), status });
@@ -192,7 +192,12 @@ impl DemandCheck<'_> {
             return vec![self.finding(unmet, subject, part)];
         }
         let findings = overrides.into_iter().map(|line| {
-            let status = GuaranteeStatus { because: line.reason.clone(), value: None, ..unmet.status };
+            let status = GuaranteeStatus {
+                because: line.reason.clone(),
+                value: None,
+                basis: Basis::Other,
+                ..unmet.status
+            };
             let (finding, facts) =
                 self.finding(Unmet { status, variant: Variant::Override, ..unmet }, subject, part);
             let place =

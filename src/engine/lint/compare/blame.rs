@@ -33,6 +33,7 @@ use crate::{
         document::{Gap, describe_environments},
     },
     kafka::{DeliveryGuarantee, Role},
+    model::resolve::Basis,
     workspace::project::preset::Edition,
 };
 
@@ -201,11 +202,18 @@ impl<'a> Loss<'a> {
         let reason = self.reason();
         match self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_))) {
             None => reason,
-            Some(line) if reason.strip_suffix(" is not set") == Some(&line.quote) => {
+            Some(line) if self.is_only_unset(&line.quote) => {
                 format!("this change deletes `{}`", line.quote)
             }
             Some(line) => format!("{reason}; this change deletes `{}`", line.quote),
         }
+    }
+
+    /// Whether the whole reason is that the key `name` has no value. Its deletion then says the same.
+    fn is_only_unset(&self, name: &str) -> bool {
+        let is_unset =
+            |cell: &ListedGuarantee| cell.answer.basis == Basis::NotSet && cell.answer.key.name() == name;
+        self.cell().is_some_and(is_unset) && !self.change.client.has_other_release()
     }
 
     /// Returns the current line that is responsible.
@@ -272,7 +280,7 @@ impl<'a> Loss<'a> {
         let release = describe_release_change(self.change.client);
         match self.change.removed_line() {
             Some(old) => Cause::DeletedLine(old.at.source.name(), old.at.span),
-            None if release.is_empty() => Cause::Reason(path, self.reason()),
+            None if !self.change.client.has_other_release() => Cause::Reason(path, self.reason()),
             None if report.is_failed_by_loss_in(path) => Cause::Release(release),
             None => Cause::Reason(path, release),
         }
@@ -407,7 +415,7 @@ fn describe_others(losses: &[Loss<'_>]) -> String {
     );
     let mut kind = "more service";
     // The comment that accepts a downgrade is in one client's file, so the other files must be named.
-    if others.is_empty() && !describe_release_change(losses[0].change.client).is_empty() {
+    if others.is_empty() && losses[0].change.client.has_other_release() {
         others = sorted_unique(rows().map(|row| row.path.clone()).filter(|path| *path != first.path));
         kind = "more file";
     }
@@ -471,8 +479,8 @@ fn environments_of_first(losses: &[Loss<'_>]) -> Vec<String> {
     sorted_unique(losses.iter().filter(|loss| kind(loss) == first).flat_map(Loss::environments))
 }
 
-fn describe_release_change(ChangedClient { before, now, .. }: &ChangedClient) -> String {
-    if before.releases == now.releases || now.releases.is_empty() {
+fn describe_release_change(client @ ChangedClient { before, now, .. }: &ChangedClient) -> String {
+    if !client.has_other_release() {
         return String::new();
     }
     format!(

@@ -53,6 +53,11 @@ impl ChangedClient {
         Self { is_removed: true, ..self }
     }
 
+    /// Whether the change replaces the client's release with another known one.
+    pub(super) fn has_other_release(&self) -> bool {
+        self.before.releases != self.now.releases && !self.now.releases.is_empty()
+    }
+
     /// Whether `other` is the same client, and changed in the same way because of the same lines.
     fn has_same_change(&self, other: &Self) -> bool {
         let [own, theirs] = [self, other].map(|client| {
