@@ -15,7 +15,7 @@ use crate::{
         Level, PROFILE_SETS, Property, PropertyDefinition, PropertySource, Versions, framework_defaults,
         is_for_other_role, relaxed_name,
     },
-    input::document::{ClientKind, Host},
+    input::document::{ClientKind, FrameworkDefault, Host},
     input::yaml::Shape,
     kafka::KeyId,
 };
@@ -183,8 +183,10 @@ impl<'a> MicronautBinder<'a> {
         let map_entries = name.and_then(|name| self.maps.get(&(role, name))).map_or(&[][..], Vec::as_slice);
         let prefix = MAPS.iter().find(|(known, _)| *known == role).zip(name);
         let map = prefix.map_or("kafka".into(), |((_, prefix), name)| format!("{prefix}.{name}"));
-        let mut settings =
-            framework_defaults(&[("bootstrap.servers", "localhost:9092")], "Micronaut's default");
+        let mut settings = framework_defaults(
+            &[("bootstrap.servers", "localhost:9092")],
+            FrameworkDefault::Micronaut.reason(),
+        );
         if role == ClientKind::Consumer {
             settings.push(LayerSetting::from_framework(
                 "group.id",

@@ -12,7 +12,7 @@ use crate::{
         ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role, known_text,
         relaxed_name,
     },
-    input::document::{ClientKind, Host},
+    input::document::{ClientKind, FrameworkDefault, Host},
 };
 #[cfg(feature = "tree-sitter")]
 pub(crate) use endpoints::has_endpoint_with_delivery_option;
@@ -192,7 +192,7 @@ impl Component<'_> {
             let default = default.filter(|_| role != ClientKind::Clients && rows[0].protocol.is_empty());
             settings.extend(
                 default
-                    .map(|value| LayerSetting::from_framework(key, value, "Camel's default"))
+                    .map(|value| LayerSetting::from_framework(key, value, FrameworkDefault::Camel.reason()))
                     .into_iter()
                     .chain(explicit),
             );

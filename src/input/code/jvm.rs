@@ -4,7 +4,10 @@ use super::{
     ir::LanguageSpec,
     target::{ClientTarget, Configuration, Effect, ImpliedSettings, Lifecycle},
 };
-use crate::{base::version::Version, input::flink::connector::is_connector_key, kafka::Role};
+use crate::{
+    base::version::Version, input::document::FrameworkDefault, input::flink::connector::is_connector_key,
+    kafka::Role,
+};
 
 pub(crate) const KAFKA: &str = "kafka-clients";
 pub(crate) const SPRING: &str = "spring-kafka";
@@ -210,7 +213,7 @@ const TARGETS: &[ClientTarget] = &[
         .with_implied_settings(
             &[
                 (&["group.id"], None, "a listener may set it"),
-                (AUTO_COMMIT, Some("false"), "default of Spring's listener container"),
+                (AUTO_COMMIT, Some("false"), FrameworkDefault::ListenerContainer.reason()),
             ],
             &[],
         ),

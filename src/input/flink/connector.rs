@@ -6,7 +6,7 @@ use crate::{
     base::version::VersionSet,
     input::assembly::{Files, InputKind},
     input::client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
-    input::document::{Document, Host},
+    input::document::{Document, FrameworkDefault, Host},
     input::{
         document::DeclaredReleases,
         layout::{Dependencies, module_of},
@@ -108,10 +108,10 @@ pub(crate) fn add_defaults(client: &mut LayeredClient) {
         LayerSetting::from_framework(
             format!("{part}.{}", kind.to_lowercase()),
             class.clone(),
-            "Flink's default",
+            FrameworkDefault::Flink.reason(),
         )
     });
-    let default = LayerSetting::from_framework(key, value.into(), "Flink's default");
+    let default = LayerSetting::from_framework(key, value.into(), FrameworkDefault::Flink.reason());
     client.layers.iter_mut().flat_map(|layer| &mut layer.settings).for_each(unshade_class_names);
     client.layers.insert(0, ClientLayer::new(serdes.into_iter().chain([default])));
     client.metadata.holder = Some(Host::Flink.name());

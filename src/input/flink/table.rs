@@ -15,7 +15,7 @@ use crate::{
     input::client::{
         ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
     },
-    input::document::{DeclaredReleases, Entry, Gap, UNKNOWN},
+    input::document::{DeclaredReleases, Entry, FrameworkDefault, Gap, UNKNOWN},
     kafka::{self, KeyId, Role},
 };
 
@@ -192,7 +192,7 @@ impl<'a> TableReader<'a> {
                 LayerSetting::from_entry(key, value, option)
             }
             None if self.table.is_open => return,
-            None => LayerSetting::from_framework(key, "none".into(), "Flink's default"),
+            None => LayerSetting::from_framework(key, "none".into(), FrameworkDefault::Flink.reason()),
         };
         if let Some(group) = self.option("properties.group.id")
             && uses_group_offsets

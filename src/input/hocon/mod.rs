@@ -22,7 +22,7 @@ use crate::{
     input::assembly::Files,
     input::client::{ClientLayer, Inference, LayerSetting, LayeredClient},
     input::container::{Contents, Deployment, EnvVar, Part, has_unit, infer_client_kind},
-    input::document::{ClientKind, FrameworkSetting, Gap, Syntax},
+    input::document::{ClientKind, FrameworkDefault, FrameworkSetting, Gap, Syntax},
     kafka::{Client, DeliveryUse, KeyId},
 };
 
@@ -235,7 +235,7 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
         part.add_default(FrameworkSetting::new(
             "enable.auto.commit",
             "false",
-            "default of Alpakka and Pekko",
+            FrameworkDefault::Alpakka.reason(),
             VersionSet::ALL,
         ));
     }

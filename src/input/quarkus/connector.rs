@@ -18,14 +18,14 @@ use crate::{
         ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
         known_text,
     },
-    input::document::{ClientKind, Host},
+    input::document::{ClientKind, FrameworkDefault, Host},
     kafka::{DeliveryUse, KeyId},
 };
 
 pub(super) const CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
 const DEAD_LETTERS: &str = "dead-letter-queue";
 const TRANSACTIONS: &str = "Quarkus sets it for KafkaTransactions";
-const DEFAULT: &str = "the default of SmallRye's connector";
+const DEFAULT: &str = FrameworkDefault::SmallRye.reason();
 const COMMON: [(&str, &str); 2] =
     [("bootstrap.servers", "localhost:9092"), ("reconnect.backoff.max.ms", "10000")];
 const PRODUCER: [(&str, &str); 2] =

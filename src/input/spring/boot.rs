@@ -16,7 +16,7 @@ use crate::{
         ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults, is_for_other_role,
         known_text, relaxed_name,
     },
-    input::document::{ClientKind, Host},
+    input::document::{ClientKind, FrameworkDefault, Host},
     kafka::prefix::PrefixKind,
 };
 
@@ -31,7 +31,7 @@ pub(crate) fn is_transaction_prefix(name: &str) -> bool {
     letters(name) == letters(TRANSACTION_PREFIX)
 }
 pub(crate) const ACK_MODE: &str = "spring.kafka.listener.ack-mode";
-const DEFAULT: &str = "Spring Boot's default";
+const DEFAULT: &str = FrameworkDefault::SpringBoot.reason();
 
 /// The releases that come with Spring Boot 3.1 and later, which have `KafkaConnectionDetails`.
 const CONNECTION_DETAILS: VersionSet = releases!("3.4.0"..);

@@ -17,14 +17,14 @@ use crate::{
     input::config_source::{
         ClientDraft, Environment, audit::CLOUD_STREAM, framework_defaults, is_for_other_role, known_text,
     },
-    input::document::{ClientKind, Host},
+    input::document::{ClientKind, FrameworkDefault, Host},
     kafka::{DeliveryGuarantee, java_trim},
 };
 
 pub(super) const BINDER: &str = "spring.cloud.stream.kafka.binder";
 /// The start of a dead-letter producer's name.
 pub(super) const DEAD_LETTERS: &str = "dead letters of";
-const DEFAULT: &str = "Spring Cloud Stream's default";
+const DEFAULT: &str = FrameworkDefault::CloudStream.reason();
 const OWN_MANAGER: &str = "the binding's transaction manager supplies the producer";
 const COMPRESSION: SpringType = SpringType::Enum(&["none", "gzip", "snappy", "lz4", "zstd"]);
 

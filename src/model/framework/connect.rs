@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     base::version::{Version, release},
+    input::document::FrameworkDefault,
     kafka::{Client, Default, KeyId, Role, Type, Value, java_trim},
     model::effective::{Effective, RawSetting, Reason, Refusal, SetBy, is_unknown, resolve},
 };
@@ -188,7 +189,7 @@ pub(super) fn resolve_group_member<'f>(
             _ => return None,
         };
         let differs = KeyId::named(key.name)?.definition(Client::Consumer, version)?.default != key.default;
-        let by = SetBy::Framework { because: "worker default", of: None };
+        let by = SetBy::Framework { because: FrameworkDefault::Worker.reason(), of: None };
         differs.then_some(RawSetting { key: key.name, value, by })
     });
     let bytes = "org.apache.kafka.common.serialization.ByteArrayDeserializer";

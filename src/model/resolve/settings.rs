@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use crate::{
     base::version::Version,
-    input::document::{ClientKind, Document, Entry, UNKNOWN},
+    input::document::{ClientKind, Document, Entry, FrameworkDefault, UNKNOWN},
     kafka::{KeyId, Role, key},
     model::{
         classify::View,
@@ -46,7 +46,7 @@ impl<'a> ClientSettings<'a> {
     pub(crate) fn resolve_known_settings(&self, version: Version, complete: bool) -> Option<Effective<'a>> {
         let mut settings = settings_on_release(self.document, &self.explicit, version);
         if complete && is_built_by_framework(self.document) {
-            let by = SetBy::Framework { because: "the framework chooses a default", of: None };
+            let by = SetBy::Framework { because: FrameworkDefault::Serializer.reason(), of: None };
             let keys =
                 SERIALIZERS.iter().filter(|key| self.role.client().is_some_and(|of| key.is_known_to(of)));
             settings.to_mut().splice(..0, keys.map(|key| RawSetting { key: key.name(), value: UNKNOWN, by }));

@@ -6,6 +6,7 @@ use crate::{
     analysis::rows::required_edit,
     analysis::rule::required_value::PROCESSING_GUARANTEE,
     base::text::join_or,
+    input::document::FrameworkDefault,
     input::document::NewEntry,
     kafka::{DeliveryGuarantee, KeyId, key},
     model::{
@@ -91,7 +92,7 @@ pub(super) fn find_remedy(
         let entry = match setting.by {
             Some(SetBy::Entry(entry)) => Some(document.entry(entry)),
             // The framework may overwrite a new value.
-            Some(SetBy::Framework { because, .. }) if !because.contains("default") => return None,
+            Some(SetBy::Framework { because, .. }) if FrameworkDefault::of(because).is_none() => return None,
             _ => None,
         };
         let name =

@@ -8,6 +8,7 @@ use crate::{
         site::{CodeClient, OpenReason, RuntimeType, Write},
         target::Lifecycle,
     },
+    input::document::FrameworkDefault,
     kafka::Role,
 };
 
@@ -59,7 +60,7 @@ fn check_flink_source(client: &mut LayeredClient, code: &CodeClient) {
         };
         match (&write.value.runtime_type, write.value.known_text()) {
             (Some(RuntimeType::Boolean | RuntimeType::Class), _) => {
-                let reason = "Flink's default, because its builder only sees strings";
+                let reason = FrameworkDefault::FlinkBuilder.reason();
                 client.layers.push(ClientLayer::new([LayerSetting::from_framework(
                     key,
                     LayerValue::from(default),

@@ -9,7 +9,7 @@ use crate::{
     base::version::VersionSet,
     input::client::Problem,
     input::container::{Part, env_var::ContainerEnv},
-    input::document::{ClientKind, FrameworkSetting},
+    input::document::{ClientKind, FrameworkDefault, FrameworkSetting},
 };
 
 const JSON_CONVERTER: &str = "org.apache.kafka.connect.json.JsonConverter";
@@ -75,7 +75,7 @@ pub(super) fn apply_start_script(image: Image, environment: &ContainerEnv, worke
         worker.add_default(FrameworkSetting::new(
             key,
             value,
-            "default of the Debezium image",
+            FrameworkDefault::DebeziumImage.reason(),
             VersionSet::ALL,
         ));
     }

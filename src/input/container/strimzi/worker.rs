@@ -8,7 +8,7 @@ use crate::{
     base::version::VersionSet,
     input::client::Problem,
     input::container::{Node, Part},
-    input::document::{FrameworkSetting, SyntaxKind, SyntaxProblem, UNKNOWN},
+    input::document::{FrameworkDefault, FrameworkSetting, SyntaxKind, SyntaxProblem, UNKNOWN},
 };
 
 const OPERATOR: &str = "set by the Strimzi operator";
@@ -67,7 +67,7 @@ pub(super) fn apply_operator_defaults(worker: &mut Part<'_>, spec: &Node<'_>, is
         worker.add_default(FrameworkSetting::new(
             key,
             value,
-            "default of the Strimzi operator",
+            FrameworkDefault::Strimzi.reason(),
             VersionSet::ALL,
         ));
     }
