@@ -142,6 +142,15 @@ pub(super) fn write_definition(
         ),
         ("other_message", option_expr(rule.other_families.message.as_ref(), sentence)),
         ("other_help", option_expr(rule.other_families.help.as_ref(), sentence)),
+        (
+            "opt_out",
+            option_expr(rule.opt_out.as_ref(), |own| {
+                format!(
+                    "OptOut {{ starts_with: {:?}, gives_up: GivesUp::{:?} }}",
+                    own.starts_with, own.gives_up
+                )
+            }),
+        ),
         ("texts", texts),
     ];
     write_struct(out, "RuleDefinition", &fields);

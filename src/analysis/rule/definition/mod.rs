@@ -18,4 +18,6 @@ pub use set::RuleSet;
 pub(crate) use texts::{MessagePiece, MessageTemplate, Variant};
 
 pub use super::file_format::Applies;
+#[cfg(feature = "system")]
+pub(crate) use super::file_format::GivesUp;
 pub(crate) use super::file_format::{Argument, PolicyFlag, RuleGroup, RuleStatus};

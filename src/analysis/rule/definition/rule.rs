@@ -1,7 +1,7 @@
 //! The `Rule` type and the generated table of all rules.
 
 use super::{
-    super::file_format::{Applies, Argument, PolicyFlag, RuleGroup, RuleStatus},
+    super::file_format::{Applies, Argument, GivesUp, PolicyFlag, RuleGroup, RuleStatus},
     natives::{ClientRule, FileRule, NativeRule, SuppressionRule},
     parts::{
         FixValue, GuaranteeRef, KeyRef, KeyTest, NumericExpr, Predicate, Recipe, RuleExample, RuleLiteral,
@@ -125,7 +125,16 @@ pub(crate) struct RuleDefinition {
     pub native: Option<NativeRule>,
     /// Whether the native implementation compares a file with another file.
     pub needs_partner: bool,
+    pub opt_out: Option<OptOut>,
     pub texts: RuleTexts,
+}
+
+/// The last alternative of a rule's help, which ends the finding by giving something up.
+#[derive(Clone, Copy, Debug)]
+#[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only a comparison reads it"))]
+pub(crate) struct OptOut {
+    pub starts_with: &'static str,
+    pub gives_up: GivesUp,
 }
 
 /// The wrong and the corrected example in a rule's documentation.
@@ -153,6 +162,7 @@ static CUSTOM: RuleDefinition = RuleDefinition {
     policy: &[],
     native: None,
     needs_partner: false,
+    opt_out: None,
     texts: RuleTexts {
         message: MessageTemplate::One(&[]),
         label: None,

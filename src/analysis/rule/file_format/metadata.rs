@@ -90,3 +90,16 @@ pub(crate) enum PolicyFlag {
     /// The rule's warnings were errors until a real broker accepted them. Presets before 2027.4 keep the error.
     FormerlyError,
 }
+
+/// What a client may lose if its user follows the last alternative of a help.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum GivesUp {
+    /// The alternative disables idempotence.
+    Idempotence,
+    /// The alternative weakens delivery in another way, so it suits only a producer that already lacked `acks-all`.
+    Delivery,
+    /// The alternative drops the reported setting, and with it whatever that was meant to give.
+    Setting,
+}

@@ -17,7 +17,7 @@ use serde::Deserialize;
 
 pub(crate) use argument::Argument;
 pub use language::{Assigned, Compute, Literal, QuantitySpec, Test};
-pub(crate) use metadata::{PolicyFlag, RuleGroup, RuleStatus};
+pub(crate) use metadata::{GivesUp, PolicyFlag, RuleGroup, RuleStatus};
 pub use native::Function;
 pub(crate) use native::Native;
 pub(crate) use template::{ParsedPiece, parse_template};
@@ -89,6 +89,9 @@ pub(crate) struct RuleFile {
     /// The help to show if `help` needs an unknown argument.
     #[serde(default)]
     pub help_otherwise: Option<Sentence>,
+    /// The last alternative of the help, if it ends the finding by giving something up.
+    #[serde(default)]
+    pub opt_out: Option<OptOutSpec>,
     /// A short label for related locations. Defaults to the setting at each location.
     #[serde(default)]
     pub related: Option<Template>,
@@ -138,6 +141,18 @@ pub(crate) struct RuleFile {
     pub bad: Vec<Example>,
     /// Examples that the rule must not report.
     pub good: Vec<Example>,
+}
+
+/// An alternative of the help that `--diff-base` leaves out if it would report that step as a loss.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, rename = "OptOut", rename_all = "kebab-case")]
+#[allow(dead_code, reason = "the build script reads every field")]
+pub(crate) struct OptOutSpec {
+    /// The text with which the alternative starts, such as `, or remove`.
+    pub starts_with: String,
+    /// What the client may lose.
+    pub gives_up: GivesUp,
 }
 
 /// The parts of a rule that differ for the families other than Java.
@@ -381,6 +396,12 @@ impl RuleFile {
                  value of `{}`",
                 key.0
             ));
+        }
+        let helps = self.help.iter().chain(&self.help_otherwise).chain(&self.other_families.help);
+        if let Some(OptOutSpec { starts_with, .. }) = &self.opt_out
+            && !helps.flat_map(Sentence::templates).any(|help| help.0.contains(starts_with))
+        {
+            return Err(format!("no help has the opt-out `{starts_with}`"));
         }
         if self.roles.is_empty() || self.sources.is_empty() || self.bad.is_empty() || self.good.is_empty() {
             return Err(

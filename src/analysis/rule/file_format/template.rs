@@ -29,6 +29,15 @@ pub enum Sentence {
     Variants(BTreeMap<String, Template>),
 }
 
+impl Sentence {
+    pub(super) fn templates(&self) -> Vec<&Template> {
+        match self {
+            Self::One(template) => vec![template],
+            Self::Variants(variants) => variants.values().collect(),
+        }
+    }
+}
+
 /// One part of a template.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum ParsedPiece<'a> {

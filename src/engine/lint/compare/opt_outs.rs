@@ -6,16 +6,14 @@ use crate::{
     analysis::{
         finding::{FileId, Finding},
         rows::ListedClient,
+        rule::{definition::GivesUp, rule},
     },
     engine::lint::pass::subjects::Subjects,
     input::{document::ClientIdentity, evidence::guarantee_key},
     kafka::DeliveryGuarantee,
 };
 
-/// The end of a help whose last alternative gives up a guarantee.
-const OPT_OUT: &str = " if this is intended";
-
-/// Cuts the help of a finding to its first alternative, which never gives up a guarantee, if another one may.
+/// Cuts the opt-out from the help of each finding, if the hook would block the commit that follows it.
 pub(super) fn remove_opt_outs(
     pairs: &[[&ListedClient; 2]],
     subjects: &HashMap<FileId, Subjects>,
@@ -26,30 +24,34 @@ pub(super) fn remove_opt_outs(
         by_client.entry(&now.identity).or_default().push(*pair);
     }
     for finding in findings {
-        let Some((remedy, others)) = finding.help.as_deref().and_then(|help| help.split_once(", or ")) else {
+        let Some(opt_out) = rule(finding.rule).and_then(|rule| rule.definition().opt_out) else { continue };
+        // Only some variants of a help have the opt-out.
+        let Some((remedy, _)) = finding.help.as_deref().and_then(|help| help.split_once(opt_out.starts_with))
+        else {
             continue;
         };
         let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
         let mut compared = subject.clients.iter().filter_map(|client| by_client.get(&**client)).flatten();
-        if compared.any(|pair| would_be_a_loss(others, finding, *pair)) {
+        if compared.any(|pair| would_be_a_loss(opt_out.gives_up, finding, *pair)) {
             finding.help = Some(remedy.to_owned().into());
         }
     }
 }
 
-/// Whether following one of the `alternatives` may leave a client with less than it had `before`.
-fn would_be_a_loss(alternatives: &str, finding: &Finding, [before, now]: [&ListedClient; 2]) -> bool {
-    if alternatives.contains(OPT_OUT) {
-        let is_of_idempotence = finding.rule.starts_with("idempoten");
-        let given_up =
-            if is_of_idempotence { DeliveryGuarantee::Idempotent } else { DeliveryGuarantee::AcksAll };
-        return before.has_guarantee_as_written(given_up) != Some(false);
+/// Whether an opt-out may leave a client with less than it had `before`.
+fn would_be_a_loss(gives_up: GivesUp, finding: &Finding, [before, now]: [&ListedClient; 2]) -> bool {
+    let may_have_had = |guarantee| before.has_guarantee_as_written(guarantee) != Some(false);
+    let is_lost = |guarantee| {
+        before.has_guarantee_as_written(guarantee) == Some(true)
+            && now.has_guarantee_as_written(guarantee) != Some(true)
+    };
+    match gives_up {
+        GivesUp::Idempotence => may_have_had(DeliveryGuarantee::Idempotent),
+        GivesUp::Delivery => may_have_had(DeliveryGuarantee::AcksAll),
+        // Removing a broken delivery setting ends its finding, but does not bring back what the working one gave.
+        GivesUp::Setting => {
+            finding.keys.iter().any(|key| guarantee_key(key).is_some())
+                && DeliveryGuarantee::ALL.into_iter().any(is_lost)
+        }
     }
-    // Removing a broken delivery setting ends its finding, but does not bring back what the working one gave.
-    let holds = |row: &ListedClient, guarantee| row.has_guarantee_as_written(guarantee) == Some(true);
-    alternatives.contains("remove")
-        && finding.keys.iter().any(|key| guarantee_key(key).is_some())
-        && DeliveryGuarantee::ALL
-            .into_iter()
-            .any(|guarantee| holds(before, guarantee) && !holds(now, guarantee))
 }
