@@ -137,9 +137,9 @@ impl Terminal {
         self.print_message("note", AnsiColor::Cyan, text);
     }
 
-    /// Drops the closing notes that are part of the output's `lines`.
-    pub(super) fn omit_notes_in(&mut self, lines: &[String]) {
-        self.closing_notes.retain(|note| !lines.iter().any(|line| line.contains(note)));
+    /// Drops closing notes that the output already has.
+    pub(super) fn omit_notes(&mut self, shown: &[String]) {
+        self.closing_notes.retain(|note| !shown.contains(note));
     }
 }
 

@@ -54,7 +54,9 @@ pub(super) fn write(
     run.report.not_checked.clone_from(noted_gaps);
     let verdict = verdict(args, run, result, &run.report);
     if shows_summary(args, targets) && !run.report.files.is_empty() {
-        terminal.omit_notes_in(verdict.assumed_release().as_slice());
+        if let Some(problem) = verdict.release_problem.filter(|_| verdict.assumed_release().is_some()) {
+            terminal.omit_notes(&problem.notes);
+        }
     } else {
         for note in verdict.summarize(None).notes {
             terminal.note(&note);
@@ -155,7 +157,7 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a 
         unapplied: &result.unapplied,
         readers_at_risk: result.readers_at_risk.as_ref().filter(|_| !args.quiet),
         assumed: result.assumed,
-        release_problem: result.release_problem.as_deref(),
+        release_problem: result.release_problem.as_ref(),
         is_incomplete: run.incomplete,
         is_verbose: args.verbose,
         steps: AllowedSteps {

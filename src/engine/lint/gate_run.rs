@@ -14,7 +14,7 @@ use super::{
     },
     edit::suppressions,
     pass::run::{Pass, Run},
-    request::{file_request::FileRequest, lookup::GateOptions},
+    request::{applied::ReleaseProblem, file_request::FileRequest, lookup::GateOptions},
 };
 use crate::{
     analysis::report::{NotChecked, Review},
@@ -40,7 +40,7 @@ pub(crate) struct GateResult {
     /// The releases that were assumed for any checked file.
     pub(crate) assumed: VersionSet,
     /// A file with the reason why its release was assumed, if users need that reason.
-    pub(crate) release_problem: Option<String>,
+    pub(crate) release_problem: Option<ReleaseProblem>,
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
@@ -175,15 +175,13 @@ impl Check {
 
 /// Returns the releases that were assumed for the checked files, except those of brokers, and the first problem among
 /// their reasons.
-fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<String>) {
+fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<ReleaseProblem>) {
     let mut files = owners
         .iter()
         .map(|id| (&run.tasks[id.0].applied, run.report.file(*id)))
         .filter(|(_, file)| file.roles != [Role::Broker]);
     let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.document));
-    let problem = files.find_map(|(applied, file)| {
-        Some(format!("{}: {}", file.source().name(), applied.release_problem(&file.document)?))
-    });
+    let problem = files.find_map(|(applied, file)| applied.release_problem(&file.document));
     (guessed.fold(VersionSet::NONE, |all, file| all.union(file.clients)), problem)
 }
 

@@ -78,4 +78,7 @@ pub(crate) use {
     request::lookup::{GateOptions, Purpose},
 };
 #[cfg(feature = "system")]
-pub(crate) use {compare::newly_failing::StaleBaseline, gate_run::GateResult, queries::audit::Audit};
+pub(crate) use {
+    compare::newly_failing::StaleBaseline, gate_run::GateResult, queries::audit::Audit,
+    request::applied::ReleaseProblem,
+};

@@ -21,7 +21,7 @@ use crate::{
         text::{self, and_more, pluralize_with_verb},
         version::VersionSet,
     },
-    engine::lint::ReadersAtRisk,
+    engine::lint::{ReadersAtRisk, ReleaseProblem},
     input::client::EvidenceLevel,
     kafka::Role,
     model::{classify::Kind, effective::Era},
@@ -47,7 +47,7 @@ pub(crate) struct RunVerdict<'a> {
     pub(crate) readers_at_risk: Option<&'a ReadersAtRisk>,
     /// The releases that were assumed for the checked files, some of which have no row in `clients`.
     pub(crate) assumed: VersionSet,
-    pub(crate) release_problem: Option<&'a str>,
+    pub(crate) release_problem: Option<&'a ReleaseProblem>,
     /// Whether an error prevented part of the check.
     pub(crate) is_incomplete: bool,
     /// Whether the output is verbose, in which case notes list the releases and everything that was not checked.
@@ -203,10 +203,13 @@ impl RunVerdict<'_> {
         let has_known =
             self.clients.iter().any(|client| !client.is_release_assumed && !client.releases.is_empty());
         let scope = if has_known { " for some clients" } else { "" };
-        let problem = self.release_problem.map(|text| format!(" ({})", escaped(text))).unwrap_or_default();
+        let problem = self
+            .release_problem
+            .map(|problem| format!(" ({})", escaped(&problem.description)))
+            .unwrap_or_default();
         // Naming the release does not help if it is newer than all known ones.
         let is_newer = !rows.is_empty() && rows.iter().all(|client| client.is_release_newer);
-        if is_newer || problem.contains("--client") {
+        if is_newer || self.release_problem.is_some_and(|problem| problem.names_flag) {
             return Some(format!("Assumed {assumed}{scope}{problem}."));
         }
         Some(format!("Assumed {assumed}{scope}{problem}; set it with --client or `client` in ackward.toml."))

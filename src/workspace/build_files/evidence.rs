@@ -81,14 +81,17 @@ pub struct Evidence {
     pub(super) framework: Option<FrameworkVersion>,
     /// The newest possible release, if the exact one is unclear.
     pub(super) upper_bound: Option<Version>,
+    /// Whether the build file cannot be parsed.
+    pub(crate) is_invalid: bool,
 }
 
 impl Evidence {
-    /// The summary for a build file that cannot be parsed.
-    pub(super) const INVALID_XML: &str = "invalid XML";
-
-    pub(crate) fn is_invalid(&self) -> bool {
-        self.summary == Self::INVALID_XML
+    /// Creates the evidence of a POM that cannot be parsed.
+    pub(super) fn invalid_xml(path: &Path, line: usize, cause: &str) -> Self {
+        Self {
+            is_invalid: true,
+            ..Self::unclear(ArtifactKind::Clients, path, line, "invalid XML".into(), cause)
+        }
     }
 
     /// Derives the release from an artifact's version. `property` is the variable that defines the version on
@@ -158,6 +161,7 @@ impl Evidence {
             is_guess: is_newer || matches!(kind, ArtifactKind::Fork) && declared != DeclaredRelease::Unclear,
             framework,
             upper_bound,
+            is_invalid: false,
         }
     }
 
@@ -174,6 +178,7 @@ impl Evidence {
             is_guess: false,
             framework: None,
             upper_bound: None,
+            is_invalid: false,
         }
     }
 
@@ -189,6 +194,7 @@ impl Evidence {
             is_guess: false,
             framework: None,
             upper_bound: None,
+            is_invalid: false,
         }
     }
 

@@ -3,6 +3,8 @@
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::patches::Patches;
+#[cfg(feature = "system")]
+use super::release_spec::ReleaseSpec;
 use crate::{
     analysis::finding::Severity,
     base::text::and_more,
@@ -96,6 +98,17 @@ pub enum ReleaseOrigin {
     Nobody,
 }
 
+/// The reason why a file's release was guessed, for the closing line of a check.
+#[cfg(feature = "system")]
+pub(crate) struct ReleaseProblem {
+    /// The file and the reason.
+    pub(crate) description: String,
+    /// Whether the description mentions `--client`, so that the line need not suggest that flag again.
+    pub(crate) names_flag: bool,
+    /// The notes about the requested release that the description repeats.
+    pub(crate) notes: Vec<String>,
+}
+
 /// The maximum number of release declarations to cite for one file.
 const MAX_CITED_DECLARATIONS: usize = 3;
 
@@ -187,14 +200,25 @@ impl FileSettings {
     /// Returns the reason for a guessed release, if users need it even without `-v`: the build file is invalid, the
     /// release is newer than all known ones, or checks are skipped because the library is unclear.
     #[cfg(feature = "system")]
-    pub(crate) fn release_problem(&self, document: &Document) -> Option<Arc<str>> {
+    pub(crate) fn release_problem(&self, document: &Document) -> Option<ReleaseProblem> {
+        let is_library_unclear = |part: &Document| {
+            part.non_java_clients().any(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
+        };
         let mut guessed = document.parts_or_self().iter().filter(|part| self.is_release_guessed(part));
         let part = guessed.find(|part| {
-            self.selection.build.is_invalid
-                || self.is_release_newer(part)
-                || part.non_java_clients().any(|client| client.library == ClientLibrary::LibrdkafkaOrJava)
+            self.selection.build.is_invalid || self.is_release_newer(part) || is_library_unclear(part)
         })?;
-        Some(self.releases_for(part).because)
+        let releases = self.releases_for(part);
+        let requested = Some(&self.settings.client).filter(|_| releases.from == ReleaseOrigin::Settings);
+        Some(ReleaseProblem {
+            description: format!("{}: {}", document.source().name(), releases.because),
+            names_flag: is_library_unclear(part)
+                || requested.is_some_and(|spec| matches!(spec.by, SettingSource::Flag(_))),
+            notes: requested
+                .and_then(|spec| ReleaseSpec::parse(&spec.value).ok())
+                .map(|spec| spec.notes)
+                .unwrap_or_default(),
+        })
     }
 
     /// Returns the guessed releases of a file's clients, if any.

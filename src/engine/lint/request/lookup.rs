@@ -25,7 +25,6 @@ use crate::{
     input::assembly::{EditorTexts, Files},
     input::document::Document,
     input::layout::SourceSet,
-    workspace::build_files::Evidence,
     workspace::build_files::{DeclaredRelease, Detected, Detector},
     workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
 };
@@ -312,7 +311,7 @@ impl Lookup {
             && let Some(build) = self.detect_build(&self.here.join(files.in_module), &project)
         {
             selection.build.is_release_newer = build.is_newer_than_tables();
-            selection.build.is_invalid = build.evidence.iter().any(Evidence::is_invalid);
+            selection.build.is_invalid = build.evidence.iter().any(|evidence| evidence.is_invalid);
         }
         Ok(FileSettings {
             clients: clients.set,

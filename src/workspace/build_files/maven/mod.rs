@@ -24,10 +24,7 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
             .scan(&path)
             .ok()
             .and_then(|source| Pom::syntax_error(&String::from_utf8_lossy(source.bytes())));
-        let unclear = |(line, cause): (usize, String)| {
-            Evidence::unclear(ArtifactKind::Clients, &path, line, Evidence::INVALID_XML.into(), &cause)
-        };
-        return error.map(unclear).into_iter().collect();
+        return error.map(|(line, cause)| Evidence::invalid_xml(&path, line, &cause)).into_iter().collect();
     };
     let own = releases_per_profile(&project, files);
     let module_releases = || {
