@@ -17,7 +17,10 @@ use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::rule::shortfall::Shortfall,
     base::source::Span,
-    input::{client::EvidenceLevel, document::Document},
+    input::{
+        client::{DeclaredInstance, EvidenceLevel},
+        document::Document,
+    },
 };
 
 /// Identifies a finding within its file, in the tables that hold facts about it. A finding whose rule, span or message is
@@ -169,7 +172,7 @@ impl Report {
     }
 
     /// Returns the declared clients that have a finding, once for each environment.
-    pub(crate) fn declared_clients(&self, finding: &Finding) -> Vec<&String> {
+    pub(crate) fn declared_clients(&self, finding: &Finding) -> Vec<&DeclaredInstance> {
         self.evidence_and_scope(finding).iter().flat_map(|(_, reach)| reach.declared()).collect()
     }
 

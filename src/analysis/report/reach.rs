@@ -8,7 +8,10 @@ use serde::{Deserialize, Serialize};
 use super::keys::short_digest;
 use crate::{
     base::stage::Stage,
-    input::document::{Document, Host},
+    input::{
+        client::DeclaredInstance,
+        document::{Document, Host},
+    },
     kafka::is_public_setting,
 };
 
@@ -31,7 +34,7 @@ pub(crate) struct Reach {
     environments: BTreeSet<String>,
     /// The declared clients that the finding is limited to, each with its service and one environment.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    declared: BTreeSet<String>,
+    declared: BTreeSet<DeclaredInstance>,
     /// The declared clients that have the finding in every environment, and so may have it in a new one.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     declared_everywhere: BTreeSet<String>,
@@ -80,7 +83,9 @@ impl Reach {
                 let mut all = own.environments.iter().take(1).flat_map(|first| &first.alternatives);
                 let has_production = all.clone().any(|name| !Stage::preferring_production(name).is_early());
                 if has_production
-                    && all.all(|environment| reach.declared.contains(&format!("{name} in {environment}")))
+                    && all.all(|environment| {
+                        reach.declared.contains(&DeclaredInstance::new(&name, environment))
+                    })
                 {
                     reach.declared_everywhere.insert(name);
                 }
@@ -112,16 +117,16 @@ impl Reach {
     }
 
     /// Returns the declared clients that the scope is limited to.
-    pub(super) const fn declared(&self) -> &BTreeSet<String> {
+    pub(super) const fn declared(&self) -> &BTreeSet<DeclaredInstance> {
         &self.declared
     }
 
     /// Returns the scope with only some of its declared clients, unless none remains.
-    pub(super) fn limited_to(&self, is_kept: impl Fn(&String) -> bool) -> Option<Self> {
+    pub(super) fn limited_to(&self, is_kept: impl Fn(&DeclaredInstance) -> bool) -> Option<Self> {
         let mut part = self.clone();
         for removed in self.declared.iter().filter(|client| !is_kept(client)) {
             part.declared.remove(removed);
-            part.declared_everywhere.remove(removed.rsplit_once(" in ").unwrap_or_default().0);
+            part.declared_everywhere.remove(removed.client().unwrap_or_default());
         }
         Some(part).filter(|part| !part.declared.is_empty())
     }
@@ -181,9 +186,10 @@ impl Reach {
         let covers_environments = self.environments.is_empty()
             || current.environments.is_subset(&self.environments)
                 && current.rendered_values.is_subset(&self.rendered_values);
-        let covers_declared = current.declared.difference(&self.declared).all(|new| {
-            new.rsplit_once(" in ").is_some_and(|(client, _)| self.declared_everywhere.contains(client))
-        });
+        let covers_declared = current
+            .declared
+            .difference(&self.declared)
+            .all(|new| new.client().is_some_and(|client| self.declared_everywhere.contains(client)));
         covers_environments
             && (self.declared.is_empty() || covers_declared)
             && covers_profiles

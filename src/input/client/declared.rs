@@ -2,6 +2,8 @@
 
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
+use serde::{Deserialize, Serialize};
+
 use crate::{
     base::source::Source,
     input::document::{RenderedEnvironment, describe_environments},
@@ -34,9 +36,8 @@ impl DeclaredClient {
         self.name.as_ref().map_or_else(|| self.service.clone(), |name| format!("{}/{name}", self.service))
     }
 
-    /// Names the client in each of its environments, as in `orders/producer in prod`.
-    pub(crate) fn instances(&self) -> impl Iterator<Item = String> {
-        self.environments.iter().map(|own| format!("{} in {}", self.full_name(), own.name))
+    pub(crate) fn instances(&self) -> impl Iterator<Item = DeclaredInstance> {
+        self.environments.iter().map(|own| DeclaredInstance::new(&self.full_name(), &own.name))
     }
 
     /// If a base revision has this client only to compare a new environment with, returns the file that creates that.
@@ -67,6 +68,25 @@ impl DeclaredClient {
 
     pub(crate) fn is_selected_by(&self, profile: &str) -> bool {
         self.environments.iter().any(|own| own.is_selected_by(profile) != Some(false))
+    }
+}
+
+/// A declared client in one environment, in the form that baselines store: `orders/producer in prod`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct DeclaredInstance(String);
+
+impl DeclaredInstance {
+    /// Part of the baseline format.
+    const SEPARATOR: &str = " in ";
+
+    pub(crate) fn new(client: &str, environment: &str) -> Self {
+        Self([client, environment].join(Self::SEPARATOR))
+    }
+
+    /// Returns the client's full name. An edited baseline may have none.
+    pub(crate) fn client(&self) -> Option<&str> {
+        Some(self.0.rsplit_once(Self::SEPARATOR)?.0)
     }
 }
 

@@ -18,6 +18,7 @@ use crate::{
     },
     base::source::{normalize_path, relative_path},
     base::vfs::{Disk, FileSystem},
+    input::client::DeclaredInstance,
     kafka::{HIDDEN, is_public_setting, redacted},
 };
 
@@ -48,7 +49,7 @@ impl Known {
     }
 
     /// Returns the entry with only some of its declared clients, unless none remains.
-    pub(super) fn limited_to(&self, is_kept: impl Fn(&String) -> bool) -> Option<Self> {
+    pub(super) fn limited_to(&self, is_kept: impl Fn(&DeclaredInstance) -> bool) -> Option<Self> {
         Some(Self { reach: self.reach.limited_to(is_kept)?, ..self.clone() })
     }
 

@@ -5,13 +5,14 @@ use std::collections::{HashMap, HashSet};
 use crate::{
     analysis::report::{CheckedClients, PartlyCheckedFiles},
     engine::lint::load::loaded::{Interest, LoadedFile},
+    input::client::DeclaredInstance,
 };
 
-/// The loaded clients that read one file, each named with one environment.
+/// The loaded clients that read one file.
 #[derive(Default)]
 struct ClientsOfFile {
-    checked: HashSet<String>,
-    skipped: HashSet<String>,
+    checked: HashSet<DeclaredInstance>,
+    skipped: HashSet<DeclaredInstance>,
 }
 
 /// `profiles` are those that `--profile` selects.
