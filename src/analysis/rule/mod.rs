@@ -72,7 +72,4 @@ pub use target::File;
 pub use crate::compat::renamed::rule::*;
 #[allow(deprecated)]
 pub use crate::compat::{catalogue, details::Details, rule_format as format};
-pub(crate) use policy::{
-    DowngradeReason, Violation, calls_key_unread, calls_line_ignored, concerns_delivery_or_security,
-    keys_assumed_absent,
-};
+pub(crate) use policy::{DowngradeReason, KeyInModule, Violation, calls_line_ignored, keys_assumed_absent};

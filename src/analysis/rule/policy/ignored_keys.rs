@@ -24,7 +24,7 @@ const CREDENTIALS: [&str; 4] =
     ["sasl.kerberos.keytab", "sasl.kerberos.principal", "sasl.password", "sasl.username"];
 
 /// Whether a finding says that no client reads its key under that name.
-pub(crate) fn calls_key_unread(finding: &Finding) -> bool {
+pub(super) fn calls_key_unread(finding: &Finding) -> bool {
     let is_unread = finding.outcome == Outcome::Ignored || PolicyFlag::MisnamedKey.applies_to(finding);
     is_unread && rule(finding.rule).is_some_and(|rule| rule.category() == "keys")
         || matches!(
@@ -42,7 +42,7 @@ pub(crate) fn calls_line_ignored(finding: &Finding) -> bool {
         || finding.rule == rule_id::SETTING_NOT_PASSED_ON
 }
 
-pub(crate) fn concerns_delivery_or_security(finding: &Finding) -> bool {
+pub(super) fn concerns_delivery_or_security(finding: &Finding) -> bool {
     is_about_delivery(finding)
         || finding.keys.iter().chain(&intended_key(finding)).any(|name| mentions(name, COSTLY_NAMES))
 }

@@ -15,6 +15,7 @@ mod consequences;
 mod evidence;
 mod ignored_keys;
 mod keys;
+mod module_text;
 mod profiles;
 mod reasons;
 mod violation;
@@ -23,8 +24,9 @@ use std::collections::HashMap;
 
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
-    ignored_keys::{calls_key_unread, calls_line_ignored, concerns_delivery_or_security},
+    ignored_keys::calls_line_ignored,
     keys::keys_assumed_absent,
+    module_text::KeyInModule,
     violation::{DowngradeReason, Violation},
 };
 use super::{definition::PolicyFlag, edition::Edition, input::RuleInput, options::Options};

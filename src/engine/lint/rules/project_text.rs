@@ -1,13 +1,10 @@
-//! Corrects findings by the rest of their module's text, which may look a key up or supply a login.
+//! Searches the rest of a finding's module for code that uses its key, and for a login. The policy weighs the result.
 
 use std::path::Path;
 
 use crate::{
-    analysis::{
-        finding::{Outcome, Severity},
-        rule::{DowngradeReason, Edition, Violation, calls_key_unread, concerns_delivery_or_security},
-    },
-    base::{rule_id, source::Source, version::VersionSet},
+    analysis::rule::{DowngradeReason, Edition, KeyInModule, Violation},
+    base::source::Source,
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
@@ -19,26 +16,20 @@ use crate::{
         layout::{STDIN, is_source_code},
         ownership::search_module,
     },
-    kafka::Role,
 };
 
-/// Returns whether a finding of `client` stands although the application may read its key. If so, it loses its fix, and
-/// may be lowered.
+/// Returns whether a finding of `client` stands although the application may read its key.
 pub(crate) fn stands_despite_lookups(
     violation: &mut Violation,
     file: &LoadedFile,
     client: &Document,
     files: &Files,
 ) -> bool {
-    let finding = &mut violation.finding;
-    let Some((span, key)) = finding.span.zip(finding.keys.first()).filter(|_| calls_key_unread(finding))
-    else {
+    let Some((span, key)) = violation.finding.span.zip(violation.key_that_code_may_read()) else {
         return true;
     };
     let source = file.document.locate(span).0;
-    let is_read_only_by_kafka =
-        matches!(finding.role(), Role::Broker | Role::ConnectWorker | Role::Connector | Role::MirrorMaker);
-    if is_read_only_by_kafka || source.name() == STDIN || is_source_code(source.name()) {
+    if source.name() == STDIN || is_source_code(source.name()) {
         return true;
     }
     let path = files.path(source);
@@ -46,24 +37,12 @@ pub(crate) fn stands_despite_lookups(
     else {
         return true;
     };
-    if finding.fix.take().is_some() {
-        finding.add_help(&format!("{reader} uses this key, so change it there too"));
-    }
-    // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
-    let fails_to_start = finding.outcome == Outcome::RefusesToStart;
-    if key_use == KeyUse::Copied || fails_to_start && !finding.clients.overlaps(VersionSet::ALL) {
-        return true;
-    }
-    let is_costly = fails_to_start || concerns_delivery_or_security(finding);
-    if key_use == KeyUse::LookedUp {
-        return is_costly && reaches_client_whole(source, file, client);
-    }
-    let is_lowered =
-        key_use == KeyUse::Passed || file.task.applied.settings.preset.value.includes(Edition::V2027_4);
-    if is_lowered && !is_costly {
-        violation.downgrade(DowngradeReason::KeyInCode);
-    }
-    true
+    violation.stands_despite(&KeyInModule {
+        key_use,
+        reader,
+        reaches_client: reaches_client_whole(source, file, client),
+        counts_mentions: file.task.applied.settings.preset.value.includes(Edition::V2027_4),
+    })
 }
 
 /// Returns the strongest use of a key in the module of `directory`, and the name of the file that has it.
@@ -107,13 +86,9 @@ fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
 pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &LoadedFile, files: &Files) {
-    let finding = &violation.finding;
     let source = file.document.source();
     let applied = &file.task.applied;
-    if finding.rule != rule_id::JAAS_CONFIG_MISSING
-        || finding.severity == Severity::Info
-        || source.name() == STDIN
-    {
+    if !violation.lacks_login() || source.name() == STDIN {
         return;
     }
     let path = files.path(source);

@@ -1,0 +1,67 @@
+//! Weighs what the rest of a client's module says about a finding: code may read its key, or a file may supply its login.
+
+use super::{
+    ignored_keys::{calls_key_unread, concerns_delivery_or_security},
+    violation::{DowngradeReason, Violation},
+};
+use crate::{
+    analysis::finding::{Outcome, Severity},
+    base::{rule_id, version::VersionSet},
+    input::evidence::lookups::KeyUse,
+    kafka::Role,
+};
+
+/// The strongest use of a key in the code of its module.
+pub(crate) struct KeyInModule {
+    pub(crate) key_use: KeyUse,
+    /// The name of the file that has the use.
+    pub(crate) reader: String,
+    /// Whether every line of the key's file is known to reach a client.
+    pub(crate) reaches_client: bool,
+    /// Whether the preset lowers a finding for any mention of its key. Older ones need a call that passes the key.
+    pub(crate) counts_mentions: bool,
+}
+
+impl Violation {
+    /// Returns the key that no client reads, if the application's own code may read it instead.
+    pub(crate) fn key_that_code_may_read(&self) -> Option<&str> {
+        let finding = &self.finding;
+        let is_read_only_by_kafka = matches!(
+            finding.role(),
+            Role::Broker | Role::ConnectWorker | Role::Connector | Role::MirrorMaker
+        );
+        if is_read_only_by_kafka || !calls_key_unread(finding) {
+            return None;
+        }
+        finding.keys.first().map(String::as_str)
+    }
+
+    /// Returns whether the finding stands although code uses its key. If so, it loses its fix, and may be lowered.
+    pub(crate) fn stands_despite(&mut self, found: &KeyInModule) -> bool {
+        let finding = &mut self.finding;
+        if finding.fix.take().is_some() {
+            finding.add_help(&format!("{} uses this key, so change it there too", found.reader));
+        }
+        if found.key_use == KeyUse::Copied {
+            return true;
+        }
+        // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
+        let fails_to_start = finding.outcome == Outcome::RefusesToStart;
+        if fails_to_start && !finding.clients.overlaps(VersionSet::ALL) {
+            return true;
+        }
+        let is_costly = fails_to_start || concerns_delivery_or_security(finding);
+        if found.key_use == KeyUse::LookedUp {
+            return is_costly && found.reaches_client;
+        }
+        if !is_costly && (found.key_use == KeyUse::Passed || found.counts_mentions) {
+            self.downgrade(DowngradeReason::KeyInCode);
+        }
+        true
+    }
+
+    /// Whether a JAAS file in the module would lower the finding.
+    pub(crate) fn lacks_login(&self) -> bool {
+        self.finding.rule == rule_id::JAAS_CONFIG_MISSING && self.finding.severity > Severity::Info
+    }
+}
