@@ -1,6 +1,9 @@
 //! Notes that accompany the solver's result: findings in the input files, and warnings about input values.
 
-use super::inputs::InputName;
+use super::{
+    inputs::InputName,
+    millis::{SERIES_WITHOUT_UNIT, WITHOUT_UNIT},
+};
 use crate::{analysis::finding::Severity, base::rule_id};
 
 /// A diagnostic message that accompanies the solver's result.
@@ -60,9 +63,10 @@ impl Note {
     }
 
     /// Whether the note warns that a unit was assumed, so that the result may be wrong by a factor of 1,000.
+    /// A `Note` cannot gain a field, so the warnings are known by their constants.
     pub(crate) fn is_unit_warning(&self) -> bool {
         self.rule.is_none()
-            && ["without a unit", "--latency-unit"].iter().any(|text| self.message.contains(text))
+            && [WITHOUT_UNIT, SERIES_WITHOUT_UNIT].iter().any(|text| self.message.contains(text))
     }
 
     /// Returns the help to show next to the advice. The rules about the broker's maximum suggest a timeout without

@@ -82,6 +82,7 @@ pub struct NotChecked {
 impl NotChecked {
     /// The `kind` of a file whose client release is older than the oldest supported one.
     pub(crate) const OLD_CLIENT: &str = "old-client";
+    const BEFORE_LINE: &str = " (line ";
 
     pub(crate) fn new(path: &str, gap: Gap) -> Self {
         Self { path: path.into(), kind: gap.kind, title: gap.title, because: gap.reason }
@@ -93,9 +94,14 @@ impl NotChecked {
         self.because.contains(Gap::RENDER_HINT)
     }
 
+    /// Creates the entry for a gap on a line, which [`Self::line`] returns again.
+    pub(crate) fn on_line(path: &str, gap: Gap, line: usize) -> Self {
+        Self::new(path, Gap { reason: format!("{}{}{line})", gap.reason, Self::BEFORE_LINE), ..gap })
+    }
+
     /// Parses the line number from the end of `because`. Adding a field for it would break the public API.
     pub(crate) fn line(&self) -> Option<usize> {
-        self.because.strip_suffix(')')?.rsplit_once(" (line ")?.1.parse().ok()
+        self.because.strip_suffix(')')?.rsplit_once(Self::BEFORE_LINE)?.1.parse().ok()
     }
 
     /// Formats a note that explains which settings were not checked and why.

@@ -96,7 +96,7 @@ impl FindingBlock<'_> {
         );
         writeln!(out, "{}", style.fill(&heading, "", "  "))?;
         // A setting that a file lacks has no line to underline.
-        let is_absent = matches!(&finding.keys[..], [key] if finding.label.as_deref() == Some(&format!("{key} is not set")));
+        let is_absent = finding.is_about_absent_key();
         let has_no_own_line = finding.rule == rule_id::GUARANTEE_LOST && finding.label.is_none();
         if (has_no_own_line || is_absent && file.document.parts().is_empty())
             && finding.related.is_empty()

@@ -1,9 +1,12 @@
 //! The solver inputs that a measurements file can supply.
 
-use crate::txn_window::{
-    driver::Driver,
-    latencies::{Latencies, LatencyError, Series},
-    millis::Millis,
+use crate::{
+    txn_window::millis::SERIES_WITHOUT_UNIT,
+    txn_window::{
+        driver::Driver,
+        latencies::{Latencies, LatencyError, Series},
+        millis::Millis,
+    },
 };
 
 /// Measured commit latencies, plus the commit interval and restart time if the file records them.
@@ -21,10 +24,7 @@ impl Measurements {
     pub(super) fn from_series(all: Vec<Series>) -> Result<Self, LatencyError> {
         all.iter().try_for_each(Series::reject_running_total)?;
         let warnings = [
-            (
-                all.iter().any(|series| series.lacks_unit),
-                "the values have no unit and are read as milliseconds; specify it with --latency-unit",
-            ),
+            (all.iter().any(|series| series.lacks_unit), SERIES_WITHOUT_UNIT),
             (
                 all.iter().any(Series::is_increasing),
                 "the values only rise; make sure that they are not a running total",

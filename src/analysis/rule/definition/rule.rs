@@ -207,6 +207,14 @@ impl Rule {
         std::ptr::from_ref(self).addr().wrapping_sub(RULES.as_ptr().addr()) / size_of::<Self>()
     }
 
+    /// Returns the help of a variant, if it has no placeholder.
+    pub(crate) fn plain_help(&self, variant: Variant) -> Option<&'static str> {
+        match self.definition().texts.help?.for_variant(Some(variant))? {
+            [MessagePiece::Text(text)] => Some(text),
+            _ => None,
+        }
+    }
+
     pub(crate) fn definition(&self) -> &'static RuleDefinition {
         DEFINITIONS.get(self.index()).unwrap_or(&CUSTOM)
     }

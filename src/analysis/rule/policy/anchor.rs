@@ -37,7 +37,7 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
     }
     // The rule's label describes the absent key, not the line that the finding now points at.
     if let (Some(_), Some(key)) = (finding.span, finding.keys.first()) {
-        finding.label = Some(format!("{key} is not set").into());
+        finding.label = Some(absent_label(key).into());
     }
 }
 
@@ -50,7 +50,7 @@ impl Violation {
             let spans = client.entries().map(|entry| entry.span()).filter(|span| !span.is_empty());
             let own = spans.filter(|span| client.locate(*span).0.name() == client.source().name());
             finding.span = own.min_by_key(|span| span.start);
-            finding.label = Some(format!("{key} is not set").into());
+            finding.label = Some(absent_label(key).into());
         }
         if shortfall.has_caveat {
             finding.label = Some("this client".into());
@@ -77,4 +77,15 @@ fn representative_span(finding: &Finding, input: &RuleInput<'_>) -> Option<Span>
         .or_else(|| input.keys.iter().position(|key| *key == Some(key::BOOTSTRAP_SERVERS)))
         .or_else(|| input.keys.iter().position(Option::is_some))?;
     Some(input.document.entry(entry).span())
+}
+
+impl Finding {
+    /// Whether the finding points at a line only because its one key is not set.
+    pub(crate) fn is_about_absent_key(&self) -> bool {
+        matches!(&self.keys[..], [key] if self.label.as_deref() == Some(&absent_label(key)))
+    }
+}
+
+fn absent_label(key: &str) -> String {
+    format!("{key} is not set")
 }

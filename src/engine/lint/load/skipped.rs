@@ -26,9 +26,9 @@ pub(crate) struct SkippedInputs {
 /// Converts a document's gaps to `not_checked` entries for the report.
 pub(crate) fn not_checked_entries(document: &Document, releases: VersionSet) -> Vec<NotChecked> {
     let source = document.source();
-    let entry = |gap: Gap| {
-        let line = gap.span.map(|span| format!(" (line {})", source.line_at(span.start)));
-        NotChecked::new(source.name(), Gap { reason: gap.reason + &line.unwrap_or_default(), ..gap })
+    let entry = |gap: Gap| match gap.span {
+        Some(span) => NotChecked::on_line(source.name(), gap, source.line_at(span.start)),
+        None => NotChecked::new(source.name(), gap),
     };
     document_gaps(document, releases).into_iter().map(entry).collect()
 }

@@ -8,6 +8,10 @@ use std::{
 };
 
 use crate::{
+    analysis::rule::{
+        Rule,
+        definition::{FileRule, Variant},
+    },
     base::{
         source::{Source, Span, slash_path},
         vfs::FileSystem,
@@ -184,7 +188,8 @@ impl Renders {
     /// Rewrites the references to rendered files and their lines in a text about `document`, and removes the
     /// advice to pass `--render`.
     pub(crate) fn reword(&self, text: &str, document: &Document) -> String {
-        if text == "pass --render" {
+        let help = |variant| Rule::of(FileRule::RequirementNotProved).plain_help(variant);
+        if [Variant::Unrendered, Variant::UnreadTemplate].map(help).contains(&Some(text)) {
             return "fix the render that failed, or exclude its chart or overlay".to_owned();
         }
         let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
