@@ -204,20 +204,34 @@ impl Baseline {
     pub fn with_unchecked_files(mut self, earlier: &Self, report: &Report, base: &BaselineRoot) -> Self {
         let unchecked_part = base.unchecked_part(report);
         let mut kept = BTreeMap::new();
-        for (known, count) in &earlier.entries {
-            let is_found_again = |entry: &Known| self.entries.get(entry) == Some(count);
-            let Some(rest) = unchecked_part(known).filter(|_| !is_found_again(known)) else { continue };
-            // If the checked clients still have the finding, its entry stays in one piece.
-            let checked = known.limited_to(|client| !rest.reach.declared().contains(client));
-            let entry = if checked.as_ref().is_some_and(is_found_again) { known.clone() } else { rest };
-            *kept.entry(entry).or_default() += count;
+        for (entry, &count) in &earlier.entries {
+            // This run has the last word on an entry whose clients it all checked.
+            let Some(unchecked) = unchecked_part(entry) else { continue };
+            if let Some(entry) = self.entry_to_keep(entry, unchecked, count) {
+                *kept.entry(entry).or_default() += count;
+            }
         }
-        // A finding that a kept entry covers needs no entry of its own.
+        // A second entry for a finding that a kept one covers would also cover a new copy of that finding.
         self = self.without(&covered_by(&kept, report, base));
-        for (known, count) in kept {
-            *self.entries.entry(known).or_default() += count;
+        for (entry, count) in kept {
+            *self.entries.entry(entry).or_default() += count;
         }
         self
+    }
+
+    /// Returns what to keep of an `earlier` entry with `count` findings. `unchecked` is the part that this run did not see.
+    fn entry_to_keep(&self, earlier: &Known, unchecked: Known, count: usize) -> Option<Known> {
+        let is_found_again = |entry: &Known| self.entries.get(entry) == Some(&count);
+        // This run wrote the same entry, so keeping it would double its count.
+        if is_found_again(earlier) {
+            return None;
+        }
+        // If the checked clients still have the finding, the entry stays in one piece, so that the file does not change.
+        let checked = earlier.limited_to(|client| !unchecked.reach.declared().contains(client));
+        if checked.as_ref().is_some_and(is_found_again) {
+            return Some(earlier.clone());
+        }
+        Some(unchecked)
     }
 
     /// Splits the baseline into the entries whose rule satisfies `is_selected`, and the others.
