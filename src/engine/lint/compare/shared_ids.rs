@@ -25,6 +25,18 @@ struct Member<'a> {
     is_early: bool,
 }
 
+/// The clients that have one id, in the deleted files and in the added ones.
+struct Group<'a> {
+    deleted: Vec<Member<'a>>,
+    added: Vec<Member<'a>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Side {
+    Deleted,
+    Added,
+}
+
 pub(super) type RowPairs<'a> = Vec<[&'a ListedClient; 2]>;
 
 #[derive(Clone, Default)]
@@ -36,72 +48,99 @@ pub(super) struct SharedIds {
 }
 
 impl SharedIds {
-    pub(super) fn between<'a>(sides: [&[&'a ListedClient]; 2]) -> (Self, RowPairs<'a>) {
-        let rows = [0, 1].into_iter().flat_map(|side| sides[side].iter().map(move |row| (side, *row)));
-        let mut groups =
+    pub(super) fn between<'a>(
+        deleted: &[&'a ListedClient],
+        added: &[&'a ListedClient],
+    ) -> (Self, RowPairs<'a>) {
+        let deleted = deleted.iter().map(|row| (Side::Deleted, *row));
+        let rows = deleted.chain(added.iter().map(|row| (Side::Added, *row)));
+        let mut by_id =
             group_by_key(rows.filter(|(_, row)| row.is_of_plain_file()).flat_map(|(side, row)| {
                 let kind = (row.role, &row.inner, row.evidence == EvidenceLevel::Test);
-                sorted_unique(row.own_ids.iter().filter_map(|id| id_words(id)))
-                    .into_iter()
-                    .map(move |id| ((kind, id), (side, row)))
+                let ids = sorted_unique(row.own_ids.iter().filter_map(|id| id_words(id)));
+                ids.into_iter().map(move |id| ((kind, id), (side, row)))
             }));
-        // An id that few files have says more.
-        groups.sort_by_key(|(_, rows)| rows.len());
+        // A client can have several ids, and its first group pairs it. An id that few files have says more.
+        by_id.sort_by_key(|(_, rows)| rows.len());
         let mut found = Self::default();
         let mut pairs = Vec::new();
-        for (_, rows) in groups {
-            let on_side = |own| rows.iter().filter(move |(side, _)| *side == own).map(|(_, row)| *row);
-            let groups: [HashSet<_>; 2] = [0, 1].map(|side| on_side(side).map(literal_group).collect());
-            let sides = [0, 1].map(|side| {
-                let has_partner = |group: Option<_>| {
-                    group.is_none() || groups[1 - side].contains(&None) || groups[1 - side].contains(&group)
-                };
-                members(&on_side(side).filter(|row| has_partner(literal_group(row))).collect::<Vec<_>>())
-            });
-            if sides.iter().all(|side| !side.is_empty()) {
-                pairs.extend(found.add_group(&sides));
-            }
+        for group in by_id.iter().filter_map(|(_, rows)| Group::of(rows)) {
+            pairs.extend(found.add_group(&group));
         }
         (found, pairs)
     }
 
-    /// Gives each old member that may run in production its nearest new one. Each remaining new one is then a copy.
-    fn add_group<'a>(&mut self, sides: &[Vec<Member<'a>>; 2]) -> RowPairs<'a> {
-        let mut unpaired: [Vec<_>; 2] =
-            sides.each_ref().map(|side| side.iter().filter(|own| self.members.insert(own.row)).collect());
-        let mut pairs = take_known_matches(&mut unpaired, |own| {
-            let environments = own.row.stack.as_ref().map(|_| &own.row.environments);
-            Some((&own.own_words, &own.row.name, &own.group, environments))
+    /// Pairs the members of a group that no earlier group has paired.
+    ///
+    /// Each deleted client that may run in production gets a successor, so that a merge cannot drop its guarantees. Each
+    /// added client gets an original, so that a split cannot either.
+    fn add_group<'a>(&mut self, group: &Group<'a>) -> RowPairs<'a> {
+        let mut unpaired: [Vec<_>; 2] = [&group.deleted, &group.added]
+            .map(|side| side.iter().filter(|member| self.members.insert(member.row)).collect());
+        // The common case needs no ranking: the paths differ only in words that all members share.
+        let mut pairs = take_known_matches(&mut unpaired, |member| {
+            let environments = member.row.stack.as_ref().map(|_| &member.row.environments);
+            Some((&member.own_words, &member.row.name, &member.group, environments))
         });
         let [mut originals, copies] = unpaired;
-        let mut free: HashSet<_> = copies.iter().map(|new| ptr::from_ref(*new)).collect();
+        let mut without_original: HashSet<_> = copies.iter().map(|new| ptr::from_ref(*new)).collect();
+        // An original for a stage before production promises nothing, so it needs no successor.
         originals.retain(|old| !old.is_early);
         // The clearest pairs come first, so that the others can be found by elimination.
-        originals.sort_by_cached_key(|old| {
-            Reverse(sides[1].iter().filter_map(|new| old.closeness(new, true)).max())
-        });
+        originals
+            .sort_by_cached_key(|old| Reverse(group.added.iter().filter_map(|new| old.closeness(new)).max()));
         for old in originals {
-            let ranked = sides[1].iter().filter_map(|new| {
-                Some(((!new.is_early, old.closeness(new, free.contains(&ptr::from_ref(new)))?), new))
-            });
-            if let Some((_, new)) = ranked.max_by_key(|(rank, _)| *rank) {
-                free.remove(&ptr::from_ref(new));
+            if let Some(new) = group.successor_of(old, &without_original) {
+                without_original.remove(&ptr::from_ref(new));
                 pairs.push([old, new]);
             }
         }
-        for new in copies.into_iter().filter(|new| free.contains(&ptr::from_ref(*new))) {
-            let nearest = sides[0].iter().max_by_key(|old| {
-                (
-                    groups_agree(old.group.as_ref(), new.group.as_ref()),
-                    new.is_early || !old.is_early,
-                    old.closeness(new, true),
-                )
-            });
-            pairs.extend(nearest.map(|old| [old, new]));
+        for new in copies.into_iter().filter(|new| without_original.contains(&ptr::from_ref(*new))) {
+            pairs.extend(group.original_of(new).map(|old| [old, new]));
         }
-        self.early
-            .extend(sides.iter().flatten().filter(|own| own.is_early).map(|own| ptr::from_ref(own.row)));
-        pairs.into_iter().map(|pair| pair.map(|own| own.row)).collect()
+        let early = group.deleted.iter().chain(&group.added).filter(|member| member.is_early);
+        self.early.extend(early.map(|member| ptr::from_ref(member.row)));
+        pairs.into_iter().map(|pair| pair.map(|member| member.row)).collect()
+    }
+}
+
+impl<'a> Group<'a> {
+    /// Groups the rows that have one id. Returns `None` if one side has no client that the other may continue.
+    fn of(rows: &[(Side, &'a ListedClient)]) -> Option<Self> {
+        let on_side = |own: Side| rows.iter().filter(move |(side, _)| *side == own).map(|(_, row)| *row);
+        // Consumers of different groups are different clients, even if they share a `client.id`.
+        let members_of = |own: Side, other: Side| {
+            let groups: HashSet<_> = on_side(other).map(literal_group).collect();
+            let has_partner =
+                |group: Option<_>| group.is_none() || groups.contains(&None) || groups.contains(&group);
+            members(&on_side(own).filter(|row| has_partner(literal_group(row))).collect::<Vec<_>>())
+        };
+        let deleted = members_of(Side::Deleted, Side::Added);
+        let added = members_of(Side::Added, Side::Deleted);
+        (!deleted.is_empty() && !added.is_empty()).then_some(Self { deleted, added })
+    }
+
+    /// Returns the nearest added client. One that may run in production comes first, because only it must keep a guarantee.
+    fn successor_of(
+        &self,
+        old: &Member<'a>,
+        without_original: &HashSet<*const Member<'a>>,
+    ) -> Option<&Member<'a>> {
+        let ranked = self.added.iter().filter_map(|new| {
+            let is_unpaired = without_original.contains(&ptr::from_ref(new));
+            Some((new, Closeness { is_unpaired, ..old.closeness(new)? }))
+        });
+        ranked.max_by_key(|(new, closeness)| (!new.is_early, *closeness)).map(|(new, _)| new)
+    }
+
+    /// Returns the nearest deleted client. A copy that may run in production prefers such an original, because the weak
+    /// settings of an earlier stage must not excuse it.
+    fn original_of(&self, new: &Member<'a>) -> Option<&Member<'a>> {
+        self.deleted.iter().max_by_key(|old| {
+            let has_same_group = groups_agree(old.group.as_ref(), new.group.as_ref());
+            let may_excuse = new.is_early || !old.is_early;
+            (has_same_group, may_excuse, old.closeness(new))
+        })
     }
 }
 
@@ -164,12 +203,13 @@ struct Closeness {
 }
 
 impl Member<'_> {
-    fn closeness(&self, new: &Self, is_unpaired: bool) -> Option<Closeness> {
+    /// Returns how well `new` continues this member, as if it were unpaired. `None` if their groups differ.
+    fn closeness(&self, new: &Self) -> Option<Closeness> {
         groups_agree(self.group.as_ref(), new.group.as_ref()).then(|| Closeness {
             shared_words: self.own_words.iter().filter(|word| new.words.contains(word)).count(),
             has_same_name: self.row.name == new.row.name,
             shares_environment: self.row.environments.iter().any(|name| new.row.environments.contains(name)),
-            is_unpaired,
+            is_unpaired: true,
             shared_suffix: self
                 .suffix
                 .iter()

@@ -70,7 +70,7 @@ impl Splits {
         let deleted = before.iter().filter(|row| is_only_in(0, *row) && !row.is_anticipated());
         let added = now.iter().filter(|row| is_only_in(1, *row));
         let (mut ids, pairs) =
-            SharedIds::between([&deleted.clone().collect::<Vec<_>>(), &added.clone().collect::<Vec<_>>()]);
+            SharedIds::between(&deleted.clone().collect::<Vec<_>>(), &added.clone().collect::<Vec<_>>());
         // A file that has its successors must not find others through an anticipated environment.
         let continued = deleted.clone().filter(|row| ids.members.contains(&ptr::from_ref(row)));
         let continued: HashSet<_> = continued.flat_map(own_files).collect();
