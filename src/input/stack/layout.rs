@@ -59,7 +59,7 @@ impl Layout {
         profiles_of: impl Fn(&Path) -> Vec<String>,
     ) -> Result<Self, Ambiguity> {
         let matched = MatchedFiles::of(block, files)?;
-        let in_paths = matched.files.keys().filter_map(|(_, values)| values[ENV].as_ref());
+        let in_paths = matched.files.keys().filter_map(Match::environment);
         let mut names = sorted_unique(in_paths.chain(&block.environments).cloned());
         if block.environments.is_empty()
             && names.iter().all(|name| name != DEFAULT && means_production(name) != Some(true))
@@ -86,7 +86,7 @@ impl Layout {
     pub(crate) fn unmatched_patterns(&self) -> impl Iterator<Item = PathBuf> {
         let unmatched = self.block.patterns.iter().enumerate().filter(|(index, pattern)| {
             let is_optional = pattern.is_literal() && (0..=*index).any(|earlier| self.block.is_own(earlier));
-            !is_optional && self.matched.files.keys().all(|(own, _)| own != index)
+            !is_optional && self.matched.files.keys().all(|one| one.pattern != *index)
         });
         unmatched.map(|(_, pattern)| pattern.fill(&Captures::default()))
     }
@@ -105,8 +105,7 @@ impl Layout {
             let similar = old.difference(&new).filter(|old| is_early(old) == is_early(name));
             let replaced =
                 similar.max_by_key(|old| old.chars().zip(name.chars()).take_while(|(a, b)| a == b).count());
-            let files =
-                later.matched.files.iter().filter(|((_, values), _)| values[ENV].as_ref() == Some(name));
+            let files = later.matched.files.iter().filter(|(one, _)| one.environment() == Some(name));
             let first = files.map(|(_, path)| path).min().filter(|_| later.block.environments.is_empty());
             let anticipated = RenderedEnvironment {
                 added_later_by: Some(first.map_or_else(|| later.block.origin.clone(), |path| display(path))),
@@ -118,12 +117,12 @@ impl Layout {
 
     pub(crate) fn clients(&self) -> Vec<ClientFiles> {
         let (own, shared): (Vec<_>, Vec<_>) =
-            self.matched.files.keys().partition(|(index, _)| self.block.is_own(*index));
+            self.matched.files.keys().partition(|one| self.block.is_own(one.pattern));
         let names_in =
-            |files: &[&Match]| sorted_unique(files.iter().filter_map(|(_, values)| values[NAME].clone()));
+            |files: &[&Match]| sorted_unique(files.iter().filter_map(|one| one.values[NAME].clone()));
         let shared_names = names_in(&shared);
         let mut clients = Vec::new();
-        for (service, files) in group_by_key(own.into_iter().map(|one| (&one.1[SERVICE], one))) {
+        for (service, files) in group_by_key(own.into_iter().map(|one| (&one.values[SERVICE], one))) {
             let own_names = names_in(&files);
             let names = if own_names.is_empty() { &shared_names } else { &own_names };
             // A service's file for all of its clients is shared among them.
@@ -147,7 +146,7 @@ impl Layout {
             let values = [service.as_ref(), name.as_ref(), Some(environment)];
             let present = patterns().filter_map(|(index, pattern)| {
                 let own = [SERVICE, NAME, ENV].map(|at| values[at].filter(|_| pattern.has(at)).cloned());
-                Some((self.matched.files.get(&(index, own))?.clone(), is_own(index)))
+                Some((self.matched.files.get(&Match { pattern: index, values: own })?.clone(), is_own(index)))
             });
             present.collect()
         };

@@ -11,11 +11,41 @@ use super::{
 };
 use crate::base::{sort::group_by_key, stage::Stage, vfs::FileSystem};
 
-/// The index of a pattern, and what it matched.
-pub(super) type Match = (usize, Captures);
+/// One way in which a pattern matches a file.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(super) struct Match {
+    /// The index of the pattern in its block.
+    pub(super) pattern: usize,
+    pub(super) values: Captures,
+}
 
-/// A file that has two readings, with the reason.
-pub(super) type Ambiguity = (PathBuf, &'static str);
+/// A file that has two readings.
+pub(crate) struct Ambiguity {
+    pub(crate) path: PathBuf,
+    /// The rest of a sentence that starts with the file's name.
+    pub(crate) reason: &'static str,
+}
+
+/// How well a pattern fits a file that several match. The first field that differs decides.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    written_out: WrittenOut,
+    /// False for an unlisted environment without a base file. Without `order.properties`, the `producer` in
+    /// `order-producer.properties` is no environment.
+    is_plausible: bool,
+    has_environment: bool,
+    literal_characters: usize,
+}
+
+/// How much of a path a pattern writes out.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct WrittenOut {
+    is_whole_path: bool,
+    directories: usize,
+}
+
+/// The files that any pattern matches with the same values.
+type FilesByValues<'a> = HashMap<&'a Captures, Vec<&'a PathBuf>>;
 
 #[derive(Default)]
 pub(crate) struct MatchedFiles {
@@ -33,7 +63,7 @@ impl MatchedFiles {
         for (index, pattern) in block.patterns.iter().enumerate() {
             for path in pattern.find(files) {
                 if let Some(values) = pattern.captures(&path, &block.environments) {
-                    matches.push((path, (index, values)));
+                    matches.push((path, Match { pattern: index, values }));
                 } else if let Some([.., Some(name)]) =
                     pattern.captures(&path, &[]).filter(|_| !block.matches(&path))
                 {
@@ -42,18 +72,13 @@ impl MatchedFiles {
             }
         }
         found.choose_patterns(block, &group_by_key(matches))?;
-        let is_only_file = |name: &String| {
-            found.files.keys().filter(|(_, values)| values[ENV].as_ref() == Some(name)).nth(1).is_none()
-        };
+        let is_only_file =
+            |name: &String| found.files.keys().filter(|one| one.environment() == Some(name)).nth(1).is_none();
         found.unclear.retain(|(_, name)| Stage::of_any_word(name) == Stage::Unnamed && is_only_file(name));
         if !block.environments.is_empty() {
             found.unclear.clear();
-            let known = found
-                .files
-                .keys()
-                .map(|(_, [service, name, _])| [service.clone(), name.clone(), None])
-                .collect();
-            for ((_, values), path) in &found.files {
+            let known = found.files.keys().map(Match::without_environment).collect();
+            for (Match { values, .. }, path) in &found.files {
                 found.unlisted.extend(
                     stage_in_client_name(block, path, values, &known).map(|name| (path.clone(), name)),
                 );
@@ -63,46 +88,80 @@ impl MatchedFiles {
         Ok(found)
     }
 
+    /// Gives each file the one of its `matches` that fits best.
     fn choose_patterns(
         &mut self,
         block: &PropertiesBlock,
         matches: &[(PathBuf, Vec<Match>)],
     ) -> Result<(), Ambiguity> {
-        let all = matches.iter().flat_map(|(path, own)| own.iter().map(move |(_, values)| (values, path)));
-        let all: HashMap<_, _> = group_by_key(all).into_iter().collect();
+        let all = matches.iter().flat_map(|(path, own)| own.iter().map(move |one| (&one.values, path)));
+        let by_values: FilesByValues<'_> = group_by_key(all).into_iter().collect();
         let mut rejected = HashSet::new();
         for (path, own) in matches {
-            let rank = |(index, [service, name, environment]): &Match| {
-                let pattern = &block.patterns[*index];
-                let (directories, characters) = pattern.literal_counts();
-                // Without `order.properties`, `order-producer.properties` has no environment.
-                let has_base = all
-                    .get(&[service.clone(), name.clone(), None])
-                    .is_some_and(|bases| bases.iter().any(|base| *base != path));
-                let is_plausible = environment.is_none() || has_base || !block.environments.is_empty();
-                ((pattern.is_literal(), directories), is_plausible, environment.is_some(), characters)
-            };
-            let best = own.iter().map(rank).max();
-            let (winners, losers): (Vec<_>, Vec<_>) = own.iter().partition(|one| Some(rank(one)) == best);
+            let fit = |one: &Match| one.fit(path, block, &by_values);
+            let best = own.iter().map(fit).max();
+            let (winners, losers): (Vec<_>, Vec<_>) = own.iter().partition(|one| Some(fit(one)) == best);
             let [winner] = winners[..] else {
-                return Err((
-                    path.clone(),
-                    "matches two patterns equally well; write out more of one, or list the `environments`",
-                ));
+                let reason =
+                    "matches two patterns equally well; write out more of one, or list the `environments`";
+                return Err(Ambiguity { path: path.clone(), reason });
             };
             self.files.insert(winner.clone(), path.clone());
-            if losers.iter().any(|loser| loser.1[ENV].is_none() && rank(loser).0 == rank(winner).0) {
-                self.unclear.extend(winner.1[ENV].clone().map(|name| (path.clone(), name)));
+            // If no pattern wrote out more of the path, the file may just as well be a client of its own.
+            let is_as_likely = |loser: &&Match| {
+                loser.environment().is_none() && fit(loser).written_out == fit(winner).written_out
+            };
+            if losers.iter().any(is_as_likely) {
+                self.unclear.extend(winner.environment().map(|name| (path.clone(), name.clone())));
             }
-            rejected.extend(losers.into_iter().map(|(_, values)| (winner.0, values)));
+            rejected.extend(
+                losers
+                    .into_iter()
+                    .map(|loser| Match { pattern: winner.pattern, values: loser.values.clone() }),
+            );
         }
-        // `mail-prod.properties` cannot be an environment's file and also the base of `mail-prod-eu.properties`.
-        let contradictory = self.files.iter().filter(|((index, [service, name, environment]), _)| {
-            environment.is_some() && rejected.contains(&(*index, &[service.clone(), name.clone(), None]))
+        self.check_bases(&rejected)
+    }
+
+    /// Fails if an environment's file needs a base that was itself taken for an environment's file.
+    ///
+    /// `mail-prod.properties` cannot be `mail` in `prod`, and also the base of `mail-prod-eu.properties`. `rejected` has the
+    /// values that each file did not get, with the pattern that it got instead.
+    fn check_bases(&self, rejected: &HashSet<Match>) -> Result<(), Ambiguity> {
+        let contradictory = self.files.iter().filter(|(one, _)| {
+            one.environment().is_some()
+                && rejected.contains(&Match { pattern: one.pattern, values: one.without_environment() })
         });
+        let Some(path) = contradictory.map(|(_, path)| path).min() else { return Ok(()) };
         let reason =
             "does not show where its {env} starts; list the `environments`, as in [\"prod\", \"prod-eu\"]";
-        contradictory.map(|(_, path)| path).min().map_or(Ok(()), |path| Err((path.clone(), reason)))
+        Err(Ambiguity { path: path.clone(), reason })
+    }
+}
+
+impl Match {
+    pub(super) const fn environment(&self) -> Option<&String> {
+        self.values[ENV].as_ref()
+    }
+
+    /// Returns the values of the file that the same client loads in every environment.
+    fn without_environment(&self) -> Captures {
+        [self.values[SERVICE].clone(), self.values[NAME].clone(), None]
+    }
+
+    fn fit(&self, path: &Path, block: &PropertiesBlock, by_values: &FilesByValues<'_>) -> Fit {
+        let pattern = &block.patterns[self.pattern];
+        let (directories, literal_characters) = pattern.literal_counts();
+        let has_environment = self.environment().is_some();
+        let has_base = by_values
+            .get(&self.without_environment())
+            .is_some_and(|bases| bases.iter().any(|base| *base != path));
+        Fit {
+            written_out: WrittenOut { is_whole_path: pattern.is_literal(), directories },
+            is_plausible: !has_environment || has_base || !block.environments.is_empty(),
+            has_environment,
+            literal_characters,
+        }
     }
 }
 

@@ -8,5 +8,6 @@ mod pattern;
 pub(crate) use self::{
     block::PropertiesBlock,
     layout::{ClientFiles, Layout, Stack},
+    matching::Ambiguity,
     pattern::Pattern,
 };

@@ -14,7 +14,7 @@ use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
         assembly::{AssembledFile, Files, merge_into},
-        stack::{Layout, PropertiesBlock, Stack},
+        stack::{Ambiguity, Layout, PropertiesBlock, Stack},
     },
     workspace::project::ProjectError,
 };
@@ -44,7 +44,7 @@ pub(crate) fn assemble_declared<'a>(
         {
             Ok(layout) => layout,
             Err(_) if lookup.is_base_revision() => continue,
-            Err((path, reason)) => {
+            Err(Ambiguity { path, reason }) => {
                 let message = format!("{} {reason}", files.name(&path));
                 return Err(ProjectError { place: block.origin.clone(), message }.into());
             }
