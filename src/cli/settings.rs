@@ -111,7 +111,7 @@ fn describe_client(client: &Document, found: &Classification) -> String {
         Some(if length == 0 { "none" } else { &entry.raw_key()[..length] })
     });
     let mut layers: Vec<_> = match (client.declared(), client.client()) {
-        (Some(declared), _) => declared.files.iter().map(|(source, _)| source.name()).collect(),
+        (Some(declared), _) => declared.files.iter().map(|one| one.file.name()).collect(),
         (_, Some(own)) => {
             own.settings().filter_map(|setting| Some(setting.location()?.source().name())).collect()
         }

@@ -207,8 +207,7 @@ fn find_conflict(
         let Some(entry) = other.last(key).filter(|entry| entry.raw_key() == own.name_of(key)) else {
             return false;
         };
-        let files =
-            other.declared().into_iter().flat_map(|client| &client.files).map(|(file, _)| file.name());
+        let files = other.declared().into_iter().flat_map(|client| &client.files).map(|one| one.file.name());
         let mut later = files.skip_while(|name| *name != own.source().name()).skip(1);
         later.any(|name| name == entry.source().name())
             || own.profile(None).is_none() && other.profile(None).is_some()

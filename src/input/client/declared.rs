@@ -20,14 +20,30 @@ pub(crate) struct DeclaredClient {
     pub(crate) block_directory: Arc<Path>,
     /// The environments in which the client loads the same files.
     pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
-    /// The files in the order of loading, each with whether it is the client's own.
-    pub(crate) files: Vec<(Source, bool)>,
+    /// The files in the order of loading.
+    pub(crate) files: Vec<DeclaredFile<Source>>,
     /// Whether further environments load its last own file.
     pub(crate) shares_last_file: bool,
-    /// The keys of the files that only those environments load, each with whether the last own file overrides it.
-    pub(crate) varying_keys: BTreeSet<(String, bool)>,
+    /// The keys of the files that only those environments load.
+    pub(crate) varying_keys: BTreeSet<VaryingKey>,
     /// The role of the own files, if all files together suggest another.
     pub(crate) role: Option<Role>,
+}
+
+/// A file that a declared client loads, as its path or its text.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(crate) struct DeclaredFile<T> {
+    pub(crate) file: T,
+    /// Whether it belongs to this client alone. Other files are shared.
+    pub(crate) is_own: bool,
+}
+
+/// A key that a declared client gets only in some of its environments.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct VaryingKey {
+    pub(crate) name: String,
+    /// Whether its file comes before the client's last own file, which would then override it.
+    pub(crate) is_loaded_earlier: bool,
 }
 
 impl DeclaredClient {
@@ -47,22 +63,27 @@ impl DeclaredClient {
 
     /// Returns the position of a file in the order of loading.
     pub(crate) fn position_of(&self, name: &str) -> Option<usize> {
-        self.files.iter().rposition(|(file, _)| file.name() == name)
+        self.sources().rposition(|file| file.name() == name)
     }
 
     pub(crate) fn environment_names(&self) -> Vec<String> {
         self.environments.iter().map(|own| own.name.clone()).collect()
     }
 
+    /// Returns the own and the shared files, in the order of loading.
+    pub(crate) fn sources(&self) -> impl DoubleEndedIterator<Item = &Source> + ExactSizeIterator {
+        self.files.iter().map(|one| &one.file)
+    }
+
     pub(crate) fn own_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
-        self.files.iter().filter(|(_, is_own)| *is_own).map(|(source, _)| source)
+        self.files.iter().filter(|one| one.is_own).map(|one| &one.file)
     }
 
     /// Whether a new line in the last own file may override or contradict what another environment sets.
     pub(crate) fn may_disturb_others(&self, key: &str) -> bool {
         let is_decisive = |name: &str| DeliveryUse::Decisive.keys().any(|key| name.ends_with(key));
-        self.varying_keys.iter().any(|(name, is_earlier)| {
-            *is_earlier && name.ends_with(key) || is_decisive(name) && is_decisive(key)
+        self.varying_keys.iter().any(|VaryingKey { name, is_loaded_earlier }| {
+            *is_loaded_earlier && name.ends_with(key) || is_decisive(name) && is_decisive(key)
         })
     }
 

@@ -28,7 +28,9 @@ mod workload;
 
 pub(crate) use call::ConstructionCall;
 pub(crate) use caveat::{Caveat, CaveatEffect};
-pub(crate) use declared::{DeclaredClient, DeclaredInstance, describe_declared_environments};
+pub(crate) use declared::{
+    DeclaredClient, DeclaredFile, DeclaredInstance, VaryingKey, describe_declared_environments,
+};
 pub(crate) use evidence::{EvidenceLevel, Inference};
 pub(crate) use file_span::FileSpan;
 pub(crate) use flatten::{attach, flatten_alone};

@@ -17,7 +17,7 @@ use crate::{
         stage::{Stage, means_production},
         vfs::FileSystem,
     },
-    input::document::RenderedEnvironment,
+    input::{client::DeclaredFile, document::RenderedEnvironment},
 };
 
 const DEFAULT: &str = "default";
@@ -41,13 +41,16 @@ pub(crate) struct ClientFiles {
 /// The files that a client loads in some environments, in order.
 pub(crate) struct Stack {
     pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
-    /// Each path, and whether it is the client's own.
-    pub(crate) files: Vec<(PathBuf, bool)>,
+    pub(crate) files: Vec<DeclaredFile<PathBuf>>,
 }
 
 impl Stack {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
+        self.files.iter().map(|one| &*one.file)
+    }
+
     pub(crate) fn own_files(&self) -> impl DoubleEndedIterator<Item = &Path> {
-        self.files.iter().filter(|(_, is_own)| *is_own).map(|(path, _)| &**path)
+        self.files.iter().filter(|one| one.is_own).map(|one| &*one.file)
     }
 }
 
@@ -146,7 +149,8 @@ impl Layout {
             let values = [service.as_ref(), name.as_ref(), Some(environment)];
             let present = patterns().filter_map(|(index, pattern)| {
                 let own = [SERVICE, NAME, ENV].map(|at| values[at].filter(|_| pattern.has(at)).cloned());
-                Some((self.matched.files.get(&Match { pattern: index, values: own })?.clone(), is_own(index)))
+                let file = self.matched.files.get(&Match { pattern: index, values: own })?.clone();
+                Some(DeclaredFile { file, is_own: is_own(index) })
             });
             present.collect()
         };

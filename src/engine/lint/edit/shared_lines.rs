@@ -41,7 +41,7 @@ impl<'a> Loaders<'a> {
             .flat_map(|(id, file)| file.document.parts().iter().map(move |part| (FileId(id), part)));
         let clients = parts.filter_map(|(id, part)| Some((id, part, part.declared()?)));
         let loaded =
-            clients.flat_map(|loader| loader.2.files.iter().map(move |(file, _)| (file.name(), loader)));
+            clients.flat_map(|loader @ (.., client)| client.sources().map(move |file| (file.name(), loader)));
         Self {
             report,
             by_file: group_by_key(loaded).into_iter().collect(),

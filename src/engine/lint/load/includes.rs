@@ -35,7 +35,7 @@ pub(super) fn open_includes(document: &Document, files: &Files) -> Option<Docume
 
 fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<ClientLayer> {
     let declared = part.declared().into_iter().flat_map(|own| &own.files);
-    let paths: Vec<_> = declared.map(|(source, _)| files.path(source)).collect();
+    let paths: Vec<_> = declared.map(|one| files.path(&one.file)).collect();
     let loaded: Vec<_> = paths.iter().filter_map(|path| files.document(path).ok()).collect();
     let mut lines = loaded
         .iter()

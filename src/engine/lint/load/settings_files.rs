@@ -101,7 +101,7 @@ impl<'a> ClientsInCode<'a> {
         let part = &file.parts()[id.part];
         if let Some(declared) = part.declared() {
             return self.by_module.values().flatten().any(|(other, client)| {
-                other.role == row.role && declared.files.iter().all(|(file, _)| loads(client, file.name()))
+                other.role == row.role && declared.sources().all(|file| loads(client, file.name()))
             });
         }
         let path = files.path(part.source());

@@ -47,7 +47,7 @@ impl FindingSettings {
             settings,
             ..FileSettings::clone(&listing.applied)
         };
-        let mut paths = declared.files.iter().map(|(source, _)| Path::new(source.name()));
+        let mut paths = declared.sources().map(|source| Path::new(source.name()));
         let is_enforced = never_fails(&applied)
             && paths.any(|path| project.enforces_requirements_against(&applied.settings.fail_on.by, path));
         Self(vec![OwnerSettings { applied: Arc::new(applied), is_enforced }])

@@ -36,7 +36,7 @@ fn clients_by_file(files: &[LoadedFile]) -> HashMap<&str, ClientsOfFile> {
     for file in files.iter().filter(|file| file.is_declared && file.has_clients()) {
         for (part, is_affected) in file.parts().iter().zip(&file.affected) {
             let Some(client) = part.declared() else { continue };
-            for (layer, _) in &client.files {
+            for layer in client.sources() {
                 let ClientsOfFile { checked, skipped } = by_file.entry(layer.name()).or_default();
                 let names = if *is_affected && file.is_checked() { checked } else { skipped };
                 names.extend(client.instances());

@@ -179,7 +179,7 @@ impl DeployedClients {
 fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {
     let declared = files.iter().filter(|file| file.is_declared).map(|file| &file.document);
     let clients = declared.clone().flat_map(|file| file.parts()).filter_map(Document::declared);
-    let loaded: HashSet<_> = clients.flat_map(|client| &client.files).map(|(file, _)| file.name()).collect();
+    let loaded: HashSet<_> = clients.flat_map(|client| &client.files).map(|one| one.file.name()).collect();
     let unused = declared.filter(|file| !loaded.contains(file.source().name()));
     unused.map(|file| cache.path(file.source())).collect()
 }

@@ -214,8 +214,7 @@ impl<'a> TimeoutWriter<'a> {
     fn declared_obstacle(&self, owner: &Participant) -> Option<String> {
         let declared = owner.document.declared()?;
         let entry = owner.timeout_entry(self.release);
-        let mut later =
-            declared.files.iter().rev().take_while(|(_, is_own)| !is_own).map(|(file, _)| file.name());
+        let mut later = declared.files.iter().rev().take_while(|one| !one.is_own).map(|one| one.file.name());
         if let Some(name) = later.find(|name| entry.is_some_and(|entry| entry.source().name() == *name)) {
             return Some(format!("the shared file {name} is loaded later, and would override it"));
         }

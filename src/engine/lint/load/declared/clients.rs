@@ -23,8 +23,8 @@ use crate::{
     input::{
         assembly::{Assembly, Files},
         client::{
-            ClientLayer, DeclaredClient, LayerOrigin, LayerSetting, LayeredClient, flatten_alone,
-            split_own_name,
+            ClientLayer, DeclaredClient, DeclaredFile, LayerOrigin, LayerSetting, LayeredClient, VaryingKey,
+            flatten_alone, split_own_name,
         },
         document::{Document, Entry, Gap, Syntax},
         stack::{ClientFiles, PropertiesBlock, Stack},
@@ -50,7 +50,7 @@ impl ClientBuilder<'_> {
     pub(super) fn assemble(&self, client: &ClientFiles) -> Result<Assembly, Error> {
         let mut assembly = Assembly::default();
         let mut documents = Documents::new();
-        for (path, _) in client.stacks.iter().flat_map(|stack| &stack.files) {
+        for path in client.stacks.iter().flat_map(Stack::paths) {
             let unreadable = |error: Arc<_>| read_error(&named_input(path, &self.lookup.here), &error);
             documents.insert(path, self.files.document(path).map_err(unreadable)?);
         }
@@ -102,8 +102,8 @@ impl ClientBuilder<'_> {
             .map(|(role, _)| *role)
             .or(role)
             .filter(|_| self.block.prefixes.is_empty());
-        let layers = stack.files.iter().map(|(path, is_own)| {
-            let mut layer = ClientLayer::of(&documents[&**path]);
+        let layers = stack.files.iter().map(|DeclaredFile { file, is_own }| {
+            let mut layer = ClientLayer::of(&documents[&**file]);
             if !is_own {
                 read_for_role(&mut layer, role);
             }
@@ -117,7 +117,7 @@ impl ClientBuilder<'_> {
         if clients.is_empty() && gaps.is_empty() {
             return Ok(());
         }
-        assembly.claimed.extend(stack.files.iter().map(|(path, _)| Arc::clone(&documents[&**path])));
+        assembly.claimed.extend(stack.paths().map(|path| Arc::clone(&documents[path])));
         if declared.environments.is_empty() {
             return Ok(());
         }
@@ -129,7 +129,7 @@ impl ClientBuilder<'_> {
                 .for_each(LayerSetting::locate_in_own_file);
             link_overrides(&mut client.layers);
             client.site.take_if(|site| whole.locate(*site).1 != *site);
-            client.depends_on.extend(declared.files.iter().map(|(source, _)| source.clone()));
+            client.depends_on.extend(declared.sources().cloned());
             client.declared = Some(Arc::new(declared.clone()));
         }
         gaps.extend(self.unread_prefixes(&whole, &clients));
@@ -264,12 +264,13 @@ impl ClientBuilder<'_> {
             others.clone().map(|other| other.environments.len()).sum::<usize>() > environments.len();
         let mut varying_keys = BTreeSet::new();
         for other in others {
-            let position = other.files.iter().position(|(path, _)| *path == last);
-            for (index, (path, _)) in
+            let position = other.paths().position(|path| path == last);
+            for (index, DeclaredFile { file: path, .. }) in
                 other.files.iter().enumerate().filter(|(_, file)| !stack.files.contains(file))
             {
                 let keys = documents[&**path].entries().map(|entry| entry.key.to_owned());
-                varying_keys.extend(keys.map(|key| (key, Some(index) < position)));
+                varying_keys
+                    .extend(keys.map(|name| VaryingKey { name, is_loaded_earlier: Some(index) < position }));
             }
         }
         DeclaredClient {
@@ -285,7 +286,7 @@ impl ClientBuilder<'_> {
             files: stack
                 .files
                 .iter()
-                .map(|(path, is_own)| (documents[&**path].source().clone(), *is_own))
+                .map(|one| DeclaredFile { file: documents[&*one.file].source().clone(), is_own: one.is_own })
                 .collect(),
             shares_last_file,
             varying_keys,

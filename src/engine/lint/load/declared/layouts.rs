@@ -69,7 +69,7 @@ pub(crate) fn assemble_declared<'a>(
                 .retain(|stack| stack.own_files().any(|path| own.iter().all(|block| !block.matches(path))));
         }
         let stacks = clients.iter().flat_map(|client| &client.stacks);
-        let requested = stacks.filter(|stack| stack.files.iter().any(|(path, _)| paths.contains(&**path)));
+        let requested = stacks.filter(|stack| stack.paths().any(|path| paths.contains(path)));
         let near =
             requested.flat_map(Stack::own_files).filter_map(Path::parent).chain(directories.iter().copied());
         let near: BTreeSet<PathBuf> = near.map(Path::to_owned).collect();
