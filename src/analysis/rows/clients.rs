@@ -6,7 +6,7 @@ use foldhash::quality::FixedState;
 
 use super::{
     deciding_lines::{DecidingLines, id_entries},
-    listed_guarantee::ListedGuarantee,
+    listed_guarantee::{Answers, ListedGuarantee},
 };
 use crate::{
     analysis::rule::{
@@ -281,14 +281,13 @@ impl ListedClient {
         self.cell(guarantee)?.as_written().answer.holds
     }
 
-    /// Returns the proved and the written answer for a guarantee.
-    pub(crate) fn answers(&self, guarantee: DeliveryGuarantee) -> [Option<bool>; 2] {
-        [self.has_guarantee(guarantee), self.has_guarantee_as_written(guarantee)]
+    pub(crate) fn answers(&self, guarantee: DeliveryGuarantee) -> Answers {
+        Answers { proved: self.has_guarantee(guarantee), written: self.has_guarantee_as_written(guarantee) }
     }
 
     /// Words a known answer, as in `idempotent` or `not manual-commit as written`.
     pub(crate) fn describe_guarantee(&self, guarantee: DeliveryGuarantee) -> String {
-        let [proved, written] = self.answers(guarantee);
+        let Answers { proved, written } = self.answers(guarantee);
         let not = if written == Some(false) { "not " } else { "" };
         let scope = if proved.is_none() { " as written" } else { "" };
         format!("{not}{}{scope}", guarantee.name())

@@ -23,6 +23,21 @@ pub(crate) struct ListedGuarantee {
     visible: Option<Box<Self>>,
 }
 
+/// The two answers of a cell. `None` is unknown.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Answers {
+    pub(crate) proved: Option<bool>,
+    /// The answer if the sources outside the repository set nothing.
+    pub(crate) written: Option<bool>,
+}
+
+impl Answers {
+    /// Returns the written answer, if it is the only known one.
+    pub(crate) fn only_written(self) -> Option<bool> {
+        self.written.filter(|_| self.proved.is_none())
+    }
+}
+
 impl ListedGuarantee {
     /// Creates the cell of `client`. `written` is the same client without its outside sources, if it has any.
     pub(super) fn new(

@@ -218,7 +218,7 @@ impl Row {
 
     /// Whether a guarantee has a written answer but no proved one.
     pub(super) fn is_only_written(&self, guarantee: DeliveryGuarantee) -> bool {
-        matches!(self.client.answers(guarantee), [None, Some(_)])
+        self.client.answers(guarantee).only_written().is_some()
     }
 
     /// Names the outside sources, if the row has an answer that is only written.

@@ -6,7 +6,7 @@ use super::{
     changed_lines::ChangedLines,
     guarantee_changes::ChangedClient,
     loss_report::{LossReport, UNDO_LINE},
-    verdict::{CellChange, Verdict, is_worse},
+    verdict::{CellChange, Verdict},
 };
 use crate::{
     analysis::{
@@ -98,7 +98,7 @@ pub(super) fn report_changes<'a>(
         // A weak value also rules out what was unknown, such as transactions.
         if losses.iter().any(|loss| matches!(loss.verdict, Verdict::Lost(_) | Verdict::WeakValue(_))) {
             losses.retain(|loss| {
-                !matches!(loss.verdict, Verdict::Doubt) || loss.change.own_answers()[0] == Some(true)
+                !matches!(loss.verdict, Verdict::Doubt) || loss.change.own_answers().was_yes()
             });
         }
         // The finding of a weak line stands for the doubt that it casts on other guarantees.
@@ -139,7 +139,6 @@ impl<'a> Loss<'a> {
         let change = &self.change;
         let doubt = Consequence::Notice("guarantee-in-doubt");
         let includes = |edition| report.includes(&change.client.now.path, edition);
-        let proved = change.answers(|cell| cell);
         Some(match self.verdict {
             Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
             Verdict::InferredLineRemoved => doubt,
@@ -148,16 +147,11 @@ impl<'a> Loss<'a> {
             {
                 doubt
             }
-            _ if !includes(Edition::V2026_4) && proved[0] != Some(true) => doubt,
+            _ if !includes(Edition::V2026_4) && !change.proved_answers().was_yes() => doubt,
             Verdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
             Verdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,
             // No preset blocks on doubt that an override adds or hides.
-            Verdict::Doubt
-                if is_worse(change.own_answers())
-                    != is_worse(change.answers(ListedGuarantee::as_written)) =>
-            {
-                doubt
-            }
+            Verdict::Doubt if change.own_answers().is_worse() != change.written_answers().is_worse() => doubt,
             _ => Consequence::Blocks,
         })
     }
@@ -262,7 +256,7 @@ impl<'a> Loss<'a> {
     }
 
     fn accepting_file(&self, report: &LossReport<'_>) -> Option<FileId> {
-        report.file_accepting_losses(&self.change.client.now, &self.change.lines.bases[0])
+        report.file_accepting_losses(&self.change.client.now, self.change.lines.base())
     }
 
     fn cause(&self, consequence: Consequence, report: &LossReport<'_>) -> Cause<'a> {
@@ -322,7 +316,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     let cell = first.cell();
     let accepted = first.accepting_file(report).map(|file| (file, None));
     let Some((file, span)) = accepted.or_else(|| first.place(report)) else { return };
-    let is_written = first.is_certain() && now.answers(first.change.guarantee) == [None, Some(false)];
+    let is_written = first.is_certain() && now.answers(first.change.guarantee).only_written() == Some(false);
     let details = Details {
         variant: Some(if first.is_certain() { Variant::Lost } else { Variant::Unknown }),
         ..Details::new([

@@ -22,6 +22,11 @@ pub(super) struct ChangedLines<'a> {
 type Diffs = Rc<[Option<LineDiff>]>;
 
 impl ChangedLines<'_> {
+    /// Returns the files of the commit that the change is compared with. A merge has its other parent as a further base.
+    pub(super) fn base(&self) -> &OldFiles<'_> {
+        &self.bases[0]
+    }
+
     /// Whether no base has a current line.
     pub(super) fn is_new(&self, at: &FileSpan) -> bool {
         let diffs =

@@ -76,7 +76,8 @@ impl ChangedClient {
     pub(crate) fn changes(&self) -> impl Iterator<Item = (DeliveryGuarantee, Option<bool>, Option<bool>)> {
         self.guarantees.iter().filter_map(|&guarantee| {
             let [before, now] = [&self.before, &self.now].map(|row| row.answers(guarantee));
-            [1, 0].into_iter().find(|at| before[*at] != now[*at]).map(|at| (guarantee, before[at], now[at]))
+            let mut kinds = [(before.written, now.written), (before.proved, now.proved)].into_iter();
+            kinds.find(|(before, now)| before != now).map(|(before, now)| (guarantee, before, now))
         })
     }
 

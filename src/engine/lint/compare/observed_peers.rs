@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::{guarantee_changes::ChangedClient, verdict::is_worse};
+use super::{guarantee_changes::ChangedClient, verdict::AnswerChange};
 use crate::{
     analysis::rows::{ListedClient, ListedGuarantee},
     base::sort::group_by_key,
@@ -29,7 +29,7 @@ pub(super) fn defer_to_observed_peers(changed: &mut [ChangedClient], pairs: &[[&
             kept_by_peers.extend(guarantees.iter().filter(|guarantee| {
                 let mut answers =
                     peers.iter().map(|pair| pair.map(|row| row.has_guarantee_as_written(**guarantee)));
-                answers.all(|answers| answers[1].is_some() && !is_worse(answers))
+                answers.all(|[before, now]| now.is_some() && !AnswerChange { before, now }.is_worse())
             }));
         }
     }

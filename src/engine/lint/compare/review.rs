@@ -13,7 +13,7 @@ use super::{
     },
     guarantee_changes::ChangedClient,
     newly_failing::Uncovered,
-    verdict::is_worse,
+    verdict::AnswerChange,
 };
 use crate::{
     analysis::report::{GateNotice, NotChecked, Report, Review},
@@ -148,7 +148,7 @@ fn gap_key<'a>(gap: &'a NotChecked, renamed: &'a RenamedFiles) -> (&'a str, &'a 
 fn describe_improvements(client: &ChangedClient) -> Option<String> {
     let changes: Vec<String> = client
         .changes()
-        .filter(|(_, before, now)| !is_worse([*before, *now]))
+        .filter(|&(_, before, now)| !AnswerChange { before, now }.is_worse())
         .map(|(guarantee, before, now)| {
             format!("`{}` {} → {}", guarantee.name(), yes_no_unknown(before), yes_no_unknown(now))
         })

@@ -48,6 +48,28 @@ pub(super) struct CellChange<'a> {
     pub(super) lines: &'a ChangedLines<'a>,
 }
 
+/// One kind of answer, in the base revision and in the current one. `None` is unknown.
+#[derive(Clone, Copy)]
+pub(super) struct AnswerChange {
+    pub(super) before: Option<bool>,
+    pub(super) now: Option<bool>,
+}
+
+impl AnswerChange {
+    pub(super) fn was_yes(self) -> bool {
+        self.before == Some(true)
+    }
+
+    fn goes_from_yes_to(self, answer: Option<bool>) -> bool {
+        self.was_yes() && self.now == answer
+    }
+
+    /// Whether a yes became unknown or no, or an unknown answer became no.
+    pub(super) const fn is_worse(self) -> bool {
+        matches!((self.before, self.now), (Some(true), None | Some(false)) | (None, Some(false)))
+    }
+}
+
 impl<'a> CellChange<'a> {
     /// Returns the first verdict that applies.
     pub(super) fn verdict(&self, has_startup_error: bool) -> Verdict<'a> {
@@ -67,34 +89,45 @@ impl<'a> CellChange<'a> {
         if let Some(line) = self.added_weak_line() {
             return Verdict::WeakLine(line);
         }
-        if self.own_answers() == [Some(true), None]
-            && now.identity.rendered.as_ref().is_some_and(|own| own.has_failed)
-        {
+        let became_unknown = self.own_answers().goes_from_yes_to(None);
+        if became_unknown && now.identity.rendered.as_ref().is_some_and(|own| own.has_failed) {
             return Verdict::RenderFails;
         }
-        if self.own_answers() == [Some(true), None] && self.removed_line().is_some() {
+        if became_unknown && self.removed_line().is_some() {
             return Verdict::LineRemoved;
         }
         if self.old.is_none() || self.failed_before() {
             return Verdict::DidNotRun;
         }
-        let [proved, written] = [self.answers(|cell| cell), self.answers(ListedGuarantee::as_written)];
-        if is_worse(proved) && written[1] == Some(true) {
+        if self.proved_answers().is_worse() && self.written_answers().now == Some(true) {
             return Verdict::OutsideSource;
         }
-        if [proved, written, self.own_answers()].into_iter().any(is_worse) {
+        if [self.proved_answers(), self.written_answers(), self.own_answers()]
+            .into_iter()
+            .any(AnswerChange::is_worse)
+        {
             return Verdict::Doubt;
         }
         Verdict::NoLoss
     }
 
-    /// Returns the old and the current answer of one kind.
-    pub(super) fn answers(&self, kind: fn(&ListedGuarantee) -> &ListedGuarantee) -> [Option<bool>; 2] {
-        [self.old, self.now].map(|cell| kind(cell?).answer.holds)
+    pub(super) fn proved_answers(&self) -> AnswerChange {
+        self.answers(|cell| cell)
     }
 
-    pub(super) fn own_answers(&self) -> [Option<bool>; 2] {
+    /// Returns the answers if the sources outside the repository set nothing.
+    pub(super) fn written_answers(&self) -> AnswerChange {
+        self.answers(ListedGuarantee::as_written)
+    }
+
+    /// Returns the written answers without overrides. An override makes an answer unknown, and so could hide a loss.
+    pub(super) fn own_answers(&self) -> AnswerChange {
         self.answers(ListedGuarantee::without_overrides)
+    }
+
+    fn answers(&self, kind: fn(&ListedGuarantee) -> &ListedGuarantee) -> AnswerChange {
+        let answer = |cell: Option<&ListedGuarantee>| kind(cell?).answer.holds;
+        AnswerChange { before: answer(self.old), now: answer(self.now) }
     }
 
     /// Returns the file and the key of each old and current line that may decide the guarantee.
@@ -106,7 +139,7 @@ impl<'a> CellChange<'a> {
         keys.flat_map(move |key| {
             let settings =
                 sides.into_iter().flat_map(|lines| &lines.settings).filter(move |line| line.key == key);
-            let weak = sides[1].weak.iter().map(|line| &line.at);
+            let weak = now.lines.weak.iter().map(|line| &line.at);
             let files = settings.flat_map(SettingLine::places).chain(weak).map(|at| at.source.name());
             // A line of a renamed or split file is missing from the file that took its place.
             files.flat_map(move |name| [(name, key), (if name == old_path { &*now.path } else { name }, key)])
@@ -117,7 +150,7 @@ impl<'a> CellChange<'a> {
     pub(super) fn is_doubt_worth_showing(&self) -> bool {
         let now = &self.client.now;
         let mut deciding = self.guarantee.keys().iter().filter_map(|key| now.lines.setting(key.name()));
-        let is_overridden = self.answers(ListedGuarantee::as_written)[1] != self.own_answers()[1];
+        let is_overridden = self.written_answers().now != self.own_answers().now;
         self.removed_line().or_else(|| self.deleted_line()).is_some()
             || deciding.any(|line| !line.is_known && line.places().any(|at| self.lines.is_new(at)))
             || is_overridden
@@ -137,7 +170,7 @@ impl<'a> CellChange<'a> {
             && before.releases != now.releases
             && old.location.is_none()
             && cell.location.is_none();
-        (self.own_answers() == [Some(true), Some(false)] && !was_guess).then_some(cell)
+        (self.own_answers().goes_from_yes_to(Some(false)) && !was_guess).then_some(cell)
     }
 
     fn added_weak_value(&self) -> Option<&'a ListedGuarantee> {
@@ -151,7 +184,7 @@ impl<'a> CellChange<'a> {
         }
         let mut places = self.current_line(weak)?.places();
         // A client that had the guarantee cannot have had the value, however old its line is.
-        let is_added = self.own_answers()[0] == Some(true)
+        let is_added = self.own_answers().was_yes()
             || places.any(|at| {
                 self.lines.is_new(at) && !self.has_only_moved(at) || self.lines.has_left_development(at)
             });
@@ -171,12 +204,12 @@ impl<'a> CellChange<'a> {
 
     fn added_weak_line(&self) -> Option<&'a WeakLine> {
         let mut added = self.client.further_weak_lines(self.guarantee);
-        added.retain(|line| !self.lines.bases[0].splits.may_be_weaker(line.at.source.name()));
+        added.retain(|line| !self.lines.base().splits.may_be_weaker(line.at.source.name()));
         // An override's value may be on another line. An old override starts to count once the client reads its name.
         let counts = |line: &WeakLine| {
             self.lines.is_edited(&line.at.source)
                 || self.lines.has_left_development(&line.at)
-                || self.own_answers()[0] == Some(true)
+                || self.own_answers().was_yes()
         };
         let reached = || added.iter().find(|line| line.is_override && counts(line));
         added.iter().find(|line| self.lines.is_new(&line.at)).or_else(reached).copied()
@@ -200,8 +233,8 @@ impl<'a> CellChange<'a> {
     pub(super) fn deleted_line(&self) -> Option<&'a SettingLine> {
         let is_written = |line: &SettingLine| line.places().any(|at| self.lines.is_new(at));
         let current = self.now.and_then(|cell| self.current_line(cell.without_overrides()));
-        if !matches!(self.own_answers(), [Some(true), None | Some(false)]) || current.is_some_and(is_written)
-        {
+        let answers = self.own_answers();
+        if !answers.was_yes() || !answers.is_worse() || current.is_some_and(is_written) {
             return None;
         }
         let overriding = || self.client.before.lines.setting(current?.key);
@@ -219,8 +252,4 @@ impl<'a> CellChange<'a> {
             .filter(|line| line.key == cell.answer.key.java_or_self().name());
         all.min_by_key(|line| cell.location.as_ref().is_none_or(|(_, span, _)| *span != line.at.span))
     }
-}
-
-pub(super) fn is_worse(answers: [Option<bool>; 2]) -> bool {
-    matches!(answers, [Some(true), None | Some(false)] | [None, Some(false)])
 }
