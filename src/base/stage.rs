@@ -80,12 +80,20 @@ pub(crate) fn is_production(name: &str) -> bool {
     PRODUCTION.contains(&name)
 }
 
-/// Returns the words of a name or a path that are no stage, in lower case, and the number of those that are.
+/// A name or a path, apart from its stages.
 #[cfg(feature = "system")]
-pub(crate) fn without_stages(name: &str) -> (Vec<String>, usize) {
-    let (stages, others): (Vec<_>, Vec<_>) =
+pub(crate) struct WithoutStages {
+    /// The other words, in lower case.
+    pub(crate) words: Vec<String>,
+    /// The number of words that are a stage.
+    pub(crate) stages: usize,
+}
+
+#[cfg(feature = "system")]
+pub(crate) fn without_stages(name: &str) -> WithoutStages {
+    let (stages, words): (Vec<_>, Vec<_>) =
         words(name).partition(|word| is_early_word(word) || means_production(word).is_some());
-    (others, stages.len())
+    WithoutStages { words, stages: stages.len() }
 }
 
 /// Whether settings that move from `old` to `new` are no longer confined to a stage before production.

@@ -17,7 +17,7 @@ use crate::{
     model::resolve::{PairedBy, PairingKey, pair_clients, take_known_matches},
 };
 
-/// The indices of two rows, and how they were paired.
+/// The indices of an old and a current row, and how they were paired.
 type Pair = ([usize; 2], PairedBy);
 
 /// How the clients of an earlier revision correspond to those of a later one.
@@ -44,41 +44,56 @@ pub(super) fn pair_revisions<'a>(
 ) -> Pairing<'a> {
     let (splits, by_id) = Splits::between(before, now);
     let pair = |is_test: bool| {
-        let mut sides: [Vec<_>; 2] = [before, now]
-            .map(|rows| rows.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect());
-        remove_abandoned_files(&mut sides);
-        sides[1].retain(|row| !splits.has_shared_id(row));
-        let (old_rows, old_keys): (_, Vec<_>) =
-            splits.places(&sides).into_iter().map(|[old, place]| (old, key_in_place(old, place))).unzip();
-        sides[0] = old_rows;
-        let keys: Vec<_> = sides[1].iter().map(|row| pairing_key(row)).collect();
-        let mut pairs = pair_clients([&old_keys, &keys]);
-        pairs.retain(|&([old, new], by)| {
-            by != PairedBy::Surplus
-                && !is_other_section(sides[0][old], sides[1][new])
-                && (old_keys[old].service == keys[new].service
-                    || !share_only_a_name(sides[0][old], sides[1][new]))
-        });
-        pair_renamed_services(&sides, &mut pairs, renames);
-        pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
-        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.settings_hash);
-        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
-            Some((&row.path, row.call.is_none().then_some(&row.own_ids)))
-        });
-        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.group.as_ref());
-        pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
-            Some((row.unread_role, row.unread.as_ref()?))
-        });
-        pair_default_launches(&sides, &mut pairs);
-        pair_new_environments(&sides, &mut pairs);
-        pair_with_failed_renders(&sides, &mut pairs);
-        pair_with_unread(&sides, &mut pairs);
-        pairs.into_iter().map(move |([old, new], _)| {
-            let (old, new) = (sides[0][old], sides[1][new]);
-            [outside_development(as_deployed(old, new, &sides[0]), new, &sides[0]), new]
-        })
+        let rows = |all: &'a [ListedClient]| -> Vec<_> {
+            all.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect()
+        };
+        pair_rows(&rows(before), rows(now), &splits, renames)
     };
-    Pairing { pairs: pair(false).chain(pair(true)).chain(by_id).collect(), splits }
+    let pairs = [pair(false), pair(true), by_id].concat();
+    Pairing { pairs, splits }
+}
+
+/// Applies the rules of pairing, from the strongest evidence to the weakest. Their list is closed.
+fn pair_rows<'a>(
+    before: &[&'a ListedClient],
+    mut now: Vec<&'a ListedClient>,
+    splits: &Splits,
+    renames: &BTreeMap<String, String>,
+) -> Vec<[&'a ListedClient; 2]> {
+    remove_abandoned_files(before, &mut now);
+    // `Splits` has already paired these rows.
+    now.retain(|row| !splits.has_shared_id(row));
+    let places = splits.places(before, &now).into_iter();
+    let (before, old_keys): (Vec<_>, Vec<_>) =
+        places.map(|[old, place]| (old, key_in_place(old, place))).unzip();
+    let keys: Vec<_> = now.iter().map(|row| pairing_key(row)).collect();
+    let mut pairs = pair_clients([&old_keys, &keys]);
+    pairs.retain(|&([old, new], by)| {
+        by != PairedBy::Surplus
+            && !is_other_section(before[old], now[new])
+            && (old_keys[old].service == keys[new].service || !share_only_a_name(before[old], now[new]))
+    });
+    let sides = [before, now];
+    pair_renamed_services(&sides, &mut pairs, renames);
+    pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
+    pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.settings_hash);
+    pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
+        Some((&row.path, row.call.is_none().then_some(&row.own_ids)))
+    });
+    pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.group.as_ref());
+    pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
+        Some((row.unread_role, row.unread.as_ref()?))
+    });
+    pair_default_launches(&sides, &mut pairs);
+    pair_new_environments(&sides, &mut pairs);
+    pair_with_failed_renders(&sides, &mut pairs);
+    pair_with_unread(&sides, &mut pairs);
+    let [before, now] = &sides;
+    let rows_of = |([old, new], _): Pair| {
+        let deployed = as_deployed(before[old], now[new], before);
+        [outside_development(deployed, now[new], before), now[new]]
+    };
+    pairs.into_iter().map(rows_of).collect()
 }
 
 /// Returns the old row to compare `new` with, which is normally `old`.
@@ -121,7 +136,7 @@ fn outside_development<'a>(
 
 /// Removes the current rows of each file that an application no longer loads, so that they do not stand in for the
 /// client that still runs.
-fn remove_abandoned_files([before, now]: &mut [Vec<&ListedClient>; 2]) {
+fn remove_abandoned_files(before: &[&ListedClient], now: &mut Vec<&ListedClient>) {
     let is_lone = |row: &ListedClient| row.application.as_ref() == Some(&row.path);
     let was_lone: HashSet<_> = before.iter().filter(|row| is_lone(row)).map(|row| &row.path).collect();
     let running = now.iter().filter(|row| row.application.is_some() && !is_lone(row));
@@ -193,19 +208,24 @@ fn pair_across_services<'a, K: Eq + std::hash::Hash>(
     let mut moved =
         take_known_matches(&mut unpaired, |(first, _)| Some((first.role, &first.inner, mark(first)?)));
     moved.retain(|[(old, _), (new, _)]| old.identity.service != new.identity.service);
-    let taken: [HashSet<_>; 2] = [0, 1].map(|side| moved.iter().flat_map(|pair| pair[side].1).collect());
-    pairs.retain(|([old, new], _)| !taken[0].contains(old) && !taken[1].contains(new));
+    let old_rows: HashSet<_> = moved.iter().flat_map(|[(_, rows), _]| *rows).collect();
+    let new_rows: HashSet<_> = moved.iter().flat_map(|[_, (_, rows)]| *rows).collect();
+    pairs.retain(|([old, new], _)| !old_rows.contains(old) && !new_rows.contains(new));
     for [(_, before), (_, now)] in moved {
         pairs.extend(pair_as_one_service(sides, [before, now]).into_iter().map(|(rows, _)| (rows, by)));
     }
 }
 
-fn pair_as_one_service(sides: &[Vec<&ListedClient>; 2], rows: [&[usize]; 2]) -> Vec<Pair> {
-    let keys: [Vec<_>; 2] = [0, 1].map(|side| {
-        rows[side].iter().map(|row| PairingKey { service: "", ..pairing_key(sides[side][*row]) }).collect()
-    });
-    let found = pair_clients([&keys[0], &keys[1]]).into_iter().filter(|(_, by)| *by != PairedBy::Surplus);
-    found.map(|([old, new], by)| ([rows[0][old], rows[1][new]], by)).collect()
+/// Pairs some rows of each revision, as if their services had the same name.
+fn pair_as_one_service(
+    [before, now]: &[Vec<&ListedClient>; 2],
+    [old_rows, new_rows]: [&[usize]; 2],
+) -> Vec<Pair> {
+    let key = |row| PairingKey { service: "", ..pairing_key(row) };
+    let old_keys: Vec<_> = old_rows.iter().map(|old| key(before[*old])).collect();
+    let new_keys: Vec<_> = new_rows.iter().map(|new| key(now[*new])).collect();
+    let found = pair_clients([&old_keys, &new_keys]).into_iter().filter(|(_, by)| *by != PairedBy::Surplus);
+    found.map(|([old, new], by)| ([old_rows[old], new_rows[new]], by)).collect()
 }
 
 /// Returns the class of a listener, or the name of its file without the extension.
@@ -298,28 +318,29 @@ fn pair_renamed_services(
 }
 
 /// Pairs the rows in which a client runs without a selected profile, if the application now activates another one itself.
-fn pair_default_launches(sides: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
-    let [before, now] = sides.each_ref().map(|rows| -> HashMap<_, _> {
+fn pair_default_launches(sides @ [before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
+    let [old_launches, new_launches] = sides.each_ref().map(|rows| -> HashMap<_, _> {
         let launched = rows.iter().enumerate().filter(|(_, row)| row.is_default_launch && !row.is_deployment);
         launched.map(|(index, row)| ((row.id(), &row.application), index)).collect()
     });
     let known: HashSet<_> = pairs.iter().map(|(rows, _)| *rows).collect();
-    let launches =
-        before.iter().filter_map(|(id, old)| Some([*old, *now.get(id)?])).filter(|rows @ [old, new]| {
-            sides[0][*old].profiles != sides[1][*new].profiles && !known.contains(rows)
-        });
+    let launches = old_launches
+        .iter()
+        .filter_map(|(id, old)| Some([*old, *new_launches.get(id)?]))
+        .filter(|rows @ [old, new]| before[*old].profiles != now[*new].profiles && !known.contains(rows));
     pairs.extend(sorted_unique(launches).into_iter().map(|rows| (rows, PairedBy::Name)));
 }
 
 /// Pairs each client that vanished with a new unread client that may hide it.
 fn pair_with_unread([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
-    let paired: [HashSet<_>; 2] = [0, 1].map(|side| pairs.iter().map(|(pair, _)| pair[side]).collect());
+    let (paired_before, paired_now): (HashSet<_>, HashSet<_>) =
+        pairs.iter().map(|&([old, new], _)| (old, new)).unzip();
     let unread: Vec<_> = now
         .iter()
         .enumerate()
-        .filter(|(index, row)| row.role.is_none() && !paired[1].contains(index))
+        .filter(|(index, row)| row.role.is_none() && !paired_now.contains(index))
         .collect();
-    for (index, old) in before.iter().enumerate().filter(|(index, _)| !paired[0].contains(index)) {
+    for (index, old) in before.iter().enumerate().filter(|(index, _)| !paired_before.contains(index)) {
         let hiding =
             unread.iter().find(|(_, new)| match new.unread_role.filter(|role| role.client().is_some()) {
                 None => new.path == old.path,
@@ -356,7 +377,7 @@ fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Ve
         let Some(own) = row.identity.rendered.as_ref().filter(|own| !known.contains(&own.id)) else {
             continue;
         };
-        let paired = || pairs.iter().filter(|(rows, _)| rows[1] == new).map(|(rows, _)| rows[0]);
+        let paired = || pairs.iter().filter(|([_, own], _)| *own == new).map(|([old, _], _)| *old);
         let is_renamed = paired()
             .filter_map(environment)
             .any(|old| old.name == own.name || !own.alternatives.contains(&old.name));
@@ -378,7 +399,7 @@ fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Ve
             )
         });
         if let Some(old) = nearest.filter(|_| !is_renamed) {
-            pairs.retain(|(rows, _)| rows[1] != new);
+            pairs.retain(|([_, own], _)| *own != new);
             pairs.push(([old, new], PairedBy::Name));
         }
     }

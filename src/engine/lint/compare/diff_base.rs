@@ -153,7 +153,7 @@ fn weaker_since_all(
 ) -> BTreeSet<WeakerLine> {
     let each = bases.iter().zip(old_files).map(|((base, pairing), old)| {
         let files = changed_files(base, old, request);
-        let users = || LineUsers::new([&base.pass.clients, &now.clients], pairing);
+        let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
         let mut lines = weaker_lines(&files, users);
         lines.extend(lowered_replicas(&files));
         lines.extend(deleted_logins(&files, &base.pass, now, &pairing.pairs));

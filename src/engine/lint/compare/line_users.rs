@@ -32,15 +32,21 @@ pub(super) struct LineUsers<'a> {
     overrides: HashSet<(&'a str, usize)>,
     old_services: HashSet<&'a str>,
     old_files: HashSet<&'a str>,
-    /// The current clients of plain files: those that have an old row, and the others.
-    plain: (Vec<&'a ListedClient>, Vec<&'a ListedClient>),
+    /// The current clients of plain files that have an old row.
+    paired_plain: Vec<&'a ListedClient>,
+    /// The other current clients of plain files.
+    new_plain: Vec<&'a ListedClient>,
     /// Whether all clients of the services in a file or below a directory have a guarantee as written.
     holds_below: HashMap<(&'a Path, DeliveryGuarantee), bool>,
 }
 
 impl<'a> LineUsers<'a> {
-    pub(super) fn new(rows: [&'a [ListedClient]; 2], Pairing { pairs, splits }: &'a Pairing<'a>) -> Self {
-        let [before, now] = rows.map(|rows| -> Users<'a> {
+    pub(super) fn new(
+        old_rows: &'a [ListedClient],
+        rows: &'a [ListedClient],
+        Pairing { pairs, splits }: &'a Pairing<'a>,
+    ) -> Self {
+        let [before, now] = [old_rows, rows].map(|rows| -> Users<'a> {
             let lines = rows.iter().filter(|row| !row.is_redundant).flat_map(|row| {
                 let places = row.lines.settings.iter().flat_map(SettingLine::places);
                 places.map(move |at| ((at.source.name(), at.line()), row))
@@ -51,7 +57,7 @@ impl<'a> LineUsers<'a> {
             pairs.iter().flat_map(|&[old, new]| [(ptr::from_ref(old), new), (ptr::from_ref(new), old)]);
         let mut holds_below = HashMap::new();
         for guarantee in DeliveryGuarantee::ALL {
-            let concerned = || rows[1].iter().filter(|row| !row.is_redundant && row.may_need(guarantee));
+            let concerned = || rows.iter().filter(|row| !row.is_redundant && row.may_need(guarantee));
             let lacking: HashSet<_> =
                 concerned().filter(|row| !keeps(row, guarantee)).map(|row| &row.identity.service).collect();
             for row in concerned() {
@@ -61,26 +67,38 @@ impl<'a> LineUsers<'a> {
                 }
             }
         }
-        let unread = rows[0].iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
+        let unread = old_rows.iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
         let partners: HashMap<_, _> = group_by_key(partners).into_iter().collect();
-        let plain = rows[1].iter().filter(|row| row.is_of_plain_file() && !row.is_redundant);
-        let plain = plain.partition(|row| partners.contains_key(&ptr::from_ref(*row)));
+        let plain = rows.iter().filter(|row| row.is_of_plain_file() && !row.is_redundant);
+        let (paired_plain, new_plain) = plain.partition(|row| partners.contains_key(&ptr::from_ref(*row)));
         let overrides = pairs
             .iter()
             .flat_map(|[_, new]| &new.lines.weak)
             .map(|line| (line.at.source.name(), line.at.line()))
             .collect();
-        let old_services = rows[0].iter().map(|row| &*row.identity.service).collect();
+        let old_services = old_rows.iter().map(|row| &*row.identity.service).collect();
         let old_files =
-            rows[0].iter().map(|row| &*row.path).chain(before.keys().map(|(name, _)| *name)).collect();
-        Self { before, now, unread, partners, splits, overrides, old_services, old_files, plain, holds_below }
+            old_rows.iter().map(|row| &*row.path).chain(before.keys().map(|(name, _)| *name)).collect();
+        Self {
+            before,
+            now,
+            unread,
+            partners,
+            splits,
+            overrides,
+            old_services,
+            old_files,
+            paired_plain,
+            new_plain,
+            holds_below,
+        }
     }
 
     /// Returns the files whose new client lacks the guarantee of an old line, and may continue the client of that line.
     pub(super) fn weaker_new_files(&self, at: &FileSpan, guarantee: DeliveryGuarantee) -> Vec<&'a str> {
         let users = self.before.get(&(at.source.name(), at.line())).map_or(&[][..], Vec::as_slice);
         let may_be_merged = users.iter().any(|old| self.partners(old).is_empty());
-        let candidates = self.plain.0.iter().take_while(|_| may_be_merged).chain(&self.plain.1);
+        let candidates = self.paired_plain.iter().take_while(|_| may_be_merged).chain(&self.new_plain);
         let weaker = candidates.filter(|new| new.cell(guarantee).is_some() && !keeps(new, guarantee));
         let related = weaker.filter(|new| users.iter().any(|old| share_an_id(old, new) != Some(false)));
         related.map(|new| &*new.path).collect()

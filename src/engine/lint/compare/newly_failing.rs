@@ -29,7 +29,9 @@ enum Effect {
 
 /// The old findings that a baseline covered, and no longer covers.
 #[derive(Default)]
-pub(crate) struct Uncovered(HashSet<(FileId, FindingKey)>);
+pub(crate) struct Uncovered {
+    findings: HashSet<(FileId, FindingKey)>,
+}
 
 /// The baseline that must be written again to accept all findings that block a change.
 pub(crate) struct StaleBaseline {
@@ -50,6 +52,8 @@ struct OldEffects {
 
 impl Uncovered {
     /// Clears `is_old` for each finding that only the baseline of `base` covers, or that fails only the current run.
+    ///
+    /// `is_old` has a flag for each finding of `run`. A finding without it is reported, and so blocks the commit.
     pub(super) fn reopen(
         &mut self,
         baselines: &Baselines,
@@ -74,12 +78,13 @@ impl Uncovered {
             let finding = &run.report.findings[index];
             let help = match effects.of_predecessor(finding, matched) {
                 Some(Effect::InBaseline) => {
-                    self.0.insert((finding.file, FindingKey::of(finding)));
+                    self.findings.insert((finding.file, FindingKey::of(finding)));
                     "the baseline no longer covers this old finding; to accept it again, use --write-baseline"
                 }
                 Some(Effect::BelowThreshold) if run.is_failed_by(finding) => {
                     "this finding is old, but only now meets the `fail-on` threshold"
                 }
+                // The base failed on this finding too, or no run fails on it. Either way, this change is not to blame.
                 _ => continue,
             };
             is_old[index] = false;
@@ -96,7 +101,7 @@ impl Uncovered {
     ) -> Option<StaleBaseline> {
         let blocking: Vec<_> =
             run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-        if !blocking.iter().all(|finding| self.0.contains(&(finding.file, FindingKey::of(finding)))) {
+        if !blocking.iter().all(|finding| self.findings.contains(&(finding.file, FindingKey::of(finding)))) {
             return None;
         }
         let paths = baselines.paths_to_read(lookup, run);
@@ -117,10 +122,11 @@ impl OldEffects {
     /// `matches` has, for each current finding, the index of the same finding in the same place of `base`.
     fn of(baselines: &Baselines, base: &BasePass, matches: &[Option<usize>]) -> Self {
         let run = &base.pass.run;
-        let effect = |(finding, is_covered): (&Finding, bool)| match is_covered {
-            true => Effect::InBaseline,
-            false if run.is_failed_by(finding) => Effect::Failed,
-            false => Effect::BelowThreshold,
+        let effect = |(finding, is_covered): (&Finding, bool)| {
+            if is_covered {
+                return Effect::InBaseline;
+            }
+            if run.is_failed_by(finding) { Effect::Failed } else { Effect::BelowThreshold }
         };
         let is_covered = baselines.covered(&base.request.lookup, run);
         let each: Vec<_> = run.report.findings.iter().zip(is_covered).map(effect).collect();

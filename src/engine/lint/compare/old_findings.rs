@@ -36,6 +36,7 @@ pub(super) fn find_old(
         (&old.pass.run.report, &old.root, &old.renames),
         (&now.run.report, &old.root, renames),
     );
+    // Git can take a production file for the renamed file of an earlier stage. That file's findings must not carry over.
     let retired = old.pass.clients.iter().filter(|row| pairing.splits.is_retired(row));
     let retired: HashSet<_> = retired.map(ListedClient::original_path).collect();
     for matched in &mut matches {
@@ -138,6 +139,12 @@ enum Owner<'a> {
     Service(&'a str, &'a [String]),
 }
 
+/// An old row that a current client continues.
+struct Predecessor<'a> {
+    row: &'a ListedClient,
+    has_same_settings: bool,
+}
+
 /// An index for recognising the old findings that moved with their clients.
 #[derive(Default)]
 struct MovedFindings<'a> {
@@ -146,8 +153,8 @@ struct MovedFindings<'a> {
     /// For each mistake, the number of old findings that are no longer at their old location. At most that many
     /// findings can have moved, so any further finding is a copy.
     vacated: HashMap<&'a Mistake, usize>,
-    /// The old rows of each current client, and whether their settings are unchanged.
-    predecessors: HashMap<&'a ClientIdentity, Vec<(&'a ListedClient, bool)>>,
+    /// The old rows of each current client.
+    predecessors: HashMap<&'a ClientIdentity, Vec<Predecessor<'a>>>,
     /// The old mistakes of each client.
     mistakes: HashMap<&'a ClientIdentity, Vec<(&'a Mistake, Severity)>>,
     /// The clients of the copies of a split file. Each of them keeps the file's findings.
@@ -182,7 +189,7 @@ impl<'a> MovedFindings<'a> {
                 .predecessors
                 .entry(&new.identity)
                 .or_default()
-                .push((old, old.settings_hash == new.settings_hash));
+                .push(Predecessor { row: old, has_same_settings: old.settings_hash == new.settings_hash });
             if splits.is_copy(new)
                 && old.path == new.path
                 && old.stack.as_ref().is_some_and(|own| own.files.len() == 1)
@@ -212,7 +219,7 @@ impl<'a> MovedFindings<'a> {
     fn was_superseded(&self, finding: &Finding, Subject { mistake, clients }: &Subject) -> bool {
         clients.iter().all(|client| {
             let rows = self.predecessors.get(&**client).into_iter().flatten();
-            let mut old = rows.filter_map(|(row, _)| self.mistakes.get(&*row.identity)).flatten();
+            let mut old = rows.filter_map(|old| self.mistakes.get(&*old.row.identity)).flatten();
             old.any(|(other, severity)| mistake.yields_to(other) && *severity >= finding.severity)
         })
     }
@@ -240,10 +247,10 @@ impl<'a> MovedFindings<'a> {
             if let Some(rows) = self.predecessors.get(&**client) {
                 // An old row may lack the finding although its settings are unchanged. Such a row was outside the
                 // requirement's profiles.
-                return rows.iter().any(|(row, _)| row_had(row))
-                    && rows.iter().all(|(row, is_unchanged)| {
+                return rows.iter().any(|old| row_had(old.row))
+                    && rows.iter().all(|Predecessor { row, has_same_settings }| {
                         row_had(row)
-                            || *is_unchanged && !row.is_anticipated() && mistake.is_about_requirement()
+                            || *has_same_settings && !row.is_anticipated() && mistake.is_about_requirement()
                     });
             }
             let service = self.services.get(&*client.service).copied().unwrap_or(&client.service);

@@ -146,7 +146,7 @@ impl<'a> Group<'a> {
 
 /// Returns the words of an id without its stages. A placeholder has none, because unrelated clients can share it.
 fn id_words(id: &str) -> Option<Vec<String>> {
-    (!id.is_empty() && !id.contains(['$', '{'])).then(|| without_stages(id).0)
+    (!id.is_empty() && !id.contains(['$', '{'])).then(|| without_stages(id).words)
 }
 
 pub(super) fn literal_group(row: &ListedClient) -> Option<Vec<String>> {
@@ -173,7 +173,7 @@ fn members<'a>(rows: &[&'a ListedClient]) -> Vec<Member<'a>> {
     let has_production = rows.iter().any(|row| !row.runs_only_before_production());
     let each = rows.iter().zip(paths.clone()).map(|(row, path)| Member {
         row,
-        suffix: without_stages(path).0.into_iter().rev().collect(),
+        suffix: without_stages(path).words.into_iter().rev().collect(),
         words: sorted_unique(words(path)),
         own_words: sorted_unique(words(&path[shared..]).filter(|word| !common.contains(word))),
         group: literal_group(row),

@@ -17,7 +17,7 @@ use crate::{
     base::source::Source,
     base::{
         sort::group_by_key,
-        stage::{Stage, is_stage, without_stages},
+        stage::{Stage, WithoutStages, is_stage, without_stages},
     },
     engine::lint::pass::subjects::Subjects,
     input::layout::is_source_code,
@@ -63,12 +63,14 @@ impl Splits {
     /// Returns the successions, and the pairs of rows that share an id.
     pub(super) fn between<'a>(before: &'a [ListedClient], now: &'a [ListedClient]) -> (Self, RowPairs<'a>) {
         let paths: HashMap<_, _> = now.iter().map(|row| (&*row.path, row)).collect();
-        let loaded: [HashSet<_>; 2] = [before, now].map(|rows| rows.iter().flat_map(own_files).collect());
-        let is_only_in = |side: usize, row| {
-            stands_for_file(row) && own_files(row).all(|path| !loaded[1 - side].contains(path))
+        let old_files: HashSet<_> = before.iter().flat_map(own_files).collect();
+        let current_files: HashSet<_> = now.iter().flat_map(own_files).collect();
+        let is_missing_from = |files: &HashSet<&str>, row| {
+            stands_for_file(row) && own_files(row).all(|path| !files.contains(path))
         };
-        let deleted = before.iter().filter(|row| is_only_in(0, *row) && !row.is_anticipated());
-        let added = now.iter().filter(|row| is_only_in(1, *row));
+        let deleted =
+            before.iter().filter(|row| is_missing_from(&current_files, *row) && !row.is_anticipated());
+        let added = now.iter().filter(|row| is_missing_from(&old_files, *row));
         let (mut ids, pairs) =
             SharedIds::between(&deleted.clone().collect::<Vec<_>>(), &added.clone().collect::<Vec<_>>());
         // A file that has its successors must not find others through an anticipated environment.
@@ -87,7 +89,7 @@ impl Splits {
         let links = found.iter().filter_map(|&(row, origin)| Some((row, origin?)));
         let links = links.map(|(row, (old, reason))| (ptr::from_ref(old), ([old, row], reason)));
         for (_, copies) in group_by_key(links) {
-            let old = copies[0].0[0];
+            let ([old, _], _) = copies[0];
             // Git may see a further successor, whose path names no stage.
             let moved = paths
                 .get(&*old.path)
@@ -167,7 +169,8 @@ impl Splits {
     /// each copy, as if the file had been renamed to all of them.
     pub(super) fn places<'a>(
         &self,
-        [before, now]: &[Vec<&'a ListedClient>; 2],
+        before: &[&'a ListedClient],
+        now: &[&'a ListedClient],
     ) -> Vec<[&'a ListedClient; 2]> {
         let mut seen = HashSet::new();
         let copies = now.iter().filter(|row| self.is_copy(row) && seen.insert(&row.path));
@@ -204,13 +207,13 @@ struct Originals<'a> {
 impl<'a> Originals<'a> {
     fn add(&mut self, row: &'a ListedClient) {
         let original = row.original_path();
-        let (current, stages) = path_words(&row.path);
-        self.by_path.entry(path_words(original).0).or_default().insert(0, row);
+        let WithoutStages { words: current, stages } = path_words(&row.path);
+        self.by_path.entry(path_words(original).words).or_default().insert(0, row);
         // Git takes one copy for the renamed file. If that one names no stage, the file only moved.
         if row.former_path.is_none() || stages > 0 {
             self.by_path.entry(current).or_default().push(row);
             let (directory, name) = split_path(original);
-            for hint in path_words(name).0.into_iter().take(1).chain([directory.into()]) {
+            for hint in path_words(name).words.into_iter().take(1).chain([directory.into()]) {
                 self.by_hint.entry(hint).or_default().push(row);
             }
         }
@@ -218,12 +221,12 @@ impl<'a> Originals<'a> {
 
     /// Returns the row of the file that a new file is a copy of. The new path must name a further stage.
     fn of_copy(&self, copy: &ListedClient) -> Option<Origin<'a>> {
-        let (words, stages @ 1..) = path_words(&copy.path) else { return None };
+        let WithoutStages { words, stages: stages @ 1.. } = path_words(&copy.path) else { return None };
         let is_candidate =
-            |old: &&&ListedClient| old.role == copy.role && path_words(old.original_path()).1 < stages;
+            |old: &&&ListedClient| old.role == copy.role && path_words(old.original_path()).stages < stages;
         // Git also takes a similar file of another service for a renamed one.
         let is_own = |old: &&&ListedClient| {
-            path_words(old.original_path()).0 == words || share_an_id(old, copy) != Some(false)
+            path_words(old.original_path()).words == words || share_an_id(old, copy) != Some(false)
         };
         if let Some(old) = self.by_path.get(&words).into_iter().flatten().filter(is_own).find(is_candidate) {
             return Some((old, Reason::PathWithStage));
@@ -236,7 +239,7 @@ impl<'a> Originals<'a> {
         let related =
             hints.filter_map(|hint| self.by_hint.get(hint)).flatten().filter(|old| may_be_same(old, copy));
         let shared_words = |old: &&&ListedClient| {
-            path_words(old.original_path()).0.iter().filter(|word| words.contains(word)).count()
+            path_words(old.original_path()).words.iter().filter(|word| words.contains(word)).count()
         };
         related.filter(is_candidate).max_by_key(shared_words).map(|old| (*old, Reason::NameWithStage))
     }
@@ -246,13 +249,13 @@ impl<'a> Originals<'a> {
 /// unusual names, such as `live/producer.properties` beside `dev/producer.properties`. If a file already has a copy for
 /// production, another name more likely stands for a new service or an example.
 fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
-    let copies = added.iter().filter_map(|(row, old)| Some((*row, (*old)?.0)));
+    let copies = added.iter().filter_map(|(row, origin)| origin.map(|(old, _)| (*row, old)));
     let in_production =
         copies.clone().filter(|(copy, _)| !Stage::preferring_production(&copy.path).is_early());
     let in_production: HashSet<_> = in_production.map(|(_, old)| old.original_path()).collect();
     let mut by_layout = HashMap::new();
     for (copy, old) in copies.filter(|(_, old)| !in_production.contains(old.original_path())) {
-        let stages = around_words(&copy.path).filter(|(word, _)| without_stages(word).1 > 0);
+        let stages = around_words(&copy.path).filter(|(word, _)| without_stages(word).stages > 0);
         by_layout.extend(stages.map(|(_, rest)| ((rest, copy.role), old)));
     }
     for (row, original) in added.iter_mut().filter(|(_, old)| old.is_none()) {
@@ -277,7 +280,7 @@ fn around_words(path: &str) -> impl Iterator<Item = (&str, [&str; 2])> {
 pub(super) fn share_only_a_name(old: &ListedClient, new: &ListedClient) -> bool {
     is_defined_by_file(old)
         && is_defined_by_file(new)
-        && path_words(old.original_path()).0 != path_words(&new.path).0
+        && path_words(old.original_path()).words != path_words(&new.path).words
         && !may_be_same(old, new)
 }
 
@@ -292,7 +295,8 @@ pub(super) fn is_other_section(old: &ListedClient, new: &ListedClient) -> bool {
 
 /// Whether two rows share an id, apart from its stage. `None` if one of them has no id.
 pub(super) fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
-    let is_shared = |id: &String| new.own_ids.iter().any(|own| without_stages(own).0 == without_stages(id).0);
+    let is_shared =
+        |id: &String| new.own_ids.iter().any(|own| without_stages(own).words == without_stages(id).words);
     (!old.own_ids.is_empty() && !new.own_ids.is_empty()).then(|| {
         old.own_ids.iter().any(is_shared)
             && groups_agree(literal_group(old).as_ref(), literal_group(new).as_ref())
@@ -331,8 +335,8 @@ fn own_files(row: &ListedClient) -> impl Iterator<Item = &str> {
     row.stack.iter().flat_map(|stack| stack.own_files()).map(Source::name).chain([row.original_path()])
 }
 
-/// Returns the words of a path without its extension and its stages, and the number of those stages.
-fn path_words(path: &str) -> (Vec<String>, usize) {
+/// Returns the words of a path without its extension and its stages.
+fn path_words(path: &str) -> WithoutStages {
     // The end of `.env.production` is no extension.
     let extension = Path::new(path).extension().and_then(OsStr::to_str).filter(|end| !is_stage(end));
     without_stages(&path[..path.len() - extension.map_or(0, str::len)])
