@@ -60,46 +60,39 @@ pub(crate) fn apply(
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
     remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
-    let mut is_old = find_old(&old, pass, &BTreeMap::new(), &pairing);
-    let mut uncovered = Uncovered::default();
-    uncovered.reopen(baselines, &old, &request.lookup, &mut pass.run, &mut is_old);
-    suppress_old_findings(&old, &is_old, &mut pass.run, notices);
+    let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
+    old_findings.suppress(&old, find_old(&old, pass, &BTreeMap::new(), &pairing), &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
     let uncompared = UncomparedRenders::find(&history, &old, pass);
     let binding = pairing.binding_pairs();
     let mut changed = compare(&binding, &[], &[]);
-    let mut other_parent = None;
-    let theirs;
-    let mut bases = vec![(&old, &pairing)];
+    let mut bases = vec![Base { pass: &old, pairing: &pairing }];
     // A merge commit does not introduce the changes that its other parent made since the merge base.
-    if let Some(parent) = (revision == "HEAD").then(|| history.git.merge_head()).flatten() {
-        let merged = other_parent.insert(history.check(&parent, &pass.run, notices)?);
-        // Unrelated histories have no merge base.
-        let fork = history
-            .git
-            .base(&parent)
-            .ok()
-            .map(|fork| history.check(&fork, &pass.run, notices))
-            .transpose()?;
+    let mut merged =
+        if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
+    let theirs;
+    if let Some(OtherParent { parent, fork }) = &mut merged {
         let mut inherited = Vec::new();
-        if let Some(fork) = &fork {
-            let since_fork = pair_revisions(&fork.pass.clients, &merged.pass.clients, &fork.renames);
-            let is_inherited = find_old(fork, &merged.pass, &merged.renames, &since_fork);
-            Baseline::suppress(&mut merged.pass.run.report, &is_inherited);
+        if let Some(fork) = &*fork {
+            let since_fork = pair_revisions(&fork.pass.clients, &parent.pass.clients, &fork.renames);
+            let is_inherited = find_old(fork, &parent.pass, &parent.renames, &since_fork);
+            Baseline::suppress(&mut parent.pass.run.report, &is_inherited);
             inherited = since_fork.pairs;
         }
-        theirs = pair_revisions(&merged.pass.clients, &pass.clients, &merged.renames);
-        let mut is_theirs = find_old(merged, pass, &BTreeMap::new(), &theirs);
-        uncovered.reopen(baselines, merged, &request.lookup, &mut pass.run, &mut is_theirs);
-        suppress_old_findings(merged, &is_theirs, &mut pass.run, notices);
+        theirs = pair_revisions(&parent.pass.clients, &pass.clients, &parent.renames);
+        old_findings.suppress(
+            parent,
+            find_old(parent, pass, &BTreeMap::new(), &theirs),
+            &mut pass.run,
+            notices,
+        );
         changed = compare(&binding, &theirs.pairs, &inherited);
-        removed.retain(|client| {
-            merged.pass.clients.iter().any(|row| row.id() == client.before.id())
-                || fork
-                    .as_ref()
-                    .is_none_or(|fork| fork.pass.clients.iter().all(|row| row.id() != client.before.id()))
-        });
-        bases.push((merged, &theirs));
+        let has = |base: &BasePass, client: &ChangedClient| {
+            base.pass.clients.iter().any(|row| row.id() == client.before.id())
+        };
+        // An application that the other parent removed is not this commit's loss.
+        removed.retain(|client| has(parent, client) || fork.as_ref().is_none_or(|fork| !has(fork, client)));
+        bases.push(Base { pass: parent, pairing: &theirs });
     }
     name_new_environments(pairs, &pass.subjects, &mut pass.run.report.findings);
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
@@ -110,7 +103,7 @@ pub(crate) fn apply(
     let weak_values = std::mem::take(&mut pass.weak_values);
     let files: Vec<_> = bases
         .iter()
-        .map(|(base, own)| OldFiles::new(base, own.splits.clone(), history.git.top().into()))
+        .map(|base| OldFiles::new(base.pass, base.pairing.splits.clone(), history.git.top().into()))
         .collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
     let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
@@ -124,7 +117,7 @@ pub(crate) fn apply(
     let resets: BTreeSet<_> = binding.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
     uncompared.report(request, pass, notices);
     let mut report = LossReport::new(pass);
-    let gained = LazyCell::new(|| gained_settings(&changed_files(&old, &files[0], request)));
+    let gained = LazyCell::new(|| gained_settings(&changed_files(&old, lines.base(), request)));
     report_changes(
         changed.iter().chain(&removed).chain(&first),
         &lines,
@@ -139,19 +132,62 @@ pub(crate) fn apply(
     for reset in resets {
         reset.report(&mut report);
     }
+    // These come last, because a weaker line gets a notice only if nothing else has reported it.
     report.add_weaker_lines(weaker);
-    let notices = report.finish(&files[0]);
-    Ok(Comparison { changed, notices, uncovered, bases: other_parent.into_iter().chain([old]).collect() })
+    let notices = report.finish(lines.base());
+    let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
+    Ok(Comparison { changed, notices, uncovered: old_findings.uncovered, bases })
+}
+
+/// A commit that the change is compared with, and how its clients correspond to the current ones.
+struct Base<'base, 'rows> {
+    pass: &'base BasePass,
+    pairing: &'rows Pairing<'rows>,
+}
+
+/// The commit that is being merged into `HEAD`.
+struct OtherParent {
+    parent: BasePass,
+    /// Its merge base with `HEAD`. Unrelated histories have none.
+    fork: Option<BasePass>,
+}
+
+impl OtherParent {
+    /// Checks the other parent and the merge base. Returns `None` if no merge is in progress.
+    fn check(history: &History<'_>, run: &Run, notices: &mut dyn Notices) -> Result<Option<Self>, Error> {
+        let Some(commit) = history.git.merge_head() else { return Ok(None) };
+        let parent = history.check(&commit, run, notices)?;
+        let fork =
+            history.git.base(&commit).ok().map(|fork| history.check(&fork, run, notices)).transpose()?;
+        Ok(Some(Self { parent, fork }))
+    }
+}
+
+/// Suppresses the findings that the bases already had.
+struct OldFindings<'a> {
+    baselines: &'a Baselines,
+    request: &'a FileRequest,
+    uncovered: Uncovered,
+}
+
+impl OldFindings<'_> {
+    /// Suppresses each finding of `run` that `is_old` marks, unless it would now make a plain run fail.
+    fn suppress(&mut self, base: &BasePass, mut is_old: Vec<bool>, run: &mut Run, notices: &mut dyn Notices) {
+        self.uncovered.reopen(self.baselines, base, &self.request.lookup, run, &mut is_old);
+        Baseline::suppress(&mut run.report, &is_old);
+        let known = is_old.iter().filter(|is_old| **is_old).count();
+        note_comparison(&base.commit, base.uses_current_config, known, notices);
+    }
 }
 
 /// Returns the lines that are weaker than in each of `bases`. `old_files` has the files of each base.
 fn weaker_since_all(
-    bases: &[(&BasePass, &Pairing<'_>)],
+    bases: &[Base<'_, '_>],
     old_files: &[OldFiles<'_>],
     request: &FileRequest,
     now: &Pass,
 ) -> BTreeSet<WeakerLine> {
-    let each = bases.iter().zip(old_files).map(|((base, pairing), old)| {
+    let each = bases.iter().zip(old_files).map(|(Base { pass: base, pairing }, old)| {
         let files = changed_files(base, old, request);
         let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
         let mut lines = weaker_lines(&files, users);
@@ -211,12 +247,6 @@ fn accept_unchanged(commit: &str, pass: &mut Pass, notices: &mut dyn Notices) {
     note_comparison(commit, false, report.findings.len(), notices);
     let all = vec![true; report.findings.len()];
     Baseline::suppress(report, &all);
-}
-
-fn suppress_old_findings(old: &BasePass, is_old: &[bool], run: &mut Run, notices: &mut dyn Notices) {
-    Baseline::suppress(&mut run.report, is_old);
-    let known = is_old.iter().filter(|is_old| **is_old).count();
-    note_comparison(&old.commit, old.uses_current_config, known, notices);
 }
 
 fn note_comparison(commit: &str, uses_current_config: bool, known: usize, notices: &mut dyn Notices) {

@@ -1,4 +1,38 @@
 //! Step 8: compares a pass with an earlier revision or a baseline, so that only what is new fails.
+//!
+//! The hook keeps one law: if the base passes a plain run and the hook passes, a plain run passes afterwards. Beyond that,
+//! it blocks only if it can show that this change is the cause. `docs/reference/hook.md` has the rules.
+//!
+//! # One commit
+//!
+//! Take a commit that moves `producer.properties` to `orders/` and deletes its `acks=all`, with client 2.8.2. The current
+//! pass has no finding, because a default is no mistake. `diff_base::apply` then takes these steps.
+//!
+//! 1. `base_pass` repeats the pass on the base commit. Each pass lists its clients as *rows*, and a row has a *cell* with
+//!    the answer for each guarantee. Here, `acks-all` is yes in the old row, and no in the current one.
+//! 2. `client_pairs` pairs each old row with the current rows that take its place. `split_files` and `shared_ids` follow
+//!    the files that were moved, split or merged, so the producer keeps its history.
+//! 3. `old_findings` marks the findings that a client already had, and those are suppressed. `newly_failing` takes that
+//!    back for a finding that would now fail a plain run, such as one that moved away from its baseline entry. Any
+//!    finding that remains blocks as it does in a plain run.
+//! 4. `guarantee_changes` keeps the pairs whose cells or weak lines differ.
+//! 5. `verdict` decides for each cell what happened, with `changed_lines` to tell which lines are new or gone. Yes to no
+//!    is `Verdict::Lost`. An answer that only became unknown is `Verdict::Doubt`, unless a line is to blame.
+//! 6. `blame` turns a verdict into a finding or a notice, as the preset says. It makes one finding for each cause, at the
+//!    line that changed. Here, that is `guarantee-lost`, which quotes the deleted line.
+//! 7. `loss_report` applies the comments that this commit adds, and moves the remaining losses into the report. The
+//!    commit is blocked if one of them meets `fail-on`. A notice never blocks.
+//!
+//! # Changes without a pair of rows
+//!
+//! A weak value can also be in a line that no reader applies, such as a variable of an unlinked container. `added_values`
+//! blocks such a line, unless `first_clients` finds that its owner had no client that could lose anything. Last,
+//! `weaker_lines` gives a notice for each weaker line that nothing has reported, unless `line_users` shows it to be harmless.
+//!
+//! `window_changes` blocks a saved window that can no longer be checked. `offset_reset`, `replica_changes` and
+//! `deleted_logins` only add notices.
+//!
+//! In a merge, the other parent is a second base, and a change counts only if it is new to both.
 
 mod added_values;
 mod base_pass;
