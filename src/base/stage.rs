@@ -51,6 +51,11 @@ impl Stage {
     }
 }
 
+/// Whether settings are known to run only in stages before production. A name that also says production is no such stage.
+pub(crate) fn are_before_production(environments: &[String]) -> bool {
+    !environments.is_empty() && environments.iter().all(|name| Stage::preferring_production(name).is_early())
+}
+
 /// Splits a name or a path into words in lower case.
 pub(crate) fn words(name: &str) -> impl Iterator<Item = String> {
     name.split(|next: char| !next.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)
@@ -123,7 +128,17 @@ pub(crate) fn means_production(name: &str) -> Option<bool> {
 
 #[cfg(test)]
 mod tests {
-    use super::means_production;
+    use super::{are_before_production, means_production};
+
+    #[test]
+    fn only_named_early_stages_are_before_production() {
+        for (names, expected) in
+            [("dev qa1", true), ("non-prod", true), ("", false), ("prod-test", false), ("dev default", false)]
+        {
+            let environments: Vec<_> = names.split_whitespace().map(String::from).collect();
+            assert_eq!(are_before_production(&environments), expected, "{names}");
+        }
+    }
 
     #[test]
     fn a_negated_name_is_not_production() {

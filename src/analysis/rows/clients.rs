@@ -13,7 +13,7 @@ use crate::{
         declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput, options::Options, policy,
         target::CheckTarget,
     },
-    base::stage::Stage,
+    base::stage::are_before_production,
     base::{
         sort::sorted_unique,
         source::Span,
@@ -212,7 +212,7 @@ impl ListedClient {
 
     /// Whether each of the row's environments is a stage before production.
     pub(crate) fn runs_only_before_production(&self) -> bool {
-        self.environments.iter().all(|name| Stage::preferring_production(name).is_early())
+        are_before_production(&self.environments)
     }
 
     /// Whether no code, framework or container is known to build the client.

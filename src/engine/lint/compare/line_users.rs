@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::rows::{ListedClient, deciding_lines::SettingLine},
-    base::{sort::group_by_key, stage::Stage},
+    base::sort::group_by_key,
     input::client::{EvidenceLevel, FileSpan},
     kafka::DeliveryGuarantee,
 };
@@ -108,7 +108,7 @@ impl<'a> LineUsers<'a> {
     pub(super) fn excuse_addition(&self, at: &FileSpan, setting: &str, guarantee: DeliveryGuarantee) -> bool {
         let is_excused = |row: &&ListedClient| {
             let partners = self.partners(row);
-            if is_early(row) || partners.iter().any(|old| old.never_starts()) {
+            if row.runs_only_before_production() || partners.iter().any(|old| old.never_starts()) {
                 return true;
             }
             // Without `acks-all`, this still lowers `acks` from the leader's acknowledgement.
@@ -116,7 +116,8 @@ impl<'a> LineUsers<'a> {
                 return false;
             }
             // What a client lacked in another file or before production, such as in `dev`, may be new where it runs now.
-            if partners.iter().any(|old| is_early(old) || old.original_path() != row.path) {
+            if partners.iter().any(|old| old.runs_only_before_production() || old.original_path() != row.path)
+            {
                 return false;
             }
             let lacked =
@@ -200,9 +201,5 @@ fn decides(setting: &str, guarantee: DeliveryGuarantee) -> bool {
 }
 
 fn keeps(row: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
-    is_early(row) || row.has_guarantee_as_written(guarantee) == Some(true)
-}
-
-fn is_early(row: &ListedClient) -> bool {
-    !row.environments.is_empty() && row.environments.iter().all(|name| Stage::of_any_word(name).is_early())
+    row.runs_only_before_production() || row.has_guarantee_as_written(guarantee) == Some(true)
 }
