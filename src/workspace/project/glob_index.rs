@@ -54,9 +54,9 @@ impl GlobIndex {
 }
 
 /// Returns substrings that occur in every path that a pattern matches. Character classes, alternatives and
-/// escapes are skipped.
+/// escapes are skipped. `Globs` has already replaced a leading `./`.
 fn required_literals(pattern: &str) -> impl Iterator<Item = &str> {
-    let pattern = pattern.trim_end().trim_start_matches("./");
+    let pattern = pattern.trim_end();
     let (head, rest) = pattern.split_once(['[', '{', '\\']).unwrap_or((pattern, ""));
     let tail = rest.rsplit_once([']', '}']).map_or("", |(_, tail)| tail);
     let parts = [head, tail].into_iter().filter(|part| !part.contains(['[', '{', '\\']));

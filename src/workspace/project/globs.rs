@@ -28,11 +28,7 @@ impl Globs {
         let mut builder = GitignoreBuilder::new(directory);
         let mut patterns = patterns.to_vec();
         for pattern in &mut patterns {
-            // In `.gitignore` syntax, `./a` matches nothing and `/a` is relative to the file.
-            let start = usize::from(pattern.value.starts_with('!'));
-            if pattern.value[start..].starts_with("./") {
-                pattern.value.remove(start);
-            }
+            pattern.value = anchor_leading_dot(&pattern.value);
             builder.add_line(None, &pattern.value).map_err(|error| invalid_glob(pattern, &error))?;
         }
         let matcher = builder
@@ -52,5 +48,14 @@ impl Globs {
         let found = self.matcher.matched_path_or_any_parents(relative, false);
         let glob = if found.is_ignore() { found.inner() } else { None }?;
         self.patterns.iter().rev().find(|pattern| pattern.value == glob.original())
+    }
+}
+
+/// Rewrites `./a` as `/a`. In `.gitignore` syntax, the first matches nothing and the second is relative to the directory.
+pub(crate) fn anchor_leading_dot(pattern: &str) -> String {
+    let negation = if pattern.starts_with('!') { "!" } else { "" };
+    match pattern[negation.len()..].strip_prefix("./") {
+        Some(rest) => format!("{negation}/{rest}"),
+        None => pattern.to_owned(),
     }
 }

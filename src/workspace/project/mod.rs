@@ -31,6 +31,7 @@ pub(crate) use declarations::{Declaration, DeclarationKind};
 pub use discover::{Layer, Project, Projects};
 pub use error::ProjectError;
 pub(crate) use gate::{config_schema, parse_guarantee};
+pub(crate) use globs::anchor_leading_dot;
 pub use pipeline::Pipeline;
 pub use selection::Selection;
 pub use settings::{SettingSource, Settings, Sourced};

@@ -147,3 +147,14 @@ fn an_unreadable_directory_fails_the_run_unless_it_is_excluded() {
     project.write("ackward.toml", b"exclude = [\"pgdata/\"]\n");
     assert_eq!(check(&project, &[]).status, 0);
 }
+
+#[test]
+fn a_negated_exclusion_may_start_with_a_dot_in_the_flag_and_in_the_configuration() {
+    let weak = "bootstrap.servers=a:9092,b:9092\nacks=1\n";
+    let project = Project::repository(&[("a-producer.properties", weak), ("b-producer.properties", weak)]);
+    let by_flag = project.run_line("--exclude *.properties --exclude !./a-producer.properties").out;
+    project.write("ackward.toml", "exclude = ['*.properties', '!./a-producer.properties']");
+    for out in [by_flag, project.run_line("check").out] {
+        assert!(out.contains("a-producer.properties") && !out.contains("b-producer.properties"), "{out}");
+    }
+}

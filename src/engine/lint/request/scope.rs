@@ -12,7 +12,7 @@ use crate::{
     base::source::Source,
     engine::lint::{Error, Notices},
     kafka::Role,
-    workspace::project::{FailOn, Settings, Sourced, nearest, settings::RuleToggle},
+    workspace::project::{FailOn, Settings, Sourced, anchor_leading_dot, nearest, settings::RuleToggle},
 };
 
 /// The files that a command reads, and the source of their settings.
@@ -70,12 +70,7 @@ impl Scope {
         let invalid = |error| Error::Read { path: "--exclude".into(), error: io::Error::other(error) };
         let mut builder = GitignoreBuilder::new(&self.here);
         for pattern in self.paths.iter().filter_map(|path| exclusion_pattern(path)) {
-            builder
-                .add_line(
-                    None,
-                    pattern.strip_prefix('.').filter(|rest| rest.starts_with('/')).unwrap_or(pattern),
-                )
-                .map_err(invalid)?;
+            builder.add_line(None, &anchor_leading_dot(pattern)).map_err(invalid)?;
         }
         builder.build().map_err(invalid)
     }
