@@ -134,14 +134,19 @@ fn list_directory(directory: &Path) -> impl Iterator<Item = PathBuf> + use<> {
 }
 
 /// Generates `NAMES`, the table of known keys that no client accepts, each with its owner and any suggested
-/// replacement.
+/// replacement. `NOTES` has the optional fourth column, because the public rows of `NAMES` cannot gain a field.
 fn generate_foreign_names(path: &Path) -> String {
     let text = vocabulary::read_tracked_file(path);
     let mut rows: Vec<Vec<&str>> = text.lines().skip(1).map(|row| row.split('\t').collect()).collect();
     rows.sort_unstable();
-    let mut out = format!("static NAMES: [Foreign; {}] = [\n", rows.len());
+    let noted: Vec<_> = rows.iter().filter_map(|row| Some((row[0], *row.get(3)?))).collect();
+    let notes = comma_list(&noted, |(name, note)| format!("({name:?}, NameNote::{})", camel_case(note)));
+    // A client's file may have an application's own setting, so such a name must not be reported there.
+    rows.retain(|row| row.get(3) != Some(&"also-of-applications"));
+    let mut out = format!("static NOTES: &[(&str, NameNote)] = &[{notes}];\n");
+    writeln!(out, "static NAMES: [Foreign; {}] = [", rows.len()).expect(INFALLIBLE);
     for row in rows {
-        let [name, owner, suggestion] = row[..] else { panic!("names.tsv has three columns: {row:?}") };
+        let [name, owner, suggestion, ..] = row[..] else { panic!("names.tsv needs three columns: {row:?}") };
         assert!(!vocabulary::is_key(name), "names.tsv: a client has `{name}`");
         let (takes_value, suggestion) =
             suggestion.strip_prefix('~').map_or((true, suggestion), |suggestion| (false, suggestion));

@@ -45,7 +45,24 @@ pub enum KeyOwner {
     Typo,
 }
 
+/// The special case of a name, from the `note` column of `names.tsv`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum NameNote {
+    /// Applications have a setting of the same name, so it is no [`Foreign`] key.
+    AlsoOfApplications,
+    /// librdkafka's name for a credential that the Java client takes from `sasl.jaas.config`.
+    Credential,
+    /// The Java client has an equivalent for each codec, so the table cannot name one.
+    DependsOnCodec,
+}
+
 include!(concat!(env!("OUT_DIR"), "/foreign_names.rs"));
+
+impl NameNote {
+    pub(crate) fn of(name: &str) -> Option<Self> {
+        NOTES.iter().find(|(own, _)| *own == name).map(|(_, note)| *note)
+    }
+}
 
 impl Foreign {
     /// Looks up a foreign key by name.

@@ -37,6 +37,7 @@ use super::{
     input::RuleInput, options::Options, report::ClientProblem,
 };
 use crate::{analysis::finding::Finding, base::version::VersionSet, kafka::Role};
+pub(crate) use foreign::NameNote;
 
 include!(concat!(env!("OUT_DIR"), "/native_calls.rs"));
 

@@ -8,7 +8,7 @@ use crate::{
             definition::{PolicyFlag, rule},
             edition::Edition,
             input::RuleInput,
-            native::{Foreign, intended_key},
+            native::{Foreign, NameNote, intended_key},
         },
     },
     base::rule_id,
@@ -18,10 +18,6 @@ use crate::{
 
 /// Parts of the names, in any library, that concern delivery, transactions or security. They have no separators.
 const COSTLY_NAMES: &str = "blacklist builtinfeatures commit delivery gapless https insync mock offset producertype queuing sasl security ssl transaction";
-
-/// librdkafka's names for the credentials that the Java client takes from `sasl.jaas.config`.
-const CREDENTIALS: [&str; 4] =
-    ["sasl.kerberos.keytab", "sasl.kerberos.principal", "sasl.password", "sasl.username"];
 
 /// Whether a finding says that no client reads its key under that name.
 pub(super) fn calls_key_unread(finding: &Finding) -> bool {
@@ -58,11 +54,11 @@ pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> 
     else {
         return false;
     };
-    if CREDENTIALS.contains(&foreign.name) {
+    let note = NameNote::of(foreign.name);
+    if note == Some(NameNote::Credential) {
         return input.sets_key(key::SASL_JAAS_CONFIG);
     }
-    // The replacement of `compression.level` depends on the codec, so the table has none.
-    if mentions(foreign.name, COSTLY_NAMES) || foreign.name == "compression.level" {
+    if mentions(foreign.name, COSTLY_NAMES) || note == Some(NameNote::DependsOnCodec) {
         return false;
     }
     foreign.meant.is_none_or(|replacement| !foreign.takes_value && input.sets_key(replacement))

@@ -41,8 +41,7 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
                 .arg(Argument::Meant, intended);
         } else if !names::check_framework_separator(cx, entry)
             && named.is_none()
-            // The table lacks this broker setting, because applications use the same name.
-            && entry.key != "log.dir"
+            && foreign::NameNote::of(entry.key) != Some(foreign::NameNote::AlsoOfApplications)
             && !foreign::is_listed(entry.key)
         {
             let typo = nearest::closest_name(KeyOwner::Broker.keys(), entry.key)
