@@ -22,8 +22,8 @@ use crate::{
     base::vfs::DiskCase,
     base::vfs::{FileSystem, read_unrestricted},
     input::assembly::{ConfigServer, DeclaredService},
+    input::declared::PropertiesBlock,
     input::layout::is_test_path,
-    input::stack::PropertiesBlock,
     kafka::{KeyId, key},
     workspace::git::{display_path_in, repository_root_in},
 };

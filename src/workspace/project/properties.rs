@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::{config::Spanned, error::ProjectError};
 use crate::{
     base::source::Source,
-    input::stack::{Pattern, PropertiesBlock},
+    input::declared::{Pattern, PropertiesBlock},
 };
 
 /// The properties files that clients load, and the prefixes of their keys.

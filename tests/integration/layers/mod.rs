@@ -23,7 +23,7 @@ const ORDER: &[&str] = &[
     "kafka",
     "input/document",
     "input/client",
-    "input/stack",
+    "input/declared",
     "input/assembly",
     "input/layout",
     "input/properties",

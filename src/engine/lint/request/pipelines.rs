@@ -11,7 +11,7 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
     engine::lint::Error,
-    input::{layout::SourceSet, stack::PropertiesBlock},
+    input::{declared::PropertiesBlock, layout::SourceSet},
     kafka::Role,
     workspace::project::{Pipeline, Spanned, preset::Edition},
 };

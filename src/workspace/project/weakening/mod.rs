@@ -13,8 +13,8 @@ use crate::{
     },
     base::text::{and_more, join_and},
     base::version::Family,
+    input::declared::PropertiesBlock,
     input::document::ServiceName,
-    input::stack::PropertiesBlock,
     kafka::{DeliveryGuarantee, Role},
 };
 

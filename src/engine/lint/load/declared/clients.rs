@@ -26,8 +26,8 @@ use crate::{
             ClientLayer, DeclaredClient, DeclaredFile, LayerOrigin, LayerSetting, LayeredClient, VaryingKey,
             flatten_alone, split_own_name,
         },
+        declared::{ClientFiles, PropertiesBlock, Stack},
         document::{Document, Entry, Gap, Syntax},
-        stack::{ClientFiles, PropertiesBlock, Stack},
     },
     kafka::{KeyId, Role, is_known_setting},
     model::classify::{

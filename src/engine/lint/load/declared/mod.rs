@@ -1,7 +1,7 @@
 //! Assembles the clients that `[[properties]]` declares. Each is read like one file with the lines of its files.
 
+mod blocks;
 mod clients;
-mod layouts;
 mod warnings;
 
-pub(super) use layouts::assemble_declared;
+pub(super) use blocks::assemble_declared;

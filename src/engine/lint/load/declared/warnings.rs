@@ -6,10 +6,10 @@ use super::clients::{as_intended, is_kafka_key};
 use crate::{
     engine::lint::request::files::named_input,
     engine::lint::request::lookup::Lookup,
-    input::stack::PropertiesBlock,
+    input::declared::PropertiesBlock,
     input::{
         assembly::Files,
-        stack::{ClientFiles, Layout, Stack},
+        declared::{ClientFiles, Layout, Stack},
     },
     workspace::project::FILE_NAME,
     workspace::project::ProjectError,

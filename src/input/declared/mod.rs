@@ -1,13 +1,13 @@
 //! The `[[properties]]` blocks of `ackward.toml`, which declare the files that each client loads and their order.
 
 mod block;
-mod layout;
+mod clients;
 mod matching;
 mod pattern;
 
 pub(crate) use self::{
     block::PropertiesBlock,
-    layout::{ClientFiles, Layout, Stack},
+    clients::{ClientFiles, Layout, Stack},
     matching::Ambiguity,
     pattern::Pattern,
 };

@@ -14,7 +14,7 @@ use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
         assembly::{AssembledFile, Files, merge_into},
-        stack::{Ambiguity, Layout, PropertiesBlock, Stack},
+        declared::{Ambiguity, Layout, PropertiesBlock, Stack},
     },
     workspace::project::ProjectError,
 };
