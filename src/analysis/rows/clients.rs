@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     analysis::rule::{
-        declared_facts::DeclaredFacts, evaluation::ClientKey, input::RuleInput, options::Options, policy,
+        evaluation::ClientKey, input::RuleInput, options::Options, policy, project_facts::ProjectFacts,
         target::CheckTarget,
     },
     base::stage::are_before_production,
@@ -100,9 +100,9 @@ pub(crate) struct ListedClient {
     /// The reasons of the sources outside the repository that may change the client.
     pub(crate) outside_sources: Vec<String>,
     pub(crate) placeholder_defaults: Vec<PlaceholderDefault>,
-    pub(crate) declared: DeclaredFacts,
+    pub(crate) project_facts: ProjectFacts,
     /// The files and environments that a `[[properties]]` block gives the client.
-    pub(crate) stack: Option<Arc<DeclaredClient>>,
+    pub(crate) declared: Option<Arc<DeclaredClient>>,
     pub(crate) lines: DecidingLines,
     /// The value of `auto.offset.reset` as written.
     pub(crate) offset_reset: Option<String>,
@@ -176,12 +176,12 @@ impl ListedClient {
             evidence,
             group: None,
             own_ids: Vec::new(),
-            stack: None,
+            declared: None,
             guarantees: Vec::new(),
             merged_guarantees: Vec::new(),
             outside_sources: Vec::new(),
             placeholder_defaults: Vec::new(),
-            declared: DeclaredFacts::default(),
+            project_facts: ProjectFacts::default(),
             lines: DecidingLines::default(),
             offset_reset: None,
             needs_window: false,
@@ -207,7 +207,7 @@ impl ListedClient {
 
     /// Whether a base revision has this row only to compare a new environment with.
     pub(crate) fn is_anticipated(&self) -> bool {
-        self.stack.as_ref().is_some_and(|stack| stack.added_later_by().is_some())
+        self.declared.as_ref().is_some_and(|own| own.added_later_by().is_some())
     }
 
     /// Whether each of the row's environments is a stage before production.
@@ -453,8 +453,8 @@ impl<'a> ResolvablePart<'a> {
                 id_entries(client).filter_map(|entry| Some(entry.known_value()?.trim().into())).collect();
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
-            new.stack = document.client().and_then(|client| client.declared.clone());
-            new.declared = DeclaredFacts::of(document);
+            new.declared = document.client().and_then(|client| client.declared.clone());
+            new.project_facts = ProjectFacts::of(document);
             new.lines = DecidingLines::of(client, written.as_ref());
             new.settings_hash = Some(sum);
             new.failing_on = release_if_failing(client);

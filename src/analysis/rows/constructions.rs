@@ -67,7 +67,7 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     client.keys.append(&mut other.keys);
     client.failing_on = client.failing_on.intersection(other.failing_on);
     client.placeholder_defaults.append(&mut other.placeholder_defaults);
-    client.declared.merge(std::mem::take(&mut other.declared));
+    client.project_facts.merge(std::mem::take(&mut other.project_facts));
     client.lines.settings.append(&mut other.lines.settings);
     client.lines.weak.append(&mut other.lines.weak);
     client.group.take_if(|group| other.group.as_ref() != Some(group));

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     base::source::Source,
-    input::document::{RenderedEnvironment, describe_environments},
+    input::document::{NamedEnvironment, describe_environments},
     kafka::{DeliveryUse, Role},
 };
 
@@ -19,7 +19,7 @@ pub(crate) struct DeclaredClient {
     /// The directory of the configuration file that declares the client.
     pub(crate) block_directory: Arc<Path>,
     /// The environments in which the client loads the same files.
-    pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
+    pub(crate) environments: Vec<Arc<NamedEnvironment>>,
     /// The files in the order of loading.
     pub(crate) files: Vec<DeclaredFile<Source>>,
     /// Whether further environments load its last own file.

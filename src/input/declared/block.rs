@@ -5,7 +5,7 @@ use std::{path::Path, sync::Arc};
 use super::pattern::{ENV, NAME, Pattern, SERVICE};
 
 #[derive(Debug)]
-pub(crate) struct PropertiesBlock {
+pub(crate) struct DeclaredBlock {
     /// The file and line of the block.
     pub(crate) origin: String,
     /// The directory of that file.
@@ -20,7 +20,7 @@ pub(crate) struct PropertiesBlock {
     pub(crate) environments: Vec<String>,
 }
 
-impl PropertiesBlock {
+impl DeclaredBlock {
     /// Whether this is the block `old`, at most with further environments in its list.
     pub(crate) fn continues(&self, old: &Self) -> bool {
         (&self.patterns, &self.prefixes) == (&old.patterns, &old.prefixes)

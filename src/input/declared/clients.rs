@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    block::PropertiesBlock,
+    block::DeclaredBlock,
     matching::{Ambiguity, Match, MatchedFiles},
     pattern::{Captures, ENV, NAME, SERVICE},
 };
@@ -17,34 +17,35 @@ use crate::{
         stage::{Stage, means_production},
         vfs::FileSystem,
     },
-    input::{client::DeclaredFile, document::RenderedEnvironment},
+    input::{client::DeclaredFile, document::NamedEnvironment},
 };
 
 const DEFAULT: &str = "default";
 
-pub(crate) struct Layout {
-    pub(crate) block: Arc<PropertiesBlock>,
+/// The clients and the environments that one block declares.
+pub(crate) struct DeclaredClients {
+    pub(crate) block: Arc<DeclaredBlock>,
     pub(crate) matched: MatchedFiles,
     /// Each environment, with the one whose files it loads. They differ only for an anticipated one.
-    environments: Vec<(Arc<RenderedEnvironment>, String)>,
+    environments: Vec<(Arc<NamedEnvironment>, String)>,
 }
 
-/// The files of one client.
-pub(crate) struct ClientFiles {
+/// The files of one client, in all of its environments.
+pub(crate) struct DeclaredFiles {
     pub(crate) service: Option<String>,
     pub(crate) name: Option<String>,
     /// The path of its first own pattern, with `*` for the service and the environment.
     pub(crate) template: PathBuf,
-    pub(crate) stacks: Vec<Stack>,
+    pub(crate) orders: Vec<LoadOrder>,
 }
 
 /// The files that a client loads in some environments, in order.
-pub(crate) struct Stack {
-    pub(crate) environments: Vec<Arc<RenderedEnvironment>>,
+pub(crate) struct LoadOrder {
+    pub(crate) environments: Vec<Arc<NamedEnvironment>>,
     pub(crate) files: Vec<DeclaredFile<PathBuf>>,
 }
 
-impl Stack {
+impl LoadOrder {
     pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
         self.files.iter().map(|one| &*one.file)
     }
@@ -54,10 +55,10 @@ impl Stack {
     }
 }
 
-impl Layout {
+impl DeclaredClients {
     /// Finds the files and environments of a block. `profiles_of` returns the profiles that are selected for a file.
     pub(crate) fn of(
-        block: &Arc<PropertiesBlock>,
+        block: &Arc<DeclaredBlock>,
         files: &dyn FileSystem,
         profiles_of: impl Fn(&Path) -> Vec<String>,
     ) -> Result<Self, Ambiguity> {
@@ -102,7 +103,7 @@ impl Layout {
     /// files of a removed environment that it may replace, and otherwise those that all environments load.
     pub(crate) fn anticipate(&mut self, later: &Self, display: impl Fn(&Path) -> String) {
         let [old, new] =
-            [&*self, later].map(|layout| layout.environments().cloned().collect::<BTreeSet<_>>());
+            [&*self, later].map(|declared| declared.environments().cloned().collect::<BTreeSet<_>>());
         let is_early = |name: &str| Stage::preferring_production(name).is_early();
         for name in new.difference(&old) {
             let similar = old.difference(&new).filter(|old| is_early(old) == is_early(name));
@@ -110,7 +111,7 @@ impl Layout {
                 similar.max_by_key(|old| old.chars().zip(name.chars()).take_while(|(a, b)| a == b).count());
             let files = later.matched.files.iter().filter(|(one, _)| one.environment() == Some(name));
             let first = files.map(|(_, path)| path).min().filter(|_| later.block.environments.is_empty());
-            let anticipated = RenderedEnvironment {
+            let anticipated = NamedEnvironment {
                 added_later_by: Some(first.map_or_else(|| later.block.origin.clone(), |path| display(path))),
                 ..environment(name, &Vec::from_iter(new.clone()))
             };
@@ -118,7 +119,7 @@ impl Layout {
         }
     }
 
-    pub(crate) fn clients(&self) -> Vec<ClientFiles> {
+    pub(crate) fn clients(&self) -> Vec<DeclaredFiles> {
         let (own, shared): (Vec<_>, Vec<_>) =
             self.matched.files.keys().partition(|one| self.block.is_own(one.pattern));
         let names_in =
@@ -143,7 +144,7 @@ impl Layout {
         service: Option<String>,
         name: Option<String>,
         is_own: impl Fn(usize) -> bool,
-    ) -> Option<ClientFiles> {
+    ) -> Option<DeclaredFiles> {
         let patterns = || self.block.patterns.iter().enumerate();
         let files_in = |environment: &String| -> Vec<_> {
             let values = [service.as_ref(), name.as_ref(), Some(environment)];
@@ -154,23 +155,23 @@ impl Layout {
             });
             present.collect()
         };
-        let stacks = group_by_key(
+        let orders = group_by_key(
             self.environments
                 .iter()
                 .map(|(one, loaded)| ((&one.added_later_by, files_in(loaded)), Arc::clone(one))),
         );
-        let stacks = stacks.into_iter().map(|((_, files), environments)| Stack { environments, files });
-        let stacks = stacks.filter(|stack| stack.own_files().next().is_some()).collect();
+        let orders = orders.into_iter().map(|((_, files), environments)| LoadOrder { environments, files });
+        let orders = orders.filter(|order| order.own_files().next().is_some()).collect();
         let template = patterns().find(|(index, _)| is_own(*index))?.1.fill(&[None, name.clone(), None]);
-        Some(ClientFiles { service, name, template, stacks })
+        Some(DeclaredFiles { service, name, template, orders })
     }
 }
 
-fn environment(name: &str, all: &[String]) -> RenderedEnvironment {
-    RenderedEnvironment {
+fn environment(name: &str, all: &[String]) -> NamedEnvironment {
+    NamedEnvironment {
         name: name.into(),
         alternatives: all.to_vec(),
         may_be_any_stage: name != DEFAULT && Stage::of_any_word(name) == Stage::Unnamed,
-        ..RenderedEnvironment::default()
+        ..NamedEnvironment::default()
     }
 }

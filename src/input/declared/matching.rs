@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    block::PropertiesBlock,
+    block::DeclaredBlock,
     pattern::{Captures, ENV, NAME, SERVICE},
 };
 use crate::base::{sort::group_by_key, stage::Stage, vfs::FileSystem};
@@ -57,7 +57,7 @@ pub(crate) struct MatchedFiles {
 }
 
 impl MatchedFiles {
-    pub(super) fn of(block: &PropertiesBlock, files: &dyn FileSystem) -> Result<Self, Ambiguity> {
+    pub(super) fn of(block: &DeclaredBlock, files: &dyn FileSystem) -> Result<Self, Ambiguity> {
         let mut found = Self::default();
         let mut matches = Vec::new();
         for (index, pattern) in block.patterns.iter().enumerate() {
@@ -91,7 +91,7 @@ impl MatchedFiles {
     /// Gives each file the one of its `matches` that fits best.
     fn choose_patterns(
         &mut self,
-        block: &PropertiesBlock,
+        block: &DeclaredBlock,
         matches: &[(PathBuf, Vec<Match>)],
     ) -> Result<(), Ambiguity> {
         let all = matches.iter().flat_map(|(path, own)| own.iter().map(move |one| (&one.values, path)));
@@ -149,7 +149,7 @@ impl Match {
         [self.values[SERVICE].clone(), self.values[NAME].clone(), None]
     }
 
-    fn fit(&self, path: &Path, block: &PropertiesBlock, by_values: &FilesByValues<'_>) -> Fit {
+    fn fit(&self, path: &Path, block: &DeclaredBlock, by_values: &FilesByValues<'_>) -> Fit {
         let pattern = &block.patterns[self.pattern];
         let (directories, literal_characters) = pattern.literal_counts();
         let has_environment = self.environment().is_some();
@@ -167,7 +167,7 @@ impl Match {
 
 /// Returns `prod-us` for the file of a client `billing-prod-us`, if it would be one of `billing` in that environment.
 fn stage_in_client_name(
-    block: &PropertiesBlock,
+    block: &DeclaredBlock,
     path: &Path,
     values: &Captures,
     known: &HashSet<Captures>,

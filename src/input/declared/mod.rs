@@ -6,8 +6,8 @@ mod matching;
 mod pattern;
 
 pub(crate) use self::{
-    block::PropertiesBlock,
-    clients::{ClientFiles, Layout, Stack},
+    block::DeclaredBlock,
+    clients::{DeclaredClients, DeclaredFiles, LoadOrder},
     matching::Ambiguity,
     pattern::Pattern,
 };

@@ -20,10 +20,10 @@ pub(crate) struct ContainerId {
     pub(crate) manifest: String,
 }
 
-/// A chart with one set of values, or an overlay, under `--render`. An `{env}` of `[[properties]]` is selected in
-/// the same way.
+/// An environment that `profiles` can select by name: an `{env}` of `[[properties]]`, or under `--render` an overlay or a
+/// chart with one set of values.
 #[derive(Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct RenderedEnvironment {
+pub(crate) struct NamedEnvironment {
     /// Tells apart the environments of a run. It is never shown.
     pub(crate) id: String,
     pub(crate) name: String,
@@ -38,7 +38,7 @@ pub(crate) struct RenderedEnvironment {
     pub(crate) added_later_by: Option<String>,
 }
 
-impl RenderedEnvironment {
+impl NamedEnvironment {
     /// Whether `name`, an entry of `profiles`, selects the environment. Returns `None` if its name does not decide this.
     ///
     /// `prod` also selects `prd`, `prod2`, `prod-eu` and `prod/eu`. An environment is ruled out in only two cases: it is
@@ -95,7 +95,7 @@ pub(crate) struct ClientIdentity {
     /// For a client in code, all containers that run its module, even if they change none of its settings.
     pub(crate) runs_in: Arc<[ContainerId]>,
     /// The chart or overlay in whose output the client has these settings.
-    pub(crate) rendered: Option<Arc<RenderedEnvironment>>,
+    pub(crate) rendered: Option<Arc<NamedEnvironment>>,
 }
 
 /// A named input or output of a messaging framework, which has a client of its own.

@@ -45,7 +45,7 @@ pub(crate) use self::embedded_json::starts_like_json;
 pub(crate) use self::framework_default::FrameworkDefault;
 pub(crate) use self::gap::{Gap, Limit};
 pub(crate) use self::host::Host;
-pub(crate) use self::identity::RenderedEnvironment;
+pub(crate) use self::identity::NamedEnvironment;
 pub(crate) use self::identity::{
     ClientIdentity, ContainerId, EndpointKind, ServiceName, describe_environments,
 };

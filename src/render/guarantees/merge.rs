@@ -70,7 +70,7 @@ fn absorb(row: &mut ListedClient, client: ListedClient) {
     }
     row.keys.extend(client.keys);
     row.placeholder_defaults.extend(client.placeholder_defaults);
-    row.declared.merge(client.declared);
+    row.project_facts.merge(client.project_facts);
     row.merged_guarantees.extend(client.guarantees.into_iter().chain(client.merged_guarantees));
     row.group.take_if(|group| client.group.as_ref() != Some(group));
 }

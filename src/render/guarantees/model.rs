@@ -249,7 +249,7 @@ impl Row {
 
     /// Describes the declared values that a `yes` rests on. Empty for any other answer.
     pub(super) fn declared_basis(&self, guarantee: DeliveryGuarantee) -> Vec<String> {
-        let declared = &self.client.declared;
+        let declared = &self.client.project_facts;
         let cells: Vec<_> = self.cells().filter(|cell| cell.guarantee == guarantee).collect();
         if cells.is_empty() || cells.iter().any(|cell| cell.answer.holds != Some(true)) {
             return Vec::new();

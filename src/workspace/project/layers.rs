@@ -22,7 +22,7 @@ use crate::{
     base::vfs::DiskCase,
     base::vfs::{FileSystem, read_unrestricted},
     input::assembly::{ConfigServer, DeclaredService},
-    input::declared::PropertiesBlock,
+    input::declared::DeclaredBlock,
     input::layout::is_test_path,
     kafka::{KeyId, key},
     workspace::git::{display_path_in, repository_root_in},
@@ -80,7 +80,7 @@ pub struct Layer {
     /// The compiled `paths` and the contents of each `[[service]]` block. They never change, and the wrapper
     /// keeps the public types that contain a layer unwind safe.
     pub(super) services: AssertUnwindSafe<Vec<(Globs, Arc<DeclaredService>)>>,
-    pub(crate) properties: Vec<Arc<PropertiesBlock>>,
+    pub(crate) properties: Vec<Arc<DeclaredBlock>>,
     config_server: Option<Arc<ConfigServer>>,
     fail_on_unchecked: Option<bool>,
     /// The `id` of each `[[pipeline]]`, in order.
@@ -182,7 +182,7 @@ impl Project {
     }
 
     /// Returns the `[[properties]]` blocks of this project and of the enclosing ones.
-    pub(crate) fn properties_blocks(&self) -> impl Iterator<Item = &Arc<PropertiesBlock>> {
+    pub(crate) fn properties_blocks(&self) -> impl Iterator<Item = &Arc<DeclaredBlock>> {
         self.enclosing_layers().flat_map(|(_, layer)| &layer.properties)
     }
 

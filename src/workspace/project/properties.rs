@@ -8,7 +8,7 @@ use serde::Deserialize;
 use super::{config::Spanned, error::ProjectError};
 use crate::{
     base::source::Source,
-    input::declared::{Pattern, PropertiesBlock},
+    input::declared::{DeclaredBlock, Pattern},
 };
 
 /// The properties files that clients load, and the prefixes of their keys.
@@ -39,7 +39,7 @@ impl Spanned<Properties> {
         source: &Source,
         directory: &Path,
         root: &Path,
-    ) -> Result<Arc<PropertiesBlock>, ProjectError> {
+    ) -> Result<Arc<DeclaredBlock>, ProjectError> {
         let Properties { files, prefixes, environments } = &self.value;
         if files.value.is_empty() {
             return Err(ProjectError::at(
@@ -76,7 +76,7 @@ impl Spanned<Properties> {
             return Err(ProjectError::at(source, at.span().start, message.into()));
         }
         let origin = format!("{}:{}", source.name(), source.line_at(self.span().start));
-        Ok(Arc::new(PropertiesBlock {
+        Ok(Arc::new(DeclaredBlock {
             origin,
             directory: directory.into(),
             offset: self.span().start,

@@ -163,7 +163,7 @@ impl<'a> LineUsers<'a> {
             || !rows.is_empty()
                 && rows
                     .iter()
-                    .all(|row| row.stack.is_some() && !self.old_services.contains(&*row.identity.service))
+                    .all(|row| row.declared.is_some() && !self.old_services.contains(&*row.identity.service))
     }
 
     /// Whether every client that an old line can concern has its guarantee without it. If no client is known to have

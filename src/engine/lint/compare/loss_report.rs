@@ -142,7 +142,7 @@ impl<'a> LossReport<'a> {
                 .0
                 .is_empty()
         };
-        let own = row.stack.iter().flat_map(|client| client.own_files().rev());
+        let own = row.declared.iter().flat_map(|client| client.own_files().rev());
         own.filter_map(|source| self.ids.get(source.name()).copied()).find(accepts)
     }
 
@@ -151,7 +151,7 @@ impl<'a> LossReport<'a> {
         let task = &self.pass.run.tasks[file.0];
         let of_row = |row: &&ListedClient| {
             let listing = self.peek(&row.path).map_or(task, |(listing, _)| listing);
-            FindingSettings::of_client(row.stack.as_deref(), listing, task)
+            FindingSettings::of_client(row.declared.as_deref(), listing, task)
         };
         rows.iter().map(of_row).reduce(FindingSettings::and)
     }

@@ -71,7 +71,7 @@ pub(super) fn name_new_environments(
     let without_file = pairs.iter().filter(|[old, new]| old.original_path() == new.path);
     let clauses: HashMap<_, _> = without_file
         .filter_map(|[old, new]| {
-            let file = old.stack.as_ref()?.added_later_by()?;
+            let file = old.declared.as_ref()?.added_later_by()?;
             Some((
                 &new.identity,
                 format!("{file} adds {} to every service", describe_environments(&old.environments)),
@@ -177,11 +177,13 @@ impl<'a> MovedFindings<'a> {
         moved.layers.extend(now.clients.iter().filter(|row| is_only_a_layer(row)).map(|row| &*row.identity));
         moved.copies.extend(now.clients.iter().filter(|row| splits.is_copy(row)).map(|row| &*row.identity));
         moved.declared.extend(group_by_key(
-            old.clients.iter().filter(|row| row.stack.is_some()).map(|row| (row.id(), row)),
+            old.clients.iter().filter(|row| row.declared.is_some()).map(|row| (row.id(), row)),
         ));
         for &[old, new] in pairs {
             // The mistakes of a declared stage before production do not excuse production.
-            if old.stack.is_some() && old.runs_only_before_production() && !new.runs_only_before_production()
+            if old.declared.is_some()
+                && old.runs_only_before_production()
+                && !new.runs_only_before_production()
             {
                 continue;
             }
@@ -192,7 +194,7 @@ impl<'a> MovedFindings<'a> {
                 .push(Predecessor { row: old, has_same_settings: old.settings_hash == new.settings_hash });
             if splits.is_copy(new)
                 && old.path == new.path
-                && old.stack.as_ref().is_some_and(|own| own.files.len() == 1)
+                && old.declared.as_ref().is_some_and(|own| own.files.len() == 1)
             {
                 moved.renamed.insert(&new.identity, old);
             }

@@ -79,7 +79,7 @@ impl SharedIds {
             .map(|side| side.iter().filter(|member| self.members.insert(member.row)).collect());
         // The common case needs no ranking: the paths differ only in words that all members share.
         let mut pairs = take_known_matches(&mut unpaired, |member| {
-            let environments = member.row.stack.as_ref().map(|_| &member.row.environments);
+            let environments = member.row.declared.as_ref().map(|_| &member.row.environments);
             Some((&member.own_words, &member.row.name, &member.group, environments))
         });
         let [mut originals, copies] = unpaired;
@@ -177,7 +177,7 @@ fn members<'a>(rows: &[&'a ListedClient]) -> Vec<Member<'a>> {
         words: sorted_unique(words(path)),
         own_words: sorted_unique(words(&path[shared..]).filter(|word| !common.contains(word))),
         group: literal_group(row),
-        is_early: if row.stack.is_some() {
+        is_early: if row.declared.is_some() {
             has_production && row.runs_only_before_production()
         } else {
             stage(path).is_early()

@@ -100,7 +100,7 @@ impl Splits {
                 let stays_early = pair.iter().all(|row| splits.ids.early.contains(&ptr::from_ref(row)));
                 let stage = if stays_early {
                     Stage::BeforeProduction
-                } else if row.stack.is_some() && !row.runs_only_before_production() {
+                } else if row.declared.is_some() && !row.runs_only_before_production() {
                     Stage::Unnamed
                 } else {
                     stage(&row.path)
@@ -332,7 +332,7 @@ fn stands_for_file(row: &ListedClient) -> bool {
 
 /// Returns the files that belong to a row alone. A declared client continues while any of them does.
 fn own_files(row: &ListedClient) -> impl Iterator<Item = &str> {
-    row.stack.iter().flat_map(|stack| stack.own_files()).map(Source::name).chain([row.original_path()])
+    row.declared.iter().flat_map(|client| client.own_files()).map(Source::name).chain([row.original_path()])
 }
 
 /// Returns the words of a path without its extension and its stages.

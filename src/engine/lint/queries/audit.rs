@@ -74,7 +74,7 @@ impl Audit {
 
 /// Returns the line and value of each declared variable that is the value of delivery settings, and of no other.
 fn delivery_variables(clients: &[ListedClient]) -> Vec<(usize, &str)> {
-    let settings = clients.iter().flat_map(|client| &client.declared.settings);
+    let settings = clients.iter().flat_map(|client| &client.project_facts.settings);
     let is_delivery = |key: &str| DeliveryUse::Decisive.keys().any(|own| is_spelling_of(key, own));
     let variables = group_by_key(settings.map(|setting| (&setting.variable, setting))).into_iter();
     let public = variables.filter(|(_, uses)| uses.iter().all(|setting| is_delivery(&setting.key)));

@@ -11,7 +11,7 @@ use crate::{
     analysis::rule::BrokerFacts,
     base::source::normalize_path,
     engine::lint::Error,
-    input::{declared::PropertiesBlock, layout::SourceSet},
+    input::{declared::DeclaredBlock, layout::SourceSet},
     kafka::Role,
     workspace::project::{Pipeline, Spanned, preset::Edition},
 };
@@ -31,7 +31,7 @@ pub(crate) struct ResolvedPipeline {
     roles: Vec<Role>,
     pub(crate) has_saved_window: bool,
     /// The `[[properties]]` blocks that match a member.
-    blocks: Vec<Arc<PropertiesBlock>>,
+    blocks: Vec<Arc<DeclaredBlock>>,
     facts: Option<BrokerFacts>,
     is_broker_requested: bool,
 }

@@ -338,7 +338,7 @@ fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) ->
             let part = &file.parts()[client.part];
             client.is_release_assumed = applied.is_release_guessed(part);
             client.is_release_newer = applied.is_release_newer(part);
-            client.declared.is_complete = applied.complete && part.client().is_some();
+            client.project_facts.is_complete = applied.complete && part.client().is_some();
             // Without this rule, saved windows are not looked up.
             client.needs_window &=
                 applied.selection.rules.contains(FileRule::TransactionTimeoutDoesNotFit.into());

@@ -13,7 +13,7 @@ use crate::{
     },
     base::text::{and_more, join_and},
     base::version::Family,
-    input::declared::PropertiesBlock,
+    input::declared::DeclaredBlock,
     input::document::ServiceName,
     kafka::{DeliveryGuarantee, Role},
 };
@@ -67,7 +67,7 @@ impl GovernedFile<'_> {
         if before.project.fails_on_unchecked() && !self.project.fails_on_unchecked() {
             found.push("`fail-on-unchecked` is no longer set".into());
         }
-        let is_kept = |old: &PropertiesBlock| self.project.properties_blocks().any(|new| new.continues(old));
+        let is_kept = |old: &DeclaredBlock| self.project.properties_blocks().any(|new| new.continues(old));
         if before.project.properties_blocks().any(|old| old.matches(before.path) && !is_kept(old)) {
             found.push("a [[properties]] block is removed or edited".into());
         }

@@ -14,7 +14,7 @@ use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
         assembly::{AssembledFile, Files, merge_into},
-        declared::{Ambiguity, Layout, PropertiesBlock, Stack},
+        declared::{Ambiguity, DeclaredBlock, DeclaredClients, LoadOrder},
     },
     workspace::project::ProjectError,
 };
@@ -40,51 +40,55 @@ pub(crate) fn assemble_declared<'a>(
     for (block, is_later) in
         own.iter().map(|block| (block, false)).chain(later.iter().map(|block| (block, true)))
     {
-        let mut layout = match Layout::of(block, &*lookup.file_system, |file| selected_profiles(file, lookup))
-        {
-            Ok(layout) => layout,
-            Err(_) if lookup.is_base_revision() => continue,
-            Err(Ambiguity { path, reason }) => {
-                let message = format!("{} {reason}", files.name(&path));
-                return Err(ProjectError { place: block.origin.clone(), message }.into());
-            }
-        };
+        let mut declared =
+            match DeclaredClients::of(block, &*lookup.file_system, |file| selected_profiles(file, lookup)) {
+                Ok(declared) => declared,
+                Err(_) if lookup.is_base_revision() => continue,
+                Err(Ambiguity { path, reason }) => {
+                    let message = format!("{} {reason}", files.name(&path));
+                    return Err(ProjectError { place: block.origin.clone(), message }.into());
+                }
+            };
         if let Some(now) = &lookup.current {
             let edited = later
                 .iter()
                 .filter(|new| new.patterns == block.patterns)
                 .min_by_key(|new| !new.continues(block))
                 .unwrap_or(block);
-            if let Ok(current) = Layout::of(edited, &*now.file_system, |file| selected_profiles(file, now)) {
-                layout.anticipate(&current, |path| files.name(path));
+            if let Ok(current) =
+                DeclaredClients::of(edited, &*now.file_system, |file| selected_profiles(file, now))
+            {
+                declared.anticipate(&current, |path| files.name(path));
             }
         } else {
-            reject_unlisted_environments(&layout, &own, lookup, files)?;
+            reject_unlisted_environments(&declared, &own, lookup, files)?;
         }
-        found.profiles.extend(layout.environments().cloned());
-        let mut clients = layout.clients();
+        found.profiles.extend(declared.environments().cloned());
+        let mut clients = declared.clients();
         for client in clients.iter_mut().filter(|_| is_later) {
             client
-                .stacks
-                .retain(|stack| stack.own_files().any(|path| own.iter().all(|block| !block.matches(path))));
+                .orders
+                .retain(|order| order.own_files().any(|path| own.iter().all(|block| !block.matches(path))));
         }
-        let stacks = clients.iter().flat_map(|client| &client.stacks);
-        let requested = stacks.filter(|stack| stack.paths().any(|path| paths.contains(path)));
-        let near =
-            requested.flat_map(Stack::own_files).filter_map(Path::parent).chain(directories.iter().copied());
+        let orders = clients.iter().flat_map(|client| &client.orders);
+        let requested = orders.filter(|order| order.paths().any(|path| paths.contains(path)));
+        let near = requested
+            .flat_map(LoadOrder::own_files)
+            .filter_map(Path::parent)
+            .chain(directories.iter().copied());
         let near: BTreeSet<PathBuf> = near.map(Path::to_owned).collect();
         clients.retain(|client| {
             client
-                .stacks
+                .orders
                 .iter()
-                .flat_map(Stack::own_files)
+                .flat_map(LoadOrder::own_files)
                 .filter_map(Path::parent)
                 .any(|own| near.contains(own))
         });
         let is_of_framework = |path: &Path| found.by_file.get(path).is_some_and(AssembledFile::is_claimed);
-        clients.retain(|client| !client.stacks.iter().flat_map(Stack::own_files).any(is_of_framework));
+        clients.retain(|client| !client.orders.iter().flat_map(LoadOrder::own_files).any(is_of_framework));
         if !lookup.is_base_revision() {
-            for warning in find_warnings(&layout, &clients, lookup, files) {
+            for warning in find_warnings(&declared, &clients, lookup, files) {
                 lookup.notify_once(&warning, |text| notices.warning(text));
             }
         }
@@ -106,7 +110,7 @@ pub(crate) fn assemble_declared<'a>(
     Ok(names)
 }
 
-fn blocks_of(directories: &[&Path], lookup: &Lookup) -> Vec<Arc<PropertiesBlock>> {
+fn blocks_of(directories: &[&Path], lookup: &Lookup) -> Vec<Arc<DeclaredBlock>> {
     let mut blocks = BTreeMap::new();
     for project in directories.iter().filter_map(|directory| lookup.project(directory).ok()) {
         blocks.extend(

@@ -26,7 +26,7 @@ use crate::{
             ClientLayer, DeclaredClient, DeclaredFile, LayerOrigin, LayerSetting, LayeredClient, VaryingKey,
             flatten_alone, split_own_name,
         },
-        declared::{ClientFiles, PropertiesBlock, Stack},
+        declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
         document::{Document, Entry, Gap, Syntax},
     },
     kafka::{KeyId, Role, is_known_setting},
@@ -41,20 +41,20 @@ use crate::{
 type Documents<'a> = BTreeMap<&'a Path, Arc<Document>>;
 
 pub(super) struct ClientBuilder<'a> {
-    pub(super) block: &'a PropertiesBlock,
+    pub(super) block: &'a DeclaredBlock,
     pub(super) lookup: &'a Lookup,
     pub(super) files: &'a Files,
 }
 
 impl ClientBuilder<'_> {
-    pub(super) fn assemble(&self, client: &ClientFiles) -> Result<Assembly, Error> {
+    pub(super) fn assemble(&self, client: &DeclaredFiles) -> Result<Assembly, Error> {
         let mut assembly = Assembly::default();
         let mut documents = Documents::new();
-        for path in client.stacks.iter().flat_map(Stack::paths) {
+        for path in client.orders.iter().flat_map(LoadOrder::paths) {
             let unreadable = |error: Arc<_>| read_error(&named_input(path, &self.lookup.here), &error);
             documents.insert(path, self.files.document(path).map_err(unreadable)?);
         }
-        let own = sorted_unique(client.stacks.iter().flat_map(Stack::own_files));
+        let own = sorted_unique(client.orders.iter().flat_map(LoadOrder::own_files));
         let is_plain = |file: &Arc<Document>| file.syntax() == Syntax::Properties && file.parts().is_empty();
         let Some(first) = own.first().filter(|_| documents.values().all(is_plain)) else {
             return Ok(assembly);
@@ -74,23 +74,23 @@ impl ClientBuilder<'_> {
         {
             return Ok(assembly);
         }
-        for stack in &client.stacks {
-            self.add_stack(client, stack, role, &documents, &mut assembly)?;
+        for order in &client.orders {
+            self.add_load_order(client, order, role, &documents, &mut assembly)?;
         }
         Ok(assembly)
     }
 
-    fn add_stack(
+    fn add_load_order(
         &self,
-        client: &ClientFiles,
-        stack: &Stack,
+        client: &DeclaredFiles,
+        order: &LoadOrder,
         role: Option<Role>,
         documents: &Documents<'_>,
         assembly: &mut Assembly,
     ) -> Result<(), Error> {
-        let Some(last) = stack.own_files().next_back() else { return Ok(()) };
+        let Some(last) = order.own_files().next_back() else { return Ok(()) };
         let file = &documents[last];
-        let own: Vec<_> = stack.own_files().map(Path::to_owned).collect();
+        let own: Vec<_> = order.own_files().map(Path::to_owned).collect();
         let applied =
             self.lookup.settings_for_declared(&own, &self.block.directory, self.files, &mut NoNotices)?;
         let Some(applied) = applied else { return Ok(()) };
@@ -102,7 +102,7 @@ impl ClientBuilder<'_> {
             .map(|(role, _)| *role)
             .or(role)
             .filter(|_| self.block.prefixes.is_empty());
-        let layers = stack.files.iter().map(|DeclaredFile { file, is_own }| {
+        let layers = order.files.iter().map(|DeclaredFile { file, is_own }| {
             let mut layer = ClientLayer::of(&documents[&**file]);
             if !is_own {
                 read_for_role(&mut layer, role);
@@ -112,12 +112,12 @@ impl ClientBuilder<'_> {
         let mut whole = LayeredClient::of_files(file, layers.collect());
         link_overrides(&mut whole.layers);
         let whole = flatten_alone(file, whole);
-        let mut declared = self.describe(client, stack, &task, documents);
+        let mut declared = self.describe(client, order, &task, documents);
         let (mut clients, mut gaps) = self.split(&whole, &task, role, &mut declared);
         if clients.is_empty() && gaps.is_empty() {
             return Ok(());
         }
-        assembly.claimed.extend(stack.paths().map(|path| Arc::clone(&documents[path])));
+        assembly.claimed.extend(order.paths().map(|path| Arc::clone(&documents[path])));
         if declared.environments.is_empty() {
             return Ok(());
         }
@@ -228,7 +228,12 @@ impl ClientBuilder<'_> {
     }
 
     /// Returns the name that a `[[service]]` gives the client. The last own file that one matches wins.
-    fn configured_service(&self, client: &ClientFiles, stack: &Stack, project: &Project) -> Option<String> {
+    fn configured_service(
+        &self,
+        client: &DeclaredFiles,
+        order: &LoadOrder,
+        project: &Project,
+    ) -> Option<String> {
         let in_own_project = |path: &Path| {
             let project = self.lookup.project(path.parent()?).ok()?;
             let name = project.service_name(path)?;
@@ -237,36 +242,36 @@ impl ClientBuilder<'_> {
         };
         let declaring = project.declaring_project(&self.block.directory);
         let in_declaring_project = |path: &Path| declaring.service_name(path).map(str::to_owned);
-        stack.own_files().rev().find_map(|path| in_own_project(path).or_else(|| in_declaring_project(path)))
+        order.own_files().rev().find_map(|path| in_own_project(path).or_else(|| in_declaring_project(path)))
     }
 
     fn describe(
         &self,
-        client: &ClientFiles,
-        stack: &Stack,
+        client: &DeclaredFiles,
+        order: &LoadOrder,
         task: &Task,
         documents: &Documents<'_>,
     ) -> DeclaredClient {
         let project = &task.applied.project;
         let last = task.input.path(&self.lookup.here);
-        let service = self.configured_service(client, stack, project).or_else(|| client.service.clone());
+        let service = self.configured_service(client, order, project).or_else(|| client.service.clone());
         let path = slash_path(
             client.template.strip_prefix(project.root(&self.lookup.here)).unwrap_or(&client.template),
         );
         let stem =
             file_name(&client.template).trim_end_matches(".properties").trim_matches(['*', '-', '_', '.']);
-        let mut environments = stack.environments.clone();
+        let mut environments = order.environments.clone();
         if let Some(chosen) = &self.lookup.profiles {
             environments.retain(|own| chosen.iter().any(|name| own.is_selected_by(name) != Some(false)));
         }
-        let others = client.stacks.iter().filter(|other| other.own_files().any(|path| path == last));
+        let others = client.orders.iter().filter(|other| other.own_files().any(|path| path == last));
         let shares_last_file =
             others.clone().map(|other| other.environments.len()).sum::<usize>() > environments.len();
         let mut varying_keys = BTreeSet::new();
         for other in others {
             let position = other.paths().position(|path| path == last);
             for (index, DeclaredFile { file: path, .. }) in
-                other.files.iter().enumerate().filter(|(_, file)| !stack.files.contains(file))
+                other.files.iter().enumerate().filter(|(_, file)| !order.files.contains(file))
             {
                 let keys = documents[&**path].entries().map(|entry| entry.key.to_owned());
                 varying_keys
@@ -283,7 +288,7 @@ impl ClientBuilder<'_> {
             service: service.unwrap_or(path),
             block_directory: Arc::clone(&self.block.directory),
             environments,
-            files: stack
+            files: order
                 .files
                 .iter()
                 .map(|one| DeclaredFile { file: documents[&*one.file].source().clone(), is_own: one.is_own })

@@ -6,54 +6,54 @@ use super::clients::{as_intended, is_kafka_key};
 use crate::{
     engine::lint::request::files::named_input,
     engine::lint::request::lookup::Lookup,
-    input::declared::PropertiesBlock,
+    input::declared::DeclaredBlock,
     input::{
         assembly::Files,
-        declared::{ClientFiles, Layout, Stack},
+        declared::{DeclaredClients, DeclaredFiles, LoadOrder},
     },
     workspace::project::FILE_NAME,
     workspace::project::ProjectError,
 };
 
 pub(super) fn find_warnings(
-    layout: &Layout,
-    clients: &[ClientFiles],
+    declared: &DeclaredClients,
+    clients: &[DeclaredFiles],
     lookup: &Lookup,
     files: &Files,
 ) -> Vec<String> {
-    let origin = &layout.block.origin;
+    let origin = &declared.block.origin;
     let no_file = format!("{origin}: [[properties]] matches no file");
-    if layout.files().next().is_none() {
+    if declared.files().next().is_none() {
         return vec![no_file];
     }
     let mut warnings: Vec<_> =
-        layout.unmatched_patterns().map(|path| format!("{no_file} at {}", files.name(&path))).collect();
-    for prefix in layout.block.prefixes.iter().flatten() {
-        if !layout.files().any(|path| has_key(path, files, |key| key.starts_with(prefix))) {
+        declared.unmatched_patterns().map(|path| format!("{no_file} at {}", files.name(&path))).collect();
+    for prefix in declared.block.prefixes.iter().flatten() {
+        if !declared.files().any(|path| has_key(path, files, |key| key.starts_with(prefix))) {
             warnings.push(format!("{origin}: [[properties]] matches no key with the prefix `{prefix}`"));
         }
     }
-    warnings.extend(layout.matched.unclear.iter().map(|(path, name)| {
+    warnings.extend(declared.matched.unclear.iter().map(|(path, name)| {
         format!(
             "{origin}: {} is read as environment `{name}`, but may be a client of its own; \
              list the `environments` in this block",
             files.name(path)
         )
     }));
-    let stacks = clients.iter().flat_map(|client| &client.stacks);
-    warnings.extend(stacks.filter_map(|stack| describe_lost_release(stack, lookup, files)));
+    let orders = clients.iter().flat_map(|client| &client.orders);
+    warnings.extend(orders.filter_map(|order| describe_lost_release(order, lookup, files)));
     warnings
 }
 
 /// Describes a service that forms no client if its files are empty, because it then probably inherits every setting.
 pub(super) fn describe_empty_service(
-    client: &ClientFiles,
-    block: &PropertiesBlock,
+    client: &DeclaredFiles,
+    block: &DeclaredBlock,
     lookup: &Lookup,
     files: &Files,
 ) -> Option<String> {
     let service = client.service.as_ref().filter(|_| client.name.is_none())?;
-    let own = || client.stacks.iter().flat_map(Stack::own_files);
+    let own = || client.orders.iter().flat_map(LoadOrder::own_files);
     if own().any(|path| has_key(path, files, |_| true)) {
         return None;
     }
@@ -67,14 +67,14 @@ pub(super) fn describe_empty_service(
 
 /// Fails if a file is for an environment that its block does not list, because reading it alone could hide a mistake.
 pub(super) fn reject_unlisted_environments(
-    layout: &Layout,
-    blocks: &[Arc<PropertiesBlock>],
+    declared: &DeclaredClients,
+    blocks: &[Arc<DeclaredBlock>],
     lookup: &Lookup,
     files: &Files,
 ) -> Result<(), ProjectError> {
-    for (path, name) in &layout.matched.unlisted {
+    for (path, name) in &declared.matched.unlisted {
         let has_other_block =
-            blocks.iter().any(|other| !Arc::ptr_eq(other, &layout.block) && other.matches(path));
+            blocks.iter().any(|other| !Arc::ptr_eq(other, &declared.block) && other.matches(path));
         if has_other_block
             || lookup.excludes(&named_input(path, &lookup.here))
             || !has_key(path, files, is_kafka_key)
@@ -85,7 +85,7 @@ pub(super) fn reject_unlisted_environments(
             "{} is for the environment `{name}`; add that to `environments`, or exclude the file",
             files.name(path)
         );
-        return Err(ProjectError { place: layout.block.origin.clone(), message });
+        return Err(ProjectError { place: declared.block.origin.clone(), message });
     }
     Ok(())
 }
@@ -95,8 +95,8 @@ fn has_key(path: &Path, files: &Files, is_wanted: impl Fn(&str) -> bool) -> bool
 }
 
 /// Describes an `[[override]]` that sets the release of a client's first own file, but misses the last, which decides.
-fn describe_lost_release(stack: &Stack, lookup: &Lookup, files: &Files) -> Option<String> {
-    let mut own = stack.own_files();
+fn describe_lost_release(order: &LoadOrder, lookup: &Lookup, files: &Files) -> Option<String> {
+    let mut own = order.own_files();
     let (first, last) = (own.next()?, own.next_back()?);
     let project = lookup.project(last.parent()?).ok()?;
     let [intended, used] = [first, last].map(|path| project.settings(path).client);

@@ -17,7 +17,7 @@ use crate::{
         vfs::FileSystem,
     },
     input::{
-        document::{ClientIdentity, ContainerId, Document, Gap, RenderedEnvironment},
+        document::{ClientIdentity, ContainerId, Document, Gap, NamedEnvironment},
         overlays::RenderUnit,
     },
     model::framework::BY_WORKER,
@@ -65,7 +65,7 @@ pub(crate) struct RenderedFile {
     pub(crate) base: PathBuf,
     /// The directories of the bases that only add other workloads to the same overlay.
     pub(crate) unrelated: Vec<PathBuf>,
-    pub(crate) environment: Arc<RenderedEnvironment>,
+    pub(crate) environment: Arc<NamedEnvironment>,
 }
 
 impl RenderedFile {

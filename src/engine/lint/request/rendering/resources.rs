@@ -17,7 +17,7 @@ use crate::{
         assembly::{Files, InputKind},
         config_source::is_yaml,
         container::Node,
-        document::RenderedEnvironment,
+        document::NamedEnvironment,
         overlays::{Tool, dependency_directory, units_of},
         yaml,
     },
@@ -51,7 +51,7 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
         }
         let base = origin.as_deref().filter(|_| unit.tool == Tool::Kustomize);
         let base = base.and_then(|origin| kustomization_of(origin, render)).unwrap_or(&unit.manifest).clone();
-        let environment = Arc::new(RenderedEnvironment {
+        let environment = Arc::new(NamedEnvironment {
             id: files.name(&directory),
             name: unit.environment.clone(),
             path: relative(unit.values.last().map_or(unit.directory(), PathBuf::as_path)),

@@ -4,27 +4,27 @@ use crate::input::document::Document;
 
 /// The facts about a client that `ackward.toml` or a flag declares, and that its own files do not show.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct DeclaredFacts {
-    pub(crate) settings: Vec<DeclaredSetting>,
+pub(crate) struct ProjectFacts {
+    pub(crate) settings: Vec<SuppliedSetting>,
     /// Whether `complete` rules out other sources of an application's settings.
     pub(crate) is_complete: bool,
 }
 
 /// A setting whose value comes from a variable in `[[service]]`.
 #[derive(Clone, Debug)]
-pub(crate) struct DeclaredSetting {
+pub(crate) struct SuppliedSetting {
     pub(crate) key: String,
     pub(crate) value: String,
     /// The path, line and offset of the variable.
     pub(crate) variable: (String, usize, usize),
 }
 
-impl DeclaredFacts {
-    /// Returns the declared settings of a client. The engine adds the other facts.
+impl ProjectFacts {
+    /// Returns the settings that `[[service]]` supplies to a client. The engine adds the other facts.
     pub(in crate::analysis) fn of(document: &Document) -> Self {
         let settings = document.entries().filter_map(|entry| {
             let at = entry.setting()?.declared_at.as_ref()?;
-            (document.last(entry.key)?.index == entry.index).then(|| DeclaredSetting {
+            (document.last(entry.key)?.index == entry.index).then(|| SuppliedSetting {
                 key: entry.key.into(),
                 value: entry.value.into(),
                 variable: (at.source.name().into(), at.line(), at.span.start),
