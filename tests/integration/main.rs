@@ -26,7 +26,7 @@ mod gate;
 mod guarantees;
 mod guesses;
 mod hook;
-mod layers;
+mod imports;
 mod layout;
 mod library;
 #[cfg(feature = "lsp")]

@@ -25,11 +25,11 @@ mod pass;
 mod queries;
 mod request;
 mod rules;
-#[cfg(test)]
-#[cfg(feature = "system")]
-mod search_grid;
 #[cfg(feature = "lsp")]
 mod single_file;
+#[cfg(test)]
+#[cfg(feature = "system")]
+mod tests;
 pub(crate) mod window;
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]

@@ -22,10 +22,6 @@ mod rdjson;
 mod readers_at_risk;
 mod repeats;
 mod sarif;
-#[cfg(test)]
-mod scaling;
-#[cfg(test)]
-mod shapes;
 mod sites;
 mod style;
 mod summary;

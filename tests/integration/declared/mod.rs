@@ -12,7 +12,7 @@ mod layouts;
 mod monorepo;
 mod settings;
 mod settings_law;
-mod windows;
+mod timeouts;
 
 use crate::project::Project;
 

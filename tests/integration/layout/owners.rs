@@ -2,7 +2,7 @@
 
 use std::{fs, path::Path};
 
-use crate::layers::source_files;
+use crate::imports::source_files;
 
 /// The layout, and the list from which release detection and the hooks' pattern are derived.
 const OWNERS: [&str; 3] =

@@ -48,8 +48,6 @@ pub(super) mod diff_base;
 mod first_clients;
 mod gate_notices;
 mod guarantee_changes;
-#[cfg(test)]
-mod hook_grid;
 mod line_users;
 mod loss_comments;
 mod loss_report;
@@ -63,6 +61,8 @@ mod replica_changes;
 pub(super) mod review;
 mod shared_ids;
 mod split_files;
+#[cfg(test)]
+mod tests;
 mod verdict;
 mod weaker_lines;
 mod window_changes;

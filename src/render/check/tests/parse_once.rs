@@ -2,12 +2,11 @@
 
 use std::{collections::BTreeMap, fs, io};
 
-use super::Format;
 use crate::{
     analysis::fix::FixLevel,
     engine::lint::{Baselines, Brokers, Check, FixOptions, NoNotices, Scope},
     input::reader,
-    render::TextStyle,
+    render::{TextStyle, check::Format},
 };
 
 const FILES: [(&str, &str); 5] = [

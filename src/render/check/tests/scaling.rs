@@ -2,13 +2,16 @@
 
 use std::{collections::BTreeMap, fs, io, path::Path};
 
-use super::{Format, diff, shapes::SHAPES};
+use super::shapes::SHAPES;
 use crate::{
     analysis::fix::FixLevel,
     analysis::report::{BaselineRoot, retain_regressions},
     base::source::{Source, steps},
     engine::lint::{Baselines, Check, FixOptions, GateOptions, NoNotices, Run, Scope},
-    render::TextStyle,
+    render::{
+        TextStyle,
+        check::{Format, diff},
+    },
 };
 
 /// The maximum work for a file of twice the length, as a percentage. Sorting makes it slightly more than
