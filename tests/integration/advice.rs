@@ -83,6 +83,21 @@ fn a_comparison_offers_no_opt_out_that_it_would_block() {
 }
 
 #[test]
+fn a_comparison_finds_the_opt_out_under_the_prefix_of_a_framework() {
+    for (file, others, key) in [
+        ("application.properties", "", "spring.kafka.producer.acks"),
+        ("streams.properties", "application.id=a\n", "producer.acks"),
+    ] {
+        let project =
+            Project::with(&[("ackward.toml", "client = '3.9.1'"), (file, &format!("{others}{key}=all\n"))]);
+        project.commit();
+        project.write(file, format!("{others}{key}=1\n"));
+        let report = project.json("check --diff-base HEAD --select idempotence-silently-off");
+        assert_eq!(report["findings"][0]["help"], format!("set {key}=all"));
+    }
+}
+
+#[test]
 fn a_fix_names_its_edits_and_the_step_that_is_left() {
     let files = [("consumer.properties", CONSUMER), ("producer.properties", "acks=1\ntransaction.id=t\n")];
     let run = Project::with(&files).run_line("--client 3.9.1 --fix --unsafe-fixes");

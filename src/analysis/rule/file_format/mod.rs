@@ -403,6 +403,11 @@ impl RuleFile {
         {
             return Err(format!("no help has the opt-out `{starts_with}`"));
         }
+        if self.opt_out.as_ref().is_some_and(|own| own.starts_with.contains(['.', '=', '{'])) {
+            return Err(
+                "`starts-with` must end before any key, because each file spells keys in its own way".into(),
+            );
+        }
         if self.roles.is_empty() || self.sources.is_empty() || self.bad.is_empty() || self.good.is_empty() {
             return Err(
                 "a rule has at least one role, one source, one `[[bad]]` and one `[[good]]` example".into()
