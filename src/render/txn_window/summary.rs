@@ -276,9 +276,7 @@ fn verdict_colour(answer: &Answer, advice: Advice) -> AnsiColor {
         .map_or(answer.window.verdict == Verdict::HeadroomLost, Assessment::is_in_window);
     match inside {
         _ if answer.transactions_work() && answer.is_timeout_unknown() => AnsiColor::Yellow,
-        _ if messages::headline_with_advice(answer, advice) == Verdict::Fits.description() => {
-            AnsiColor::Green
-        }
+        _ if messages::fits_with_advice(answer, advice) => AnsiColor::Green,
         true if answer.transactions_work() => AnsiColor::Yellow,
         _ => AnsiColor::Red,
     }

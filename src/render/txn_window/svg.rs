@@ -108,7 +108,7 @@ fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
     let mut out = String::new();
     let heading = heading(answer);
     let headline = messages::headline_with_advice(answer, advice);
-    let class = if headline == Verdict::Fits.description() {
+    let class = if messages::fits_with_advice(answer, advice) {
         "good"
     } else if answer.window.verdict == Verdict::NoLegalValue
         || answer.judgement.as_ref().is_some_and(|assessment| !assessment.is_in_window())

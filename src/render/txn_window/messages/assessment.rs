@@ -14,11 +14,16 @@ use crate::txn_window::{
 /// `--check` passes.
 #[must_use]
 pub fn headline(answer: &Answer) -> String {
+    objection(answer).unwrap_or_else(|| "fits".into())
+}
+
+/// Returns the reason why the timeout or the window does not fit, if there is one.
+fn objection(answer: &Answer) -> Option<String> {
     let name = |problem: &TimeoutProblem| match problem {
         TimeoutProblem::AboveBrokerMax(_) if answer.is_maximum_assumed() => "above the default maximum",
         _ => problem.name(),
     };
-    match &answer.judgement {
+    Some(match &answer.judgement {
         Some(present) if !present.is_in_window() => {
             present.flaws.iter().map(name).collect::<Vec<_>>().join(", ")
         }
@@ -28,15 +33,23 @@ pub fn headline(answer: &Answer) -> String {
         None if !answer.fits() => answer.window.verdict.description().into(),
         _ if !answer.passes() => "poll interval too short".into(),
         _ if !answer.unread.is_empty() => "not confirmed".into(),
-        _ => "fits".into(),
-    }
+        _ => return None,
+    })
 }
 
 /// Like [`headline`], but also covers `[[require]]`, which is the only reason to advise against a timeout that
 /// passes.
 pub(crate) fn headline_with_advice(answer: &Answer, advice: Advice) -> String {
-    let is_replaced = answer.judgement.is_some() && answer.passes() && !matches!(advice, Advice::Keep(_));
-    if is_replaced { "fails the policy".into() } else { headline(answer) }
+    if fails_policy(answer, advice) { "fails the policy".into() } else { headline(answer) }
+}
+
+/// Whether [`headline_with_advice`] has no objection.
+pub(crate) fn fits_with_advice(answer: &Answer, advice: Advice) -> bool {
+    !fails_policy(answer, advice) && objection(answer).is_none()
+}
+
+fn fails_policy(answer: &Answer, advice: Advice) -> bool {
+    answer.judgement.is_some() && answer.passes() && !matches!(advice, Advice::Keep(_))
 }
 
 /// If `max.poll.interval.ms` is so short that the consumer leaves its group, returns the current setting, the

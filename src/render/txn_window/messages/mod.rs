@@ -6,7 +6,7 @@ pub use assessment::{
     constraints, describe_abort_rate, describe_longest_pause, describe_problem, headline, headroom,
     poll_interval_problem,
 };
-pub(crate) use assessment::{headline_with_advice, poll_constraint};
+pub(crate) use assessment::{fits_with_advice, headline_with_advice, poll_constraint};
 
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::render_txn_window_messages::*;
