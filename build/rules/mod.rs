@@ -139,8 +139,8 @@ fn generate_foreign_names(path: &Path) -> String {
     let text = vocabulary::read_tracked_file(path);
     let mut rows: Vec<Vec<&str>> = text.lines().skip(1).map(|row| row.split('\t').collect()).collect();
     rows.sort_unstable();
-    let noted: Vec<_> = rows.iter().filter_map(|row| Some((row[0], *row.get(3)?))).collect();
-    let notes = comma_list(&noted, |(name, note)| format!("({name:?}, NameNote::{})", camel_case(note)));
+    let with_note: Vec<_> = rows.iter().filter_map(|row| Some((row[0], *row.get(3)?))).collect();
+    let notes = comma_list(&with_note, |(name, note)| format!("({name:?}, NameNote::{})", camel_case(note)));
     // A client's file may have an application's own setting, so such a name must not be reported there.
     rows.retain(|row| row.get(3) != Some(&"also-of-applications"));
     let mut out = format!("static NOTES: &[(&str, NameNote)] = &[{notes}];\n");

@@ -149,6 +149,8 @@ impl<'a> OldRows<'a> {
     }
 
     /// Whether a value may reach a client that had its guarantee, or may have had it. Otherwise it is for a new client.
+    ///
+    /// The value's `scopes` are the modules that it names or is in. The old rows in them are the clients that it can reach.
     fn may_lose(&self, value: &WeakValue, is_new_file: bool, has_own_clients: bool) -> bool {
         let guarantee = value.weakening.guarantee;
         let scoped =
@@ -164,9 +166,11 @@ impl<'a> OldRows<'a> {
             let mut unread = related.into_iter().chain(self.all.iter().filter(|row| row.path == value.file));
             return !is_new_file && unread.any(|row| row.has_guarantee_as_written(guarantee).is_none());
         }
+        // A value that a row has configures that client, so it can only override the related ones.
         if !related.is_empty() || value.has_row {
             return related.into_iter().any(may_hold);
         }
+        // An old file may configure a client that was never listed. A new one without a scope may reach any client.
         !is_new_file
             || value.scopes.is_empty() && self.all.iter().any(|row| row.may_need(guarantee) && may_hold(row))
     }

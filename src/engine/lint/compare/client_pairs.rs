@@ -75,6 +75,8 @@ fn pair_rows<'a>(
     });
     let sides = [before, now];
     pair_renamed_services(&sides, &mut pairs, renames);
+    // A client that moved to another service is known by its name, its settings, its file, its group, or the reason why it
+    // is not read. All but the name rank no higher than a pair by role alone.
     pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
     pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| row.settings_hash);
     pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
@@ -118,6 +120,7 @@ fn outside_development<'a>(
     new: &ListedClient,
     before: &[&'a ListedClient],
 ) -> &'a ListedClient {
+    // As in `leaves_development`, any early word counts. Here that excuses nothing: it makes the comparison stricter.
     let is_early =
         |row: &ListedClient| row.environments.iter().all(|name| Stage::of_any_word(name).is_early());
     if !is_early(old) || is_early(new) {

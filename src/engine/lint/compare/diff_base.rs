@@ -106,9 +106,9 @@ pub(crate) fn apply(
         .map(|base| OldFiles::new(base.pass, base.pairing.splits.clone(), history.git.top().into()))
         .collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
-    let mut first = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
+    let mut newly_listed = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
     defer_to_observed_peers(&mut changed, pairs);
-    defer_to_observed_peers(&mut first, pairs);
+    defer_to_observed_peers(&mut newly_listed, pairs);
     let weaker = weaker_since_all(&bases, &files, request, pass);
     let windows: Vec<_> = binding
         .iter()
@@ -119,7 +119,7 @@ pub(crate) fn apply(
     let mut report = LossReport::new(pass);
     let gained = LazyCell::new(|| gained_settings(&changed_files(&old, lines.base(), request)));
     report_changes(
-        changed.iter().chain(&removed).chain(&first),
+        changed.iter().chain(&removed).chain(&newly_listed),
         &lines,
         &|setting| gained.get(setting).cloned(),
         &mut report,

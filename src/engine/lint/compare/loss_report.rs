@@ -240,6 +240,7 @@ impl<'a> LossReport<'a> {
         let excused = settings(&mut by_comment.map(|one| &one.finding));
         for WeakerLine { path, key, is_lowered, message } in lines {
             let setting = (path, key);
+            // A comment that accepted `acks=1` does not accept `acks=0`.
             if !self.explained.contains(&setting) && (is_lowered || !excused.contains(&setting)) {
                 self.notice("weaker-line", &setting.0, message);
             }

@@ -1,17 +1,21 @@
-//! Step 8: compares a pass with an earlier revision or a baseline, so that only what is new fails.
+//! Compares a pass with an earlier revision or a baseline, so that only what is new fails. This is the last step of a run.
 //!
-//! The hook keeps one law: if the base passes a plain run and the hook passes, a plain run passes afterwards. Beyond that,
-//! it blocks only if it can show that this change is the cause. `docs/reference/hook.md` has the rules.
+//! The *hook* is `check --tracked --diff-base HEAD`. It keeps one law: if the base passes a plain run and the hook passes, a
+//! plain run passes afterwards. The exceptions are a weaker copy for a stage before production, and a change that only
+//! declares files or names a guessed release. Beyond that law, the hook blocks only if it can show that this change is the
+//! cause. `docs/reference/hook.md` has the rules, and `ACKWARD_LOG=debug` prints each pair and verdict.
 //!
 //! # One commit
 //!
-//! Take a commit that moves `producer.properties` to `orders/` and deletes its `acks=all`, with client 2.8.2. The current
-//! pass has no finding, because a default is no mistake. `diff_base::apply` then takes these steps.
+//! Take a producer of release 2.8.2 with a `client.id`, and a commit that moves its `producer.properties` to `orders/` and
+//! deletes `acks=all`. The current pass has no finding, because a default is no mistake. `diff_base::apply` then takes these
+//! steps.
 //!
-//! 1. `base_pass` repeats the pass on the base commit. Each pass lists its clients as *rows*, and a row has a *cell* with
-//!    the answer for each guarantee. Here, `acks-all` is yes in the old row, and no in the current one.
-//! 2. `client_pairs` pairs each old row with the current rows that take its place. `split_files` and `shared_ids` follow
-//!    the files that were moved, split or merged, so the producer keeps its history.
+//! 1. `base_pass` repeats the pass on the base commit, and gives its files the paths of git's renames. Each pass lists its
+//!    clients as *rows*, and a row has a *cell* for each guarantee. A cell has the proved answer, the written one, and the
+//!    written one without overrides. Here, `acks-all` is yes in the old row, and no in the current one.
+//! 2. `client_pairs` pairs each old row with the current rows that take its place. Where git sees no rename, `shared_ids`
+//!    and `split_files` find the files that share an id or are copies for a stage.
 //! 3. `old_findings` marks the findings that a client already had, and those are suppressed. `newly_failing` takes that
 //!    back for a finding that would now fail a plain run, such as one that moved away from its baseline entry. Any
 //!    finding that remains blocks as it does in a plain run.
@@ -19,20 +23,31 @@
 //! 5. `verdict` decides for each cell what happened, with `changed_lines` to tell which lines are new or gone. Yes to no
 //!    is `Verdict::Lost`. An answer that only became unknown is `Verdict::Doubt`, unless a line is to blame.
 //! 6. `blame` turns a verdict into a finding or a notice, as the preset says. It makes one finding for each cause, at the
-//!    line that changed. Here, that is `guarantee-lost`, which quotes the deleted line.
+//!    line that changed. Here, that is `guarantee-lost`. It quotes the deleted line, and stands at the nearest setting,
+//!    where a comment can go.
 //! 7. `loss_report` applies the comments that this commit adds, and moves the remaining losses into the report. The
 //!    commit is blocked if one of them meets `fail-on`. A notice never blocks.
 //!
 //! # Changes without a pair of rows
 //!
 //! A weak value can also be in a line that no reader applies, such as a variable of an unlinked container. `added_values`
-//! blocks such a line, unless `first_clients` finds that its owner had no client that could lose anything. Last,
-//! `weaker_lines` gives a notice for each weaker line that nothing has reported, unless `line_users` shows it to be harmless.
+//! blocks such a line if it can reach an old client that may have had the guarantee, unless `first_clients` finds that it is
+//! for its owner's first client. Last, `weaker_lines` gives a notice for each weaker line that nothing has reported, unless
+//! `line_users` shows it to be harmless.
 //!
 //! `window_changes` blocks a saved window that can no longer be checked. `offset_reset`, `replica_changes` and
 //! `deleted_logins` only add notices.
 //!
 //! In a merge, the other parent is a second base, and a change counts only if it is new to both.
+//!
+//! # The other modules
+//!
+//! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
+//! - `observed_peers` lets a service's observed clients speak for its inferred ones.
+//! - `base_renders` sets aside the charts that do not render at the base.
+//! - `opt_outs` removes advice that the hook would block.
+//! - `baseline` reads and writes baseline files.
+//! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy.
 
 mod added_values;
 mod base_pass;

@@ -25,6 +25,9 @@ use crate::{
 
 /// Returns, for each finding of `now`, whether `old` has it too.
 ///
+/// A finding is old if its client had the same mistake. A changed value makes it new, unless that value is an id or belongs
+/// to an ignored line. `match_in_place` decides this within a file, and `MovedFindings` across files.
+///
 /// `renames` maps the files of `now` to their current paths.
 pub(super) fn find_old(
     old: &BasePass,
