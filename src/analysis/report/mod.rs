@@ -95,8 +95,9 @@ impl NotChecked {
     }
 
     /// Creates the entry for a gap on a line, which [`Self::line`] returns again.
-    pub(crate) fn on_line(path: &str, gap: Gap, line: usize) -> Self {
-        Self::new(path, Gap { reason: format!("{}{}{line})", gap.reason, Self::BEFORE_LINE), ..gap })
+    pub(crate) fn on_line(path: &str, mut gap: Gap, line: usize) -> Self {
+        gap.reason = format!("{}{}{line})", gap.reason, Self::BEFORE_LINE);
+        Self::new(path, gap)
     }
 
     /// Parses the line number from the end of `because`. Adding a field for it would break the public API.

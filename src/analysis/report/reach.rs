@@ -155,7 +155,7 @@ impl Reach {
             (false, false) => self.profiles.extend(other.profiles),
             (true, false) => self.except_profiles = &self.except_profiles - &other.profiles,
             (false, true) => {
-                self.except_profiles = &other.except_profiles - &std::mem::take(&mut self.profiles)
+                self.except_profiles = &other.except_profiles - &std::mem::take(&mut self.profiles);
             }
             (true, true) => self.except_profiles = &self.except_profiles & &other.except_profiles,
         }

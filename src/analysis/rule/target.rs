@@ -41,6 +41,7 @@ impl<'a> File<'a> {
 
 /// The subject of a check: a file or one of its parts, the releases to check it against, and the context that
 /// the finding policy needs.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct CheckTarget<'a> {
     pub(crate) file: File<'a>,
     pub(crate) releases: VersionSet,

@@ -123,7 +123,7 @@ impl Session<'_> {
             again.and_then(|mut queries| queries.pop()).filter(|own| own.client_id() == query.client_id())
         {
             again.request.pipeline = query.request.pipeline.take();
-            again.request.vary = self.args.vary.clone();
+            again.request.vary.clone_from(&self.args.vary);
             if self.args.save {
                 again.request.sources.drop_replaced_saved_values();
             }

@@ -51,7 +51,7 @@ impl Connections {
         let mut found = Self::default();
         for (index, line) in outline.lines.iter().enumerate() {
             for_each_name(line.code, index, is_connection, |_, offset| {
-                found.names.push(line.span.start + offset)
+                found.names.push(line.span.start + offset);
             });
             let image = line.value_of("image").or_else(|| line.inline_image());
             if image.is_none() && line.value_of("build").is_none() {

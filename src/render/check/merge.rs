@@ -292,8 +292,8 @@ impl Mistake<'_> {
     /// of the responsible setting. The rule's own help is avoided, because it may suggest giving up the guarantee.
     fn choose_edit(&self, merged: &mut Finding) {
         if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
-            merged.help = required.help.clone();
-            merged.fix = required.fix.clone();
+            merged.help.clone_from(&required.help);
+            merged.fix.clone_from(&required.fix);
         } else if let Some(fix) = self.rules.iter().filter_map(|rule| rule.fix.as_ref()).find(|fix| {
             self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))
                 && fix
@@ -308,8 +308,8 @@ impl Mistake<'_> {
         if self.shortfalls[0].1.key == Some(key::ENABLE_AUTO_COMMIT)
             && let Some(rule) = self.rules.iter().find(|rule| rule.outcome == Outcome::WeakerGuarantee)
         {
-            merged.help = rule.help.clone();
-            merged.fix = rule.fix.clone();
+            merged.help.clone_from(&rule.help);
+            merged.fix.clone_from(&rule.fix);
         }
     }
 

@@ -269,7 +269,7 @@ impl Series {
                 }
                 Err(_) if first && is_heading(field) => {
                     unit = unit.or(unit_of_heading(field));
-                    series.name = field.to_owned();
+                    field.clone_into(&mut series.name);
                 }
                 Err(problem) => return Err(invalid(problem)),
             }

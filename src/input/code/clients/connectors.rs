@@ -68,7 +68,7 @@ fn check_flink_source(client: &mut LayeredClient, code: &CodeClient) {
                 )]));
             }
             (_, Some("true")) if lacks_group => {
-                client.problems.push(write.problem(rule_id::FLINK_SOURCE_REJECTS_SETTING).variant("group"))
+                client.problems.push(write.problem(rule_id::FLINK_SOURCE_REJECTS_SETTING).variant("group"));
             }
             (_, Some(class))
                 if class.starts_with("org.apache.kafka.common.serialization.") && class != BYTES =>

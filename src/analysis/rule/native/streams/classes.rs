@@ -85,9 +85,8 @@ fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
     {
         return Effect::RefusesToStart;
     }
-    if entry.key.ends_with(".serde.inner")
-        || entry.key.ends_with(".serde") && version >= LOADS_SERDES_ON_DEMAND
-    {
+    let after_serde = entry.key.rsplit_once(".serde").map(|(_, rest)| rest);
+    if after_serde == Some(".inner") || after_serde == Some("") && version >= LOADS_SERDES_ON_DEMAND {
         return Effect::FailsIfUsed;
     }
     Effect::FailsWhenLoaded
