@@ -1,6 +1,6 @@
 //! The client's own limits on a pause, which can end a transaction although the broker would keep it open.
 
-use super::{millis::Millis, note::Note};
+use super::{driver::Driver, millis::Millis, note::Note};
 use crate::{
     base::{sort::group_by_key, text::join_and, version::Family},
     kafka::Role,
@@ -106,8 +106,11 @@ impl PauseLimits {
     }
 
     /// Returns a warning whose help has one line for each limit.
-    pub(crate) fn note(&self, pause: Millis) -> Note {
-        let message = self.describe(pause) + if self.can_raise() { "; set these lines yourself" } else { "" };
+    pub(crate) fn note(&self, pause: Millis, driver: Option<Driver>) -> Note {
+        // Users who gave a restart as their pause would pay for the higher limits and gain nothing.
+        let restart = if driver == Some(Driver::Flink) { "" } else { " (a restart aborts it anyway)" };
+        let message =
+            self.describe(pause) + restart + if self.can_raise() { "; set these lines yourself" } else { "" };
         let shorter = (self.longest_pause > Millis::ZERO).then(|| {
             format!(
                 "If your pauses are in fact shorter, size for --restart {}.",

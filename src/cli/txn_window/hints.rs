@@ -23,7 +23,12 @@ pub(super) const fn input_hint(input: InputName, driver: Option<Driver>) -> &'st
         (InputName::Restart, Some(Driver::Flink)) => {
             "pass a JobManager log with a failover to --latencies, and allow for heartbeat.timeout (50 s by default); a guess that is too low loses records"
         }
-        (InputName::Restart, _) => "see the GC logs and past network outages",
+        (InputName::Restart, None) => {
+            "see the GC logs and past network outages; a restart counts only for Flink, because it aborts any other transaction"
+        }
+        (InputName::Restart, Some(_)) => {
+            "see the GC logs and past network outages; only a pause of the same process counts, because a restart aborts the transaction anyway"
+        }
         (InputName::Visibility, _) => "ask the owners of the read_committed consumers",
         (InputName::Sweep | InputName::BrokerMax, _) => "see kafka-configs.sh --describe --all for a broker",
         (InputName::Headroom, _) => "use more if the other inputs are estimates",

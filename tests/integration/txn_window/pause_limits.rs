@@ -337,3 +337,15 @@ proptest! {
         prop_assert!(after.iter().all(|rule| before.contains(rule)), "{after:?}");
     }
 }
+
+#[test]
+fn the_warning_says_that_a_restart_is_no_pause() {
+    let project = Project::with(&[("producer.properties", PRODUCER)]);
+    for application in ["", "--for plain", "--for loop"] {
+        let out =
+            project.run_line(&format!("{COMMAND} --restart 180s producer.properties {application}")).out;
+        assert!(out.contains("the transaction (a restart aborts it anyway)"), "{out}");
+    }
+    let flink = Project::new().run_line(&format!("{COMMAND} --restart 180s --for flink")).out;
+    assert!(flink.contains("window: ") && !flink.contains("aborts it anyway"), "{flink}");
+}

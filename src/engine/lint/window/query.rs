@@ -166,7 +166,10 @@ impl Query {
             job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),
-            solution.pause_limits.as_ref().map(|limits| limits.note(solution.answer().inputs.restart)),
+            solution
+                .pause_limits
+                .as_ref()
+                .map(|limits| limits.note(solution.answer().inputs.restart, solution.answer().driver)),
             unknown_limits,
         ];
         notes.iter().flatten().for_each(|note| solution.add_note(note));
