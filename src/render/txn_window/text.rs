@@ -258,13 +258,8 @@ impl<'a> Page<'a> {
             self.fill(MARGIN, MARGIN, message, plain)?;
         }
         self.fill(MARGIN, MARGIN, "changes that make it fit, cheapest first:", Style::new().bold())?;
-        for (index, remedy) in answer.mends.iter().enumerate() {
-            self.fill(
-                &format!("  {}  ", index + 1),
-                "     ",
-                &messages::describe_remedy(remedy, answer),
-                plain,
-            )?;
+        for remedy in &answer.mends {
+            self.fill("  - ", "    ", &messages::describe_remedy(remedy, answer), plain)?;
         }
         Ok(())
     }
