@@ -357,7 +357,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('-o', '-o', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--output', '--output', [CompletionResultType]::ParameterName, 'Write the report to this file')
             [CompletionResult]::new('--isolated', '--isolated', [CompletionResultType]::ParameterName, 'Ignore ackward.toml and build files')
-            [CompletionResult]::new('--check', '--check', [CompletionResultType]::ParameterName, 'Exit with 1 if the timeout does not fit or, without a timeout, if no value fits')
+            [CompletionResult]::new('--check', '--check', [CompletionResultType]::ParameterName, 'Exit with 1 if the timeout does not fit or, without a timeout, if none would')
             [CompletionResult]::new('--fail-on-unchecked', '--fail-on-unchecked', [CompletionResultType]::ParameterName, 'With --check, exit with 2 if the window of a client could not be checked')
             [CompletionResult]::new('--fix', '--fix', [CompletionResultType]::ParameterName, 'Write the recommended timeout to the client''s configuration')
             [CompletionResult]::new('--save', '--save', [CompletionResultType]::ParameterName, 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits')

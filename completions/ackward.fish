@@ -3504,7 +3504,7 @@ markdown\t'A Markdown report with the derivation'
 svg\t'An SVG chart for light and dark themes'"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s o -l output -d 'Write the report to this file' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l isolated -d 'Ignore ackward.toml and build files'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 'Exit with 1 if the timeout does not fit or, without a timeout, if no value fits'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 'Exit with 1 if the timeout does not fit or, without a timeout, if none would'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fail-on-unchecked -d 'With --check, exit with 2 if the window of a client could not be checked'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fix -d 'Write the recommended timeout to the client\'s configuration'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits'

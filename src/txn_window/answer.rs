@@ -241,6 +241,11 @@ impl Answer {
         Some(self.mends.first()?.describe(&self.inputs, self.driver))
     }
 
+    /// Returns the reason why an input must change, such as `these inputs leave too little headroom`.
+    pub(crate) fn describe_shortage(&self) -> String {
+        format!("these inputs leave {}", self.window.verdict.description())
+    }
+
     /// Returns the word for an input in this type of application.
     pub(crate) fn word_for(&self, input: InputName) -> &'static str {
         Driver::word_for(self.driver, input)

@@ -38,8 +38,8 @@ impl Verdict {
     pub const fn description(self) -> &'static str {
         match self {
             Self::Fits => "fits",
-            Self::HeadroomLost => "headroom lost",
-            Self::NoLegalValue => "no value fits",
+            Self::HeadroomLost => "too little headroom",
+            Self::NoLegalValue => "no valid timeout",
         }
     }
 }

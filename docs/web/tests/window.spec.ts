@@ -39,7 +39,7 @@ test("opens with an example, follows a slider and keeps the numbers in the URL",
   await expect(page).toHaveURL(/restart=240s/);
   expect(await app.copy("Window", "link")).toBe(page.url());
   await page.reload();
-  await expect(app.card("Window")).toContainText("headroom lost");
+  await expect(app.card("Window")).toContainText("too little headroom");
   await app.open(`#window?${EXAMPLE}`);
   await expect(app.field("restart")).toHaveValue("180s");
 });

@@ -37,7 +37,7 @@ use crate::{
      A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override everything else. The \
      timeout in a client's files counts before a saved one; of other inputs, the stricter counts.\n\nExit status: 0 for any \
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
-     invalid or lacks the requested headroom, or if no timeout fits. While inputs are missing, it is 1 only if the files prove a problem.\n\n  ackward txn-window .\n  ackward txn-window \
+     invalid or lacks the requested headroom, or if the inputs leave no such timeout. While inputs are missing, it is 1 only if the files prove a problem.\n\n  ackward txn-window .\n  ackward txn-window \
      --commit-interval 30s --commit-latency 12s \\\n    --restart 180s --visibility 480s\n  ackward txn-window \
      producer.properties --commit-interval 30s \\\n    --commit-latency 12s --restart 3m --save\n  ackward txn-window \
      --for streams --streams app.properties \\\n    --commit-latency 2s --restart 5s --check")]
@@ -56,7 +56,7 @@ pub struct WindowArgs {
     #[arg(long, value_name = "INPUT=VALUES", value_parser = parse_range, help_heading = "Answer")]
     pub vary: Vec<Range>,
 
-    /// Exit with 1 if the timeout does not fit or, without a timeout, if no value fits
+    /// Exit with 1 if the timeout does not fit or, without a timeout, if none would
     #[arg(long, help_heading = "Answer")]
     pub check: bool,
 

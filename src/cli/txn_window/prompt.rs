@@ -320,7 +320,7 @@ mod tests {
         assert_eq!(
             describe_changes(&before, &after),
             "changed: floor 222 s → 402 s, best available 450 s → 470 s, stall 460 s → 480 s, verdict fits → \
-             headroom lost"
+             too little headroom"
         );
         assert_eq!(describe_changes(&after, &after), "nothing changed");
     }

@@ -168,7 +168,8 @@ pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], termi
 pub(super) fn warn_if_nothing_fits(solution: &Solution, terminal: &mut Terminal) {
     if let Some(change) = solution.answer().input_to_change() {
         terminal.warning(&format!(
-            "no timeout fits these inputs, so `ackward check` fails once they are saved; first {change}"
+            "{}, so `ackward check` fails once they are saved; first {change}",
+            solution.answer().describe_shortage()
         ));
     }
 }

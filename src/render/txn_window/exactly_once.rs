@@ -64,8 +64,7 @@ pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Wri
     write_topic(&PAGE.lines().filter_map(filled).collect::<Vec<_>>().join("\n"), style, out)
 }
 
-const NO_STALL: &str =
-    "no timeout fits these figures, so the stall is undefined; ackward txn-window suggests what to change";
+const NO_STALL: &str = "these figures leave no valid timeout, so the stall is undefined; ackward txn-window suggests what to change";
 
 fn describe_stall(timeout: Millis, sweep: Millis) -> String {
     let worst = Millis::from_wide(timeout.wide() + sweep.wide());

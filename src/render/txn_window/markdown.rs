@@ -319,7 +319,7 @@ mod tests {
     #[test]
     fn lists_remedies_when_no_value_fits() {
         let page = render_markdown(&[(InputName::Restart, 720)]);
-        assert!(page.contains("**no value fits**"));
+        assert!(page.contains("**no valid timeout**"));
         assert!(page.contains(
             "1. shorten the restart from 720 s to 193 s (--restart 193s)\n2. raise the visibility limit to 1,534 s"
         ));

@@ -319,7 +319,8 @@ fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
     let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (SAVE, "")]);
     assert!(output.contains("\n  - shorten the") && !output.contains("\n  1  shorten"), "{output}");
     assert!(
-        output.contains("no timeout fits these inputs") && !project.path().join("ackward.toml").exists(),
+        output.contains("these inputs leave no valid timeout")
+            && !project.path().join("ackward.toml").exists(),
         "{output}"
     );
     let replies = [

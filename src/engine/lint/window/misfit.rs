@@ -97,8 +97,9 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
     let name = shell_word(pipeline);
     if let Some(remedy) = answer.mends.first() {
         return format!(
-            "{}, because no timeout fits these inputs; then run `ackward txn-window --pipeline {name} {} --save --fix`",
+            "{}, because {}; then run `ackward txn-window --pipeline {name} {} --save --fix`",
             remedy.change(&answer.inputs, answer.driver),
+            answer.describe_shortage(),
             remedy.flags()
         );
     }

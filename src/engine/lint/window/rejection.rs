@@ -114,7 +114,7 @@ impl<'a> Rejected<'a> {
         // If no timeout fits, the fix only writes the best available one.
         if let (Some(fix), Some(remedy)) = (&mut found.violation.finding.fix, answer.mends.first()) {
             let change = remedy.change(&answer.inputs, answer.driver);
-            fix.title = format!("{}{THEN}{change}, because no timeout fits yet", fix.title).into();
+            fix.title = format!("{}{THEN}{change}, because {}", fix.title, answer.describe_shortage()).into();
         }
         if let Some(risk) = risk {
             let finding = &mut found.violation.finding;

@@ -184,7 +184,7 @@ pub fn describe_shortfall(answer: &Answer) -> Option<String> {
         Verdict::NoLegalValue => {
             let gap = Millis::from_wide(window.floor.wide() - window.ceiling.wide());
             Some(format!(
-                "no value fits: the floor of {} is {gap} above the ceiling of {}",
+                "no valid timeout: the floor of {} is {gap} above the ceiling of {}",
                 window.floor, window.ceiling
             ))
         }
@@ -272,14 +272,14 @@ mod tests {
             "402 s to 470 s is valid, but lacks the requested headroom: at most ×1.169 is available"
         );
         let none = solve_example(&[(InputName::Restart, 720)]);
-        assert_eq!(headline(&none), "no value fits");
+        assert_eq!(headline(&none), "no valid timeout");
         assert_eq!(
             excess(&none),
             "624 s above the broker's maximum; a stall 1,054 s above the visibility limit"
         );
         assert_eq!(
             describe_shortfall(&none).unwrap(),
-            "no value fits: the floor of 762 s is 292 s above the ceiling of 470 s"
+            "no valid timeout: the floor of 762 s is 292 s above the ceiling of 470 s"
         );
         assert_eq!(
             describe_remedy(&none.mends[0], &none),
