@@ -1,33 +1,42 @@
 //! Merges the windows that read the same, such as those of a client's profiles, so that each is printed once.
 
 use super::text::{self, TITLE_SEPARATOR};
-use crate::{render::TextStyle, txn_window::advice::Solution};
+use crate::{
+    render::TextStyle,
+    txn_window::{advice::Solution, inputs::InputName, sources::Origin},
+};
+
+/// A distinct report, with the titles of the clients that get it.
+struct Window<'a> {
+    report: String,
+    solution: Solution,
+    titles: Vec<&'a str>,
+}
 
 /// Returns one solution for each distinct report, in order. It has the titles of all that it stands for.
 pub(crate) fn merge_equal_windows<'a>(
     solutions: impl IntoIterator<Item = &'a Solution>,
     verbose: bool,
 ) -> Vec<Solution> {
-    let mut distinct: Vec<(Vec<u8>, Solution, Vec<&str>)> = Vec::new();
+    let mut distinct: Vec<Window<'_>> = Vec::new();
     for solution in solutions {
         let mut untitled = solution.clone();
         untitled.answers_mut().for_each(|answer| answer.pipeline = None);
         let report = render(&untitled, verbose);
-        // A Quarkus profile spells the key with its prefix, as in `%dev.`, but shares the unprefixed key's window.
-        let key = solution.answer().timeout_key;
-        let unprefixed = key.strip_prefix('%').and_then(|rest| rest.split_once('.')).map(|(_, key)| {
-            let mut plain = untitled.clone();
-            plain.answers_mut().for_each(|answer| answer.timeout_key = key);
-            render(&plain, verbose)
-        });
-        let is_same = |known: &Vec<u8>| *known == report || unprefixed.as_ref() == Some(known);
+        let unprefixed = render_without_profile(&untitled, verbose);
+        let is_same = |known: &Window<'_>| {
+            // An unprefixed line does not reach a profile that sets the timeout itself.
+            known.report == report
+                || unprefixed.as_ref() == Some(&known.report)
+                    && timeout_origin(&known.solution) == timeout_origin(solution)
+        };
         let title = solution.answer().pipeline.as_deref();
-        match distinct.iter_mut().find(|(known, ..)| is_same(known) && title.is_some()) {
-            Some((_, _, titles)) => titles.extend(title.filter(|own| !titles.contains(own))),
-            None => distinct.push((report, untitled, Vec::from_iter(title))),
+        match distinct.iter_mut().find(|known| is_same(known) && title.is_some()) {
+            Some(Window { titles, .. }) => titles.extend(title.filter(|own| !titles.contains(own))),
+            None => distinct.push(Window { report, solution: untitled, titles: Vec::from_iter(title) }),
         }
     }
-    let titled = |(_, mut solution, titles): (_, Solution, Vec<&str>)| {
+    let titled = |Window { mut solution, titles, .. }: Window<'_>| {
         let title = (!titles.is_empty()).then(|| titles.join(TITLE_SEPARATOR));
         solution.answers_mut().for_each(|answer| answer.pipeline.clone_from(&title));
         solution
@@ -35,9 +44,23 @@ pub(crate) fn merge_equal_windows<'a>(
     distinct.into_iter().map(titled).collect()
 }
 
-fn render(solution: &Solution, verbose: bool) -> Vec<u8> {
+/// Renders the report of a Quarkus profile as if its lines had no prefix such as `%dev.`. Returns `None` for other clients.
+fn render_without_profile(solution: &Solution, verbose: bool) -> Option<String> {
+    let (profile, key) = solution.answer().timeout_key.strip_prefix('%')?.split_once('.')?;
+    // The timeout's key decides the width of a column, so it has to change before the report is laid out.
+    let mut plain = solution.clone();
+    plain.answers_mut().for_each(|answer| answer.timeout_key = key);
+    Some(render(&plain, verbose).replace(&format!(" %{profile}."), " "))
+}
+
+fn timeout_origin(solution: &Solution) -> Option<&Origin> {
+    let (_, timeout) = solution.answer().origins.iter().find(|(input, _)| *input == InputName::Timeout)?;
+    Some(&timeout.origin)
+}
+
+fn render(solution: &Solution, verbose: bool) -> String {
     let mut report = Vec::new();
     text::write(solution, verbose, TextStyle { color: false, width: 100 }, &mut report)
         .expect("a vector takes every write");
-    report
+    String::from_utf8_lossy(&report).into_owned()
 }

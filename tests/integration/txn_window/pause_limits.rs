@@ -349,3 +349,18 @@ fn the_warning_says_that_a_restart_is_no_pause() {
     let flink = Project::new().run_line(&format!("{COMMAND} --restart 180s --for flink")).out;
     assert!(flink.contains("window: ") && !flink.contains("aborts it anyway"), "{flink}");
 }
+
+#[test]
+fn profiles_share_one_window_unless_they_set_one_of_its_lines() {
+    let base = "quarkus.kafka-streams.application-id=a\nkafka-streams.processing.guarantee=exactly_once_v2\n\
+                %dev.kafka-streams.state.dir=a\n%test.kafka-streams.state.dir=b\n";
+    for (own, expected) in [
+        ("", 1),
+        ("%dev.kafka-streams.producer.max.block.ms=60000", 2),
+        ("%dev.kafka-streams.producer.transaction.timeout.ms=10000", 2),
+    ] {
+        let project = Project::repository(&[("application.properties", &format!("{base}{own}"))]);
+        let out = project.run_line("txn-window . --commit-latency 5s --restart 60s --client 3.9.1").out;
+        assert_eq!(out.matches("producer.max.block.ms=90000").count(), expected, "{out}");
+    }
+}
