@@ -5,6 +5,7 @@ use std::slice;
 use super::{args::WindowArgs, output, prompt, save, terminal_input::Prompter};
 use crate::{
     analysis::rows::ListedClient,
+    base::{source::slash_path, text::shell_word},
     cli::{CliError, Status},
     engine::lint::NoNotices,
     engine::{
@@ -62,7 +63,7 @@ impl Session<'_> {
         if store {
             save::write(args, sizing, &[ToSave { query: &query, is_one_of_several }], edit, terminal)?;
         } else if !edit {
-            writeln!(terminal.out(), "{}", command(solution.answer()))?;
+            writeln!(terminal.out(), "{}", command(solution.answer(), &selection(args, self.found)))?;
             if !save::can_save(&query) && !sizing.isolated {
                 terminal.note(
                     "to check this window on every commit, add the client's file and --save to that command",
@@ -190,4 +191,28 @@ impl Session<'_> {
         )?;
         Ok(decision.unwrap_or(Decision::ChangeInputs))
     }
+}
+
+/// Returns the arguments that name the client's files, with its release and profiles. Empty if it has no file.
+fn selection(args: &WindowArgs, found: Option<&ListedClient>) -> Vec<String> {
+    let files = &args.files;
+    let mut words: Vec<_> = match found {
+        Some(client) => vec![shell_word(&client.path)],
+        None => files.paths.iter().map(|path| shell_word(&slash_path(path))).collect(),
+    };
+    let roles = [
+        ("producer", &files.producer),
+        ("consumer", &files.consumer),
+        ("streams", &files.streams),
+        ("worker", &files.worker),
+        ("connector", &files.connector),
+    ];
+    for (flag, path) in roles {
+        words.extend(path.iter().map(|path| format!("--{flag} {}", shell_word(&slash_path(path)))));
+    }
+    if !words.is_empty() {
+        words.extend(files.release.client.iter().map(|release| format!("--client {}", shell_word(release))));
+        words.extend(files.profile.iter().map(|name| format!("--profile {}", shell_word(name))));
+    }
+    words
 }

@@ -1,15 +1,22 @@
 //! Builds the command line that reproduces a `txn-window` result.
 
-use crate::txn_window::{answer::Answer, sources::Origin};
+use crate::txn_window::{answer::Answer, inputs::InputName, sources::Origin};
 
-/// Returns the command line that reproduces `answer`.
-pub(crate) fn command(answer: &Answer) -> String {
+/// Returns the command line that reproduces `answer`. `selection` has the arguments that name its files and its client.
+pub(crate) fn command(answer: &Answer, selection: &[String]) -> String {
     let mut words = vec!["ackward txn-window".to_owned()];
+    words.extend_from_slice(selection);
     words.extend(answer.driver.map(|driver| format!("--for {}", driver.name())));
     for (input, candidate) in &answer.origins {
-        if !matches!(candidate.origin, Origin::Default(_)) {
-            words.push(format!("--{input} {}", candidate.value.as_flag()));
-        }
+        let is_needed = match candidate.origin {
+            Origin::Default(_) => false,
+            // The flag would hide the client's own timeout, even after that is corrected.
+            _ if *input == InputName::Timeout && !selection.is_empty() => {
+                matches!(candidate.origin, Origin::Flag(_) | Origin::Prompt)
+            }
+            _ => true,
+        };
+        words.extend(is_needed.then(|| format!("--{input} {}", candidate.value.as_flag())));
     }
     words.join(" ")
 }

@@ -371,3 +371,16 @@ fn the_chosen_type_counts_like_the_flag_and_a_question_mark_asks_again() {
     assert!(output.contains("20000 at consumer.properties:3") && !output.contains("--for"), "{output}");
     assert!(project.read("ackward.toml").contains("for = \"loop\""));
 }
+
+#[test]
+fn the_command_after_two_refusals_keeps_the_file() {
+    let replies = [(TYPE, ""), ("commit interval?", PASTED), (EDIT, "no"), (SAVE, "no")];
+    for arguments in ["", "producer.properties"] {
+        let project = unsized_producer();
+        let (_, output) = converse(&project, arguments, &replies);
+        let (_, command) = output.rsplit_once("ackward txn-window ").unwrap();
+        assert!(command.starts_with("producer.properties --for plain --commit-interval 30s"), "{output}");
+        project.run_line(&format!("txn-window {} --fix", command.lines().next().unwrap())).assert_status(0);
+        assert!(project.read("producer.properties").contains("transaction.timeout.ms=450000"));
+    }
+}
