@@ -24,8 +24,9 @@ use crate::{
 /// The number of columns that name a row: service, client and environment.
 const NAMES: usize = 3;
 
-/// The column of the client's name.
+const SERVICE: usize = 0;
 const CLIENT: usize = 1;
+const ENVIRONMENT: usize = 2;
 
 /// The width below which a name is not shortened.
 const MIN_NAME_WIDTH: usize = 8;
@@ -179,8 +180,10 @@ impl Grid {
         let mut grid = roomy.find(|grid| grid.width() <= width).unwrap_or_else(|| build(Layout::ShortNames));
         let repeats_title = |row: &&Row| row.client.role.is_some_and(|role| row.name() == role.name());
         if grid.width() > width && rows.iter().all(repeats_title) {
-            grid.lines.iter_mut().for_each(|line| line[CLIENT].0.clear());
-            grid.widths[CLIENT] = 0;
+            grid.omit_column(CLIENT);
+        }
+        if grid.width() > width {
+            grid.cut_shared_directories();
         }
         if grid.layout >= Layout::ShortHeadings {
             grid.restore_headings(guarantees, width);
@@ -197,6 +200,33 @@ impl Grid {
             line.iter_mut().zip(&grid.widths).for_each(|((text, _), width)| *text = elide(text, *width));
         }
         grid
+    }
+
+    fn omit_column(&mut self, column: usize) {
+        self.lines.iter_mut().for_each(|line| line[column].0.clear());
+        self.widths[column] = 0;
+    }
+
+    /// Replaces the start and the end that the paths of all services share, because neither tells them apart.
+    fn cut_shared_directories(&mut self) {
+        let names = self.lines[1..].iter().map(|line| line[SERVICE].0.clone());
+        let paths = sorted_unique(names.filter(|name| name.contains('/')));
+        let parts: Vec<Vec<_>> = paths.iter().map(|path| path.split('/').collect()).collect();
+        let [first, _, ..] = &parts[..] else { return };
+        // Every path keeps at least one of its parts.
+        let spare = parts.iter().map(Vec::len).min().unwrap_or(1) - 1;
+        let start = (0..spare).take_while(|at| parts.iter().all(|own| own[*at] == first[*at])).count();
+        let is_shared_end =
+            |back: &usize| parts.iter().all(|own| own[own.len() - back] == first[first.len() - back]);
+        let end = (1..=spare - start).take_while(is_shared_end).count();
+        for line in &mut self.lines[1..] {
+            let Ok(index) = paths.binary_search(&line[SERVICE].0) else { continue };
+            let own = &parts[index][start..parts[index].len() - end];
+            line[SERVICE].0 =
+                [if start > 0 { "…/" } else { "" }, &own.join("/"), if end > 0 { "/…" } else { "" }].concat();
+        }
+        self.widths[SERVICE] =
+            self.lines.iter().map(|line| display_width(&line[SERVICE].0)).max().unwrap_or(0);
     }
 
     /// Spells out the guarantees if the other savings have left room for all of them.
@@ -238,14 +268,18 @@ impl Grid {
         }
         let width =
             |column: usize| lines.iter().map(|line| display_width(&line[column].0)).max().unwrap_or(0);
-        Self { layout, widths: (0..headings.len()).map(width).collect(), lines }
+        let mut grid = Self { layout, widths: (0..headings.len()).map(width).collect(), lines };
+        if rows.iter().all(|row| row.client.environments == ["default"]) {
+            grid.omit_column(ENVIRONMENT);
+        }
+        grid
     }
 
     /// Returns the number of spaces before a column.
     fn gap(&self, column: usize) -> usize {
         match column {
-            0 => 0,
-            CLIENT if self.widths[CLIENT] == 0 => 0,
+            SERVICE => 0,
+            CLIENT | ENVIRONMENT if self.widths[column] == 0 => 0,
             _ if column > NAMES && self.layout == Layout::ShortNames => 1,
             _ => 2,
         }

@@ -136,3 +136,17 @@ fn a_container_has_the_id_and_the_requirements_of_its_module() {
     assert_eq!(ids(&files), ["shop/producer"; 2]);
     assert_eq!(super::findings(&Project::repository(&files), "-v", "requirement-not-met").len(), 1);
 }
+
+#[test]
+fn a_narrow_table_keeps_the_part_of_a_path_that_differs() {
+    let project = Project::repository(&[("ackward.toml", "client = '3.9.1'")]);
+    for service in ["payments", "refunds"] {
+        let path = format!(
+            "environments/production/europe-west-1/teams/{service}/configuration/kafka/producer.properties"
+        );
+        project.write(&path, "bootstrap.servers=kafka:9092\nacks=all\n");
+    }
+    let out = project.run_line("guarantees").out;
+    assert!(out.contains("\n…/payments/… ") && out.contains("\n…/refunds/… "), "{out}");
+    assert!(!out.contains("default"), "{out}");
+}
