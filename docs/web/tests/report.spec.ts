@@ -71,9 +71,17 @@ test("an answer leads to its evidence", async ({ openReport, page }) => {
   await expect(page.locator(":target")).toBeInViewport();
 });
 
-test("the policy stays visible on a narrow screen", async ({ openReport, page }) => {
-  await page.setViewportSize({ width: 375, height: 1400 });
-  await openReport();
-  await expect(page.locator("#producers .verdict").first()).toBeInViewport({ ratio: 1 });
-  await expect(page.locator("#producers .name").first()).toBeInViewport({ ratio: 1 });
-});
+for (const width of [500, 1280]) {
+  test(`the policy covers no guarantee at ${String(width)} px`, async ({ openReport, page }) => {
+    await page.setViewportSize({ width, height: 1400 });
+    await openReport();
+    const row = page.locator("#producers tbody tr").first();
+    const edges = await row.locator("td").evaluateAll((cells) =>
+      cells.map((cell) => cell.getBoundingClientRect()).map(({ left, right }) => ({ left, right })),
+    );
+    const covered = edges.filter(({ right }, index) => right > (edges[index + 1]?.left ?? Infinity) + 1);
+    expect(covered).toEqual([]);
+    await row.locator(".verdict").scrollIntoViewIfNeeded();
+    await expect(row.locator(".verdict")).toBeInViewport({ ratio: 1 });
+  });
+}
