@@ -214,16 +214,20 @@ fn is_standalone_config(path: &Path, has_standard_name: bool, files: &Files) -> 
             || files.scan(path).is_ok_and(|source| is_unnamed_yaml(&source))
             || files.document(path).is_ok_and(|document| document.syntax() == Syntax::Properties))
         && files.load(path, is_yaml(path)).is_ok_and(|file| {
-            detect::framework_from_properties(&[&file]).is_some_and(|framework| {
-                has_standard_name
-                    || detect::configures_kafka(&file)
-                        && (framework.host() != Host::Spring || !detect::is_plain_client(&file))
-            })
+            file.exceeds_limit()
+                || detect::framework_from_properties(&[&file]).is_some_and(|framework| {
+                    has_standard_name
+                        || detect::configures_kafka(&file)
+                            && (framework.host() != Host::Spring || !detect::is_plain_client(&file))
+                })
         })
 }
 
 /// Whether a file has Kafka properties for the framework, even if no client uses them under the chosen profiles.
 fn is_for_framework(file: &ConfigFile, application: &Application) -> bool {
+    if file.exceeds_limit() && detect::may_have_framework_properties(file.document.source()) {
+        return true;
+    }
     let has_shared_map =
         application.framework.host() != Host::Spring && detect::has_prefix(file, &["kafka."]);
     application.versions.inputs.contains(InputKind::OtherFrameworks)

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     base::source::Source,
     input::assembly::Files,
-    input::document::{Change, Comment, Document, EmbeddedText, Entry, NewEntry, Syntax, embed},
+    input::document::{Change, Comment, Document, EmbeddedText, Entry, Gap, NewEntry, Syntax, embed},
     input::layout::BuildFiles,
     input::properties,
     input::yaml::{self, Leaf, Shape},
@@ -54,6 +54,11 @@ impl ConfigFile {
     /// Returns the number of `---`-separated documents in the file.
     pub(crate) fn section_count(&self) -> usize {
         self.leaves.last().map_or(1, |leaf| leaf.section + 1)
+    }
+
+    /// Whether reading stopped at a limit, so that any property may follow.
+    pub(crate) fn exceeds_limit(&self) -> bool {
+        self.document.gaps().iter().any(|gap| gap.kind == Gap::LIMIT)
     }
 
     /// Whether all of the file could be parsed.

@@ -50,3 +50,18 @@ fn malformed_build_file_is_reported_with_its_line() {
     project.write("application.properties", "spring.kafka.producer.acks=all\n");
     assert!(project.run_line("check").out.contains("pom.xml:3: invalid XML"));
 }
+
+#[test]
+fn aliases_that_expand_too_far_fail_the_run_wherever_the_kafka_settings_are() {
+    let aliases = generate_lines(18, |n| format!("a{0}: &a{0} [*a{n}, *a{n}, *a{n}]\n", n + 1));
+    let aliases = format!("a0: &a0 [x, y]\n{aliases}");
+    let settings = "spring:\n  kafka:\n    producer:\n      acks: all\n";
+    for (path, text) in [
+        ("src/main/resources/application.yml", format!("{aliases}{settings}")),
+        ("application.yml", format!("{settings}{aliases}")),
+    ] {
+        let run = Project::repository(&[(path, &text)]).run_line("check");
+        run.assert_status(2);
+        assert!(format!("{}{}", run.out, run.err).contains("YAML aliases"), "{}", run.err);
+    }
+}
