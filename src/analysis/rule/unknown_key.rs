@@ -4,6 +4,7 @@ use crate::{
     analysis::rule::{
         definition::{Argument, FileRule, Variant},
         file_context::FileContext,
+        native::Foreign,
     },
     base::version::{Family, VersionSet},
     input::document::Entry,
@@ -63,6 +64,8 @@ fn suggest_replacement(name: &str, effective: &Effective<'_>) -> Option<&'static
     }
     let exists =
         |name: &&str| KeyId::named_in(family, name).is_some_and(|key| effective.setting(key).is_some());
-    let counterpart = || Some(effective.setting(KeyId::named(&dotted)?)?.definition.key.name());
-    closest_name(family, name).filter(exists).or_else(counterpart)
+    let own_name = |key| Some(effective.setting(key)?.definition.key.name());
+    let counterpart = || own_name(KeyId::named(&dotted)?);
+    let successor = || own_name(Foreign::named(&dotted).filter(|old| old.takes_value)?.meant?);
+    closest_name(family, name).filter(exists).or_else(counterpart).or_else(successor)
 }

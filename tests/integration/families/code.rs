@@ -276,3 +276,11 @@ fn unknown_keywords_are_allowed_for_a_forked_library() {
         assert_eq!(problems(&Project::repository(&[code, ("requirements.txt", requirements)]), ""), expected);
     }
 }
+
+#[test]
+fn an_old_keyword_gets_the_name_of_its_successor() {
+    let code =
+        "from kafka import KafkaConsumer\nKafkaConsumer('t', group_id='g', auto_commit_enable=False)\n";
+    let report = Project::repository(&[("app.py", code)]).json("check --select unknown-key-rejected");
+    assert_eq!(report["findings"][0]["help"], "use enable_auto_commit instead");
+}
