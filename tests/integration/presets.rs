@@ -36,6 +36,7 @@ fn a_released_preset_never_changes() {
         ("2027.1", 0x27f0_2587_32fc_497b),
         ("2027.2", 0x27f0_2587_32fc_497b),
         ("2027.3", 0xc958_2e07_36ea_e84b),
+        ("2027.4", 0x6ea9_8b7e_7339_144f),
     ] {
         let mut hash = Sha256::new();
         for (id, severity) in Preset::named(name).unwrap().rules() {

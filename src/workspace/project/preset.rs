@@ -49,7 +49,8 @@ impl Preset {
     const V2027_2: Self = Self { name: "2027.2", edition: Edition::V2027_2, ..Self::V2027_1 };
     const V2027_3: Self =
         Self { name: "2027.3", edition: Edition::V2027_3, frozen: Some(include_str!("presets/2027.3.txt")) };
-    const V2027_4: Self = Self { name: "2027.4", edition: Edition::V2027_4, frozen: None };
+    const V2027_4: Self =
+        Self { name: "2027.4", edition: Edition::V2027_4, frozen: Some(include_str!("presets/2027.4.txt")) };
 
     /// Every preset, oldest first.
     pub const ALL: &'static [Self] = &[
