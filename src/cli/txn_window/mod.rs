@@ -324,7 +324,8 @@ fn solve_all(
         }
         terminal.flush()?;
         let status = output::apply_advice(args, sizing, &advice, terminal)?;
-        if !args.diff {
+        // After a refused edit, "now passes" would claim a change that was not made.
+        if !args.diff && (args.save || status == Status::Clean) {
             save::report_outcome(sizing, &advice, terminal);
         }
         return Ok(status);

@@ -148,10 +148,10 @@ pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], termi
             }
             None => "`ackward` now passes".into(),
         },
-        Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; {step}"),
+        Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; still to do: {step}"),
         Ok(Some(Failure { step, others })) => {
             format!(
-                "`ackward` does not pass yet; {step}; it reports {} too",
+                "`ackward` does not pass yet; still to do: {step}; it reports {} too",
                 pluralize(others, "other finding")
             )
         }

@@ -75,7 +75,7 @@ impl Session<'_> {
         }
         let sized = [(query, solution)];
         let status = if edit { output::apply_advice(args, sizing, &sized, terminal)? } else { Status::Clean };
-        if store || edit && !args.diff {
+        if store || edit && !args.diff && status == Status::Clean {
             save::report_outcome(sizing, &sized, terminal);
         }
         Ok(status)

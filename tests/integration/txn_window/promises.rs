@@ -66,7 +66,7 @@ fn the_last_line_of_an_edit_says_whether_a_plain_run_passes() {
             SPRING,
             &*format!("{timeout}=90000"),
             format!("{FITTING} --save --fix"),
-            "yet; application-prod",
+            "yet; still to do: application-prod",
         ),
     ] {
         let project =
@@ -265,4 +265,13 @@ fn after_a_rename_the_error_offers_only_a_repair_that_works() {
             .assert_status(0);
         assert_eq!(project.read("ackward.toml").matches(&format!("new/{successor}/")).count(), 2);
     }
+}
+
+#[test]
+fn a_refused_fix_does_not_say_that_a_run_now_passes() {
+    let project = Project::with(&[("producer.properties", "bootstrap.servers=k:9092\ntransactional.id=a\n")]);
+    let inputs = "--commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s";
+    let run = project.run_line(&format!("txn-window producer.properties --for flink {inputs} --fix"));
+    run.assert_status(1);
+    assert!(run.err.contains("not changed") && !run.err.contains("now passes"), "{}", run.err);
 }
