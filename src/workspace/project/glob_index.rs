@@ -4,7 +4,7 @@ use std::{cmp::Reverse, collections::HashMap, path::Path};
 
 use aho_corasick::AhoCorasick;
 
-use super::config::Spanned;
+use super::{config::Spanned, globs::anchor_leading_dot};
 use crate::base::sort::{group_by_key, sorted_unique};
 use crate::base::source::slash_path;
 
@@ -24,12 +24,12 @@ impl GlobIndex {
     /// Indexes the `paths` of each block. A block without any is a candidate for every file.
     pub(super) fn new<'a>(paths: impl Iterator<Item = &'a [Spanned<String>]>) -> Option<Self> {
         let paths = Some(paths.collect::<Vec<_>>()).filter(|paths| paths.len() >= MIN_BLOCKS)?;
-        let patterns = || {
-            paths.iter().enumerate().flat_map(|(index, globs)| {
-                let all = globs.iter().map(|glob| &*glob.value).chain(globs.is_empty().then_some(""));
-                all.map(move |pattern| (index, pattern))
-            })
-        };
+        let anchored = paths.iter().enumerate().flat_map(|(index, globs)| {
+            let all = globs.iter().map(|glob| &*glob.value).chain(globs.is_empty().then_some(""));
+            all.map(move |pattern| (index, anchor_leading_dot(pattern)))
+        });
+        let anchored: Vec<_> = anchored.collect();
+        let patterns = || anchored.iter().map(|(index, pattern)| (*index, pattern.as_str()));
         let mut counts = HashMap::<&str, usize>::new();
         for literal in patterns().flat_map(|(_, pattern)| required_literals(pattern)) {
             *counts.entry(literal).or_default() += 1;
@@ -54,7 +54,7 @@ impl GlobIndex {
 }
 
 /// Returns substrings that occur in every path that a pattern matches. Character classes, alternatives and
-/// escapes are skipped. `Globs` has already replaced a leading `./`.
+/// escapes are skipped.
 fn required_literals(pattern: &str) -> impl Iterator<Item = &str> {
     let pattern = pattern.trim_end();
     let (head, rest) = pattern.split_once(['[', '{', '\\']).unwrap_or((pattern, ""));
