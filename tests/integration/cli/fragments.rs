@@ -26,7 +26,7 @@ fn missing_settings_in_a_fragment_are_reported_only_on_request() {
         connects
             .run(&["login.properties", "--client", "3.9.1"])
             .out
-            .contains("error[security-protocol-missing]")
+            .contains("warning[security-protocol-missing]")
     );
 }
 
