@@ -76,9 +76,11 @@ for (const width of [500, 1280]) {
     await page.setViewportSize({ width, height: 1400 });
     await openReport();
     const row = page.locator("#producers tbody tr").first();
-    const edges = await row.locator("td").evaluateAll((cells) =>
-      cells.map((cell) => cell.getBoundingClientRect()).map(({ left, right }) => ({ left, right })),
-    );
+    const edges = await row
+      .locator("td")
+      .evaluateAll((cells) =>
+        cells.map((cell) => cell.getBoundingClientRect()).map(({ left, right }) => ({ left, right })),
+      );
     const covered = edges.filter(({ right }, index) => right > (edges[index + 1]?.left ?? Infinity) + 1);
     expect(covered).toEqual([]);
     await row.locator(".verdict").scrollIntoViewIfNeeded();
