@@ -2,7 +2,7 @@
 
 use crate::{
     hook::HOOK,
-    project::{Project, Run},
+    project::{Project, Run, unwrapped},
 };
 
 const CONSUMER: &str = "bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_committed\n";
@@ -13,10 +13,6 @@ fn hook(name: &str, before: &str, after: &str) -> Run {
     project.commit();
     project.write(name, after);
     project.run_line(&format!("{HOOK} --quiet"))
-}
-
-fn unwrapped(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 #[test]

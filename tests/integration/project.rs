@@ -166,6 +166,11 @@ impl Run {
     }
 }
 
+/// Joins the words of a text with single spaces, so that an assertion does not depend on where lines wrap.
+pub(crate) fn unwrapped(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 /// A producer configuration without findings.
 pub(crate) const PRODUCER: &str = "bootstrap.servers=broker-1:9092\n\
                                    key.serializer=org.apache.kafka.common.serialization.StringSerializer\n\

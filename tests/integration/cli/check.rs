@@ -2,7 +2,10 @@
 
 use ackward::version::Version;
 
-use crate::{generated::assert_snapshot, project::Project};
+use crate::{
+    generated::assert_snapshot,
+    project::{Project, unwrapped},
+};
 
 const ACKS_1: &str = "\
 bootstrap.servers=broker-1:9092
@@ -346,13 +349,13 @@ fn a_message_names_the_role_if_the_file_has_several() {
     let project =
         Project::with(&[("kafka.properties", "bootstrap.servers=localhost:9092\nacks=all\ngroup.id=g\n")]);
     let run = project.run(&["check", "kafka.properties", "--client", "3.9.1", "--complete"]);
-    let unwrapped = run.out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = unwrapped(&run.out);
     assert!(
-        unwrapped.contains(
+        text.contains(
             "required setting value.serializer is missing: the client fails to start (ConfigException) \
              (for a producer)"
         ),
-        "{unwrapped}"
+        "{text}"
     );
 }
 

@@ -4,7 +4,7 @@ use ackward::version::RELEASES;
 
 use crate::{
     generated::assert_snapshot,
-    project::{PRODUCER, Project, Run},
+    project::{PRODUCER, Project, Run, unwrapped},
 };
 
 fn run_effective(project: &Project, args: &[&str]) -> Run {
@@ -58,10 +58,10 @@ producer.properties: a producer on kafka-clients 3.0.0. It starts (if broker-1
 fn an_empty_value_in_the_startup_log_is_explained() {
     let project = Project::with(&[("producer.properties", ACKS_1)]);
     let run = run_effective(&project, &["producer.properties", "--client", "2.4.1", "--keys", "client.id"]);
-    let unwrapped = run.out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = unwrapped(&run.out);
     assert!(
-        unwrapped.ends_with("generated because it is not set; the start-up log shows an empty value"),
-        "{unwrapped}"
+        text.ends_with("generated because it is not set; the start-up log shows an empty value"),
+        "{text}"
     );
 }
 
@@ -410,10 +410,10 @@ fn unset_passwords_are_null_and_set_passwords_are_hidden() {
 fn startup_with_a_custom_class_depends_on_the_environment() {
     let project = Project::with(&[("a.properties", "acks=all\npartitioner.class=com.example.Partitioner\n")]);
     let run = run_effective(&project, &["a.properties", "--role", "producer", "--client", "3.9.1"]);
-    let unwrapped = run.out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = unwrapped(&run.out);
     assert!(
-        unwrapped.contains("depends on the environment (partitioner.class: a class that cannot be loaded)."),
-        "{unwrapped}"
+        text.contains("depends on the environment (partitioner.class: a class that cannot be loaded)."),
+        "{text}"
     );
 }
 
@@ -586,7 +586,7 @@ fn a_runtime_value_is_not_reported_as_invalid() {
         ("producer.properties", "linger.ms=soon\n", "line 1: the value is invalid"),
     ] {
         let out = Project::with(&[(name, text)]).run(&["effective"]).out;
-        assert!(out.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{out}");
+        assert!(unwrapped(&out).contains(expected), "{out}");
     }
 }
 

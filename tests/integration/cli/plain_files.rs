@@ -1,6 +1,6 @@
 //! Plain properties files: the summary of their clients, and the pairing of files in one directory.
 
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const TRANSACTIONAL: &str = "transactional.id=t\ntransaction.timeout.ms=450000";
 const BROKER: &str = "node.id=1\nlog.dirs=/data\ntransaction.max.timeout.ms=300000\n";
@@ -18,7 +18,7 @@ fn project_with_clients(files: &[(&str, &str)]) -> Project {
 #[track_caller]
 fn assert_prints(project: &Project, args: &str, status: i32, texts: &[&str]) {
     let run = project.run_line(args);
-    let output = (run.err + &run.out).split_whitespace().collect::<Vec<_>>().join(" ");
+    let output = unwrapped(&(run.err + &run.out));
     assert!(
         run.status == status && texts.iter().all(|text| output.contains(text)),
         "{}: {output}",

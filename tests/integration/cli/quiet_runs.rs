@@ -1,12 +1,12 @@
 //! ackward says what it read, and why it is quiet.
 
-use crate::project::{Project, Run};
+use crate::project::{Project, Run, unwrapped};
 
 const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
 const RELEASE: (&str, &str) = ("ackward.toml", "client = '3.9.1'");
 
 fn words(run: &Run) -> String {
-    run.out.split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&run.out)
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests that reasons and help name what the user can change.
 
-use crate::project::{PRODUCER, Project};
+use crate::project::{PRODUCER, Project, unwrapped};
 
 const BINDINGS: &str = "spring.cloud.stream.kafka.binder.brokers=kafka\n\
                         spring.cloud.stream.bindings.orders-out-0.destination=orders\n\
@@ -9,7 +9,7 @@ const BINDINGS: &str = "spring.cloud.stream.kafka.binder.brokers=kafka\n\
 /// Runs a command on one file, and returns all of its output as one line.
 fn output(name: &str, text: &str, command: &str) -> String {
     let run = Project::with(&[(name, text)]).run_line(command);
-    (run.out + &run.err).split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&(run.out + &run.err))
 }
 
 #[test]

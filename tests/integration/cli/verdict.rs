@@ -2,7 +2,7 @@
 
 use crate::{
     generated::assert_snapshot,
-    project::{MISSPELT, PRODUCER, Project, Run},
+    project::{MISSPELT, PRODUCER, Project, Run, unwrapped},
 };
 
 fn gradle_build_file(release: &str) -> String {
@@ -149,7 +149,7 @@ fn text_explains_what_was_not_checked_and_json_keeps_its_words() {
     ]);
     let print = |line: &str| {
         let run = project.run_line(&format!("{line} --require idempotent"));
-        (run.out + &run.err).split_whitespace().collect::<Vec<_>>().join(" ")
+        unwrapped(&(run.out + &run.err))
     };
     for (released, plain) in [
         ("was not read: its role is unknown", "was not checked: no setting shows whether it is a producer"),

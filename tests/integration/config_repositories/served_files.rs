@@ -1,6 +1,6 @@
 //! Tests the recognition of config repositories, and requirements and fixes in them.
 
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const ACKS_1: &str = "spring.kafka.producer.acks: 1\n";
 const ACKS_ALL: &str = "spring.kafka.producer.acks: all\n";
@@ -182,7 +182,7 @@ fn written_mistake_is_reported_without_the_module() {
         ("kafka.producer.acks: ${shop.acks:1}", "warning[idempotence-silently-off]"),
     ] {
         let run = Project::with(&[("orders.yml", &format!("spring.{text}\n"))]).run_line("--client 3.9.1");
-        assert!(run.out.split_whitespace().collect::<Vec<_>>().join(" ").contains(expected), "{}", run.out);
+        assert!(unwrapped(&run.out).contains(expected), "{}", run.out);
     }
 }
 

@@ -1,12 +1,13 @@
 //! The answers that `explain` gives from the user's files.
 
 use super::run_ackward;
+use crate::project::unwrapped;
 
 /// Returns the output of a successful `explain` on one line.
 fn explain(args: &[&str], files: &[(&str, &str)]) -> String {
     let run = run_ackward(&[&["explain"], args].concat(), files);
     assert_eq!(run.status, 0, "{args:?}: {}", run.err);
-    run.out.split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&run.out)
 }
 
 #[test]

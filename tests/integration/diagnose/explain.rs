@@ -5,7 +5,10 @@ use std::{collections::BTreeMap, fs};
 use serde_json::Value;
 
 use super::{format_properties, json_str, read_fixture, recorded_rows, run_ackward};
-use crate::sample::{one_in, sample_size};
+use crate::{
+    project::unwrapped,
+    sample::{one_in, sample_size},
+};
 
 /// Returns the id of the symptom that `explain` selects for `error`.
 fn symptom_id(error: &str) -> String {
@@ -274,7 +277,7 @@ fn lost_records_are_explained_with_the_default_error_handler_of_spring() {
         "why is the offset committed in MANUAL AckMode when my listener throws?",
     ] {
         for arguments in [&["explain", question][..], &["explain", question, "."]] {
-            let text = project.run(arguments).out.split_whitespace().collect::<Vec<_>>().join(" ");
+            let text = unwrapped(&project.run(arguments).out);
             assert!(text.contains("default error handler"), "{arguments:?}: {text}");
         }
     }

@@ -1,11 +1,12 @@
 //! The search of `explain` through its own text.
 
 use super::run_ackward;
+use crate::project::unwrapped;
 
 fn suggestions(query: &str) -> String {
     let run = run_ackward(&["explain", query], &[]);
     assert_eq!(run.status, 0, "{query}: {}", run.err);
-    run.out.split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&run.out)
 }
 
 #[test]

@@ -2,12 +2,12 @@
 
 use serde_json::Value;
 
-use crate::project::{Project, Run};
+use crate::project::{Project, Run, unwrapped};
 
 /// Runs the binary and returns its standard output and standard error as one line.
 pub(crate) fn combined_output(project: &Project, arguments: &str) -> String {
     let Run { out, err, .. } = project.run_line(arguments);
-    (out + &err).split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&(out + &err))
 }
 
 /// Returns the warnings and errors of `check`, each as `line severity rule`.

@@ -1,6 +1,6 @@
 //! A Compose service or a workload that runs a module is an environment of it.
 
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const SETTINGS: &str = "app/src/main/resources/application.properties";
 const PLACEHOLDER: (&str, &str) =
@@ -175,7 +175,7 @@ fn a_declared_value_counts_and_is_shown_as_declared() {
     let project = declaring("LEDGER_ACKS = 'all'");
     project.run_line("--require acks-all").assert_status(0);
     for command in ["guarantees --format json", "effective"] {
-        let out = project.run_line(command).out.split_whitespace().collect::<Vec<_>>().join(" ");
+        let out = unwrapped(&project.run_line(command).out);
         assert!(out.contains("declared in ackward.toml:4"), "{out}");
     }
     project.write(MANIFEST, workload("pay", "x", WEAK));

@@ -1,7 +1,7 @@
 //! The ways to make an exception to a requirement, those that must not work, and the advice that leads to them.
 
 use super::pom;
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
 const FILE: &str = "pay/producer.properties";
@@ -19,7 +19,7 @@ fn project(selection: &str, files: &[(&str, &str)]) -> Project {
 #[track_caller]
 fn assert_run(project: &Project, line: &str, status: i32, expected: &str) {
     let run = project.run_line(line);
-    let text = format!("{} {}", run.out, run.err).split_whitespace().collect::<Vec<_>>().join(" ");
+    let text = unwrapped(&format!("{} {}", run.out, run.err));
     assert!(run.status == status && text.contains(expected), "{}: {text}", run.status);
 }
 

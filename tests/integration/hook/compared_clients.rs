@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::{CLIENT, HOOK, outcome, staged};
-use crate::sample::sample_size;
+use crate::{project::unwrapped, sample::sample_size};
 
 const POM: (&str, &str) = ("pom.xml", "<project><artifactId>orders</artifactId></project>\n");
 const FILE: &str = "src/main/resources/client.properties";
@@ -125,7 +125,7 @@ fn a_deleted_line_is_quoted_and_no_other_is_underlined() {
     ] {
         let run = staged(&[CLIENT, (path, whole)], &[(path, rest)]).run_line(HOOK);
         run.assert_status(1);
-        let text = run.out.split_whitespace().collect::<Vec<_>>().join(" ");
+        let text = unwrapped(&run.out);
         assert!(text.contains(&format!("this change deletes `{quoted}`")), "{}", run.out);
         assert!(text.contains(&format!("──▶ {path}:")) && !text.contains('│'), "{}", run.out);
     }

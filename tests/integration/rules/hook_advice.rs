@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use super::example::{Example, alternatives, read_rule_file};
 use crate::{
-    project::{Project, Run},
+    project::{Project, Run, unwrapped},
     sample::one_in,
 };
 
@@ -150,7 +150,7 @@ fn helps(rule: &Rule, output: &str) -> Vec<(String, String)> {
     let parse = |block: &str| {
         let (_, rest) = block.split_once("─[").or_else(|| block.split_once("──▶ ")).unwrap_or_default();
         let help = block.split_once("  help: ")?.1.split("ackward explain ").next()?;
-        Some((rest.split([']', '\n']).next()?.into(), help.split_whitespace().collect::<Vec<_>>().join(" ")))
+        Some((rest.split([']', '\n']).next()?.into(), unwrapped(help)))
     };
     let found: Vec<_> = blocks.filter_map(parse).collect();
     assert!(!found.is_empty(), "{output}");

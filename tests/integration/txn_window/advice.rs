@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::{LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const TOO_OPTIMISTIC: &str = "--commit-latency 2s --restart 30s";
 
@@ -217,8 +217,7 @@ fn lost_headroom_is_explained_and_never_called_a_fit() {
     let project = Project::repository(&[("producer.properties", &ledger_producer(600_000))]);
     let flags = format!("producer.properties {}", LEDGER.replace("180s", "360s"));
     for more in ["", "--timeout 470s", "--format markdown"] {
-        let words =
-            run_in(&project, &format!("{flags} {more}")).out.split_whitespace().collect::<Vec<_>>().join(" ");
+        let words = unwrapped(&run_in(&project, &format!("{flags} {more}")).out);
         let expected = "; 2× headroom needs 804 s, which could block consumers 334 s longer than they accept";
         assert!(words.contains("470 s is the best available") && words.contains(expected), "{words}");
     }

@@ -1,7 +1,7 @@
 //! The timeout window of each client depends on its framework and library.
 
 use super::run_in;
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const INPUTS: &str = "--commit-latency 5s --restart 30s --client 3.9.1";
 const WORKER: &str = "bootstrap.servers=broker:9092\ngroup.id=connect\nconfig.storage.topic=configs\n\
@@ -85,6 +85,6 @@ fn restarting_with_a_random_transactional_id_does_not_shorten_the_stall() {
 fn old_connect_lacks_exactly_once_sources_and_not_transactions() {
     let inputs = "--commit-interval 1s --commit-latency 1s --restart 1s --client 2.8.2";
     let out = run_in(&Project::new(), &format!("--for connect {inputs}")).out;
-    let words = out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let words = unwrapped(&out);
     assert!(words.contains("does not support exactly-once source connectors (added in 3.3.0)"), "{out}");
 }

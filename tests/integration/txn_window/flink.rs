@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::{flink_job, run_in};
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const INPUTS: &str = "--commit-latency 5s --restart 30s";
 const EXPONENTIAL: &str = "SET 'restart-strategy.type' = 'exponential-delay';\n";
@@ -14,7 +14,7 @@ fn flink_project(settings: &str, timeout: u32) -> Project {
 
 /// Runs `txn-window` and returns its output as one line.
 fn unwrapped_output(project: &Project, flags: &str) -> String {
-    run_in(project, flags).out.split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&run_in(project, flags).out)
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The other commands lead to the solver, and to the cure for a timeout's failures.
 
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 #[test]
 fn explain_gives_the_cure() {
@@ -14,7 +14,7 @@ fn explain_gives_the_cure() {
         ),
     ] {
         let out = Project::new().run(&["explain", question]).completed().out;
-        let out = out.split_whitespace().collect::<Vec<_>>().join(" ");
+        let out = unwrapped(&out);
         assert!(out.contains(cure) && !out.contains("remove transactional.id"), "{out}");
     }
 }

@@ -1,13 +1,13 @@
 //! `txn-window` promises only what holds: about pauses, about a timeout that does not fit, and after an edit.
 
-use crate::project::{Project, Run};
+use crate::project::{Project, Run, unwrapped};
 
 const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=t\n";
 const FITTING: &str = "--commit-interval 30s --commit-latency 12s --restart 3m --visibility 8m";
 const SPRING: &str = "spring.kafka.producer.transaction-id-prefix=t-\n";
 
 fn all_text(run: &Run) -> String {
-    format!("{}{}", run.out, run.err).split_whitespace().collect::<Vec<_>>().join(" ")
+    unwrapped(&format!("{}{}", run.out, run.err))
 }
 
 #[test]

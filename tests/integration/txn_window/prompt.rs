@@ -4,7 +4,7 @@ use std::process::Command;
 
 use rexpect::session::{PtySession, spawn_command};
 
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const TIMEOUT_MS: Option<u64> = Some(20_000);
 const TYPE: &str = "what type of application is it?";
@@ -154,7 +154,7 @@ fn a_hint_is_wrapped_between_words() {
         hint.lines().filter(|line| line.starts_with("  ")).all(|line| line.trim_end().len() <= 40),
         "{hint}"
     );
-    let words = hint.split_whitespace().collect::<Vec<_>>().join(" ");
+    let words = unwrapped(&hint);
     assert!(words.contains("see End to End Duration under Checkpoints in Flink's web UI"), "{hint}");
 }
 

@@ -1,7 +1,7 @@
 //! The advised timeout, the window and the critical commit interval come first in text and Markdown output.
 
 use super::{LEDGER, run, run_in};
-use crate::project::Project;
+use crate::project::{Project, unwrapped};
 
 const NO_INTERVAL: &str = "--commit-latency 12s --restart 180s --visibility 480s";
 
@@ -11,7 +11,7 @@ fn assert_prints_in_order(flags: &str, phrases: &[&str]) {
     for format in ["text", "markdown"] {
         let run = run_in(&project, &format!("{flags} --format {format}"));
         assert_eq!(run.status, 0, "{flags}: {}", run.err);
-        let output = run.out.replace(['|', '*'], "").split_whitespace().collect::<Vec<_>>().join(" ");
+        let output = unwrapped(&run.out.replace(['|', '*'], ""));
         let rest = phrases.iter().try_fold(&*output, |rest, phrase| Some(rest.split_once(phrase)?.1));
         assert!(rest.is_some(), "{flags}: {phrases:?}\n{}", run.out);
     }
