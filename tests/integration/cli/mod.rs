@@ -11,7 +11,6 @@ mod effective;
 mod evidence;
 mod explain;
 mod file_kinds;
-mod fix;
 mod flags;
 mod formats;
 mod fragments;

@@ -1,9 +1,7 @@
-//! Properties that CI users rely on: secrets are never printed, unread settings never pass silently, and
-//! edits never damage a file.
+//! Properties that CI users rely on: secrets are never printed, and unread settings never pass silently.
 
 mod comments;
 mod coverage;
-mod fixes;
 mod fuzzing;
 #[path = "../../harness/fuzz/harness.rs"]
 #[allow(unreachable_pub, reason = "it is also the library of the fuzz crate")]
@@ -17,10 +15,10 @@ use std::process::Command;
 use crate::project::{Project, Run};
 
 /// A producer configuration with exactly one error.
-const INVALID: &str = "bootstrap.servers=b:9092\nacks=7\n";
+pub(crate) const INVALID: &str = "bootstrap.servers=b:9092\nacks=7\n";
 
 /// Runs `check` with JSON output.
-fn check(project: &Project, args: &[&str]) -> Run {
+pub(crate) fn check(project: &Project, args: &[&str]) -> Run {
     project.run(&[&["--client", "3.9.1", "--format", "json"], args].concat())
 }
 
@@ -29,7 +27,7 @@ fn field_values(run: &Run, list: &str, field: &str) -> Vec<String> {
     run.json()[list].as_array().unwrap().iter().map(|row| row[field].as_str().unwrap().to_owned()).collect()
 }
 
-fn run_git(project: &Project, args: &[&str]) {
+pub(crate) fn run_git(project: &Project, args: &[&str]) {
     let output = Command::new("git")
         .args(["-c", "core.autocrlf=false"])
         .args(args)

@@ -7,8 +7,10 @@ use ackward::{
     lint::lint,
 };
 
-use super::{check, run_git};
-use crate::project::Project;
+use crate::{
+    project::Project,
+    safety::{INVALID, check, run_git},
+};
 
 #[test]
 fn scripts_and_logs_are_not_edited_as_properties() {
@@ -21,7 +23,7 @@ fn scripts_and_logs_are_not_edited_as_properties() {
         let run = check(&project, &[name, "--fix", "--unsafe-fixes"]);
         assert_eq!((run.status, &*project.read(name)), (0, text), "{name}: {}", run.out);
     }
-    assert_eq!(check(&Project::with(&[("client.txt", super::INVALID)]), &["client.txt"]).status, 1);
+    assert_eq!(check(&Project::with(&[("client.txt", INVALID)]), &["client.txt"]).status, 1);
 }
 
 #[test]
@@ -120,7 +122,7 @@ fn the_examples_of_exceptions_in_the_manual_work() {
     };
     let project = Project::with(&[("producer.properties", block("properties"))]);
     assert_eq!(check(&project, &["--fail-on", "info"]).status, 0);
-    project.write("producer.properties", super::INVALID.as_bytes());
+    project.write("producer.properties", INVALID.as_bytes());
     for line in block("sh").trim().lines() {
         let args: Vec<&str> = line.split_whitespace().skip(1).take_while(|word| *word != "#").collect();
         assert_eq!(project.run(&args).status, 0, "{line}");
