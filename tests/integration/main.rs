@@ -22,7 +22,6 @@ mod explicit_mistakes;
 mod families;
 mod fix;
 mod formats;
-mod gate;
 mod guarantees;
 mod guesses;
 mod hook;

@@ -1,5 +1,6 @@
 //! Tests of `--diff-base`, as the pre-commit hook runs it.
 
+mod advice;
 mod base_revision;
 mod blame;
 mod changes;
@@ -7,6 +8,7 @@ mod compared_clients;
 mod doubt;
 mod first_clients;
 mod losses;
+mod new_findings;
 mod nothing_worse;
 mod old_findings;
 mod pasted_steps;

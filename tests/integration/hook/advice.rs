@@ -1,0 +1,90 @@
+//! The hook's advice describes the change at hand, and a comment accepts only the loss that it names.
+
+use super::HOOK;
+use crate::project::{Project, Run};
+
+/// Commits `before` as a file, and runs the hook on `after`.
+fn hook(name: &str, before: &str, after: &str) -> Run {
+    let project = Project::with(&[("ackward.toml", "client = '3.9.1'"), (name, before)]);
+    project.commit();
+    project.write(name, after);
+    project.run_line(&format!("{HOOK} --quiet"))
+}
+
+#[test]
+fn only_a_new_comment_for_the_same_setting_accepts_a_loss() {
+    let comment = "# ackward: ignore[idempotence-silently-off] clicks\n";
+    let old_comment = "# ackward: ignore-file[idempotence-silently-off] a trial\n";
+    let of_requirement = "# ackward: ignore[requirement-not-met] clicks\n";
+    for (before, after, status) in [
+        ("acks=all\n".into(), format!("{comment}acks=1\n"), 0),
+        (format!("{old_comment}acks=all\n"), format!("{old_comment}acks=1\n"), 1),
+        (format!("{old_comment}acks=all\n"), format!("{old_comment}{of_requirement}acks=1\n"), 1),
+        // The comment suppresses no finding.
+        ("acks=all\n".into(), format!("{comment}enable.idempotence=false\n"), 1),
+    ] {
+        let run = hook("producer.properties", &before, &after);
+        assert_eq!(run.status, status, "{after}{}", run.out);
+    }
+    let both = "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\n";
+    let before = format!("{both}isolation.level=read_committed\nacks=all\n");
+    let run = hook("client.properties", &before, &format!("{both}{comment}acks=1\n"));
+    assert!(run.status == 1 && run.out.contains("lost `read-committed`"), "{}", run.out);
+}
+
+#[test]
+fn a_comment_for_a_new_line_does_not_accept_the_deletion_of_its_neighbour() {
+    let after = "linger.ms=5\n# ackward: ignore[guarantee-lost, idempotence-silently-off] speed\nacks=1\n";
+    let run = hook("producer.properties", "linger.ms=5\ntransactional.id=t\n", after);
+    assert!(run.status == 1 && run.out.contains("lost `transactional`"), "{}", run.out);
+}
+
+#[test]
+fn advice_for_streams_names_its_processing_guarantee() {
+    let text = |mode| format!("application.id=a\nbootstrap.servers=k:9092\nprocessing.guarantee={mode}\n");
+    let run = hook("streams.properties", &text("exactly_once_v2"), &text("at_least_once"));
+    assert!(run.out.contains("help: set processing.guarantee=exactly_once_v2;"), "{}", run.out);
+    let project = Project::with(&[("streams.properties", &text("at_least_once"))]);
+    let out = project.run(&["explain", "Do I have exactly-once?", "."]).out;
+    assert!(out.contains("missing: streams.properties:3: processing.guarantee=at_least_once"), "{out}");
+}
+
+#[test]
+fn the_hook_names_the_value_and_points_at_the_weak_setting() {
+    let run = hook("producer.properties", "transactional.id=t\n", "transactional.id=t\nacks=1\n");
+    assert!(
+        run.out.contains("producer.properties:2:1") && run.out.contains("help: set acks=all\n"),
+        "{}",
+        run.out
+    );
+    let run = hook("consumer.properties", "group.id=g\nenable.auto.commit=false\n", "group.id=g\n");
+    assert!(run.out.contains("help: set enable.auto.commit=false; if"), "{}", run.out);
+}
+
+#[test]
+fn a_comparison_offers_no_opt_out_that_it_would_block() {
+    let project =
+        Project::with(&[("ackward.toml", "client = '3.9.1'"), ("a/producer.properties", "acks=all\n")]);
+    project.commit();
+    project.write("a/producer.properties", "acks=1\n");
+    project.write("b/new-producer.properties", "linger.ms=5\nbatch.size=100\nacks=1\n");
+    let report = project.json("check --diff-base HEAD --select idempotence-silently-off");
+    let helps: Vec<_> =
+        report["findings"].as_array().unwrap().iter().map(|one| one["help"].as_str().unwrap()).collect();
+    assert_eq!(helps, ["set acks=all", "set acks=all, or set enable.idempotence=false if this is intended"]);
+}
+
+#[test]
+fn a_comparison_finds_the_opt_out_under_the_prefix_of_a_framework() {
+    for (file, others, key) in [
+        ("application.properties", "", "spring.kafka.producer.acks"),
+        ("streams.properties", "application.id=a\n", "producer.acks"),
+    ] {
+        let project =
+            Project::with(&[("ackward.toml", "client = '3.9.1'"), (file, &format!("{others}{key}=all\n"))]);
+        project.commit();
+        project.write(file, format!("{others}{key}=1\n"));
+        let report = project.json("check --diff-base HEAD --select idempotence-silently-off");
+        assert_eq!(report["findings"][0]["help"], format!("set {key}=all"));
+    }
+}
