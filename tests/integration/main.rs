@@ -35,6 +35,7 @@ mod mutants;
 mod oracle;
 mod packaging;
 mod policy;
+mod prefixes;
 mod presets;
 mod properties_reader;
 mod quickstart;

@@ -25,9 +25,6 @@ mod other_linters;
 mod path_spellings;
 mod pins;
 mod plain_files;
-mod prefix_spellings;
-mod prefixed;
-mod prefixes;
 mod quiet_runs;
 mod readme;
 mod reasons;
@@ -36,7 +33,6 @@ mod shown_settings;
 mod split_settings;
 mod suggestions;
 mod tree;
-mod unread_prefixes;
 mod upgrade;
 mod verdict;
 
