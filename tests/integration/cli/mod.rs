@@ -8,7 +8,6 @@ mod check;
 mod configuration;
 mod containers;
 mod effective;
-mod evidence;
 mod explain;
 mod file_kinds;
 mod flags;

@@ -27,7 +27,7 @@ fn import(bom: &str) -> String {
 
 #[test]
 fn the_binders_default_is_that_of_the_published_jar() {
-    let table = include_str!("../../../fixtures/applications/binder_acks.tsv");
+    let table = include_str!("../../../../fixtures/applications/binder_acks.tsv");
     let rows = table
         .lines()
         .skip(1)

@@ -1,0 +1,7 @@
+//! Tests of how evidence and cost decide whether a finding is an error, a warning or an info.
+
+mod evidence;
+mod explicit_mistakes;
+mod guessed_inputs;
+mod guesses;
+mod warning_costs;
