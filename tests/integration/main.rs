@@ -5,6 +5,7 @@
 mod generated;
 mod project;
 mod sample;
+mod single_file;
 
 mod advice;
 mod applications;
@@ -27,11 +28,11 @@ mod layout;
 mod library;
 #[cfg(feature = "lsp")]
 mod lsp;
+mod main_checks;
 mod model;
 mod mutants;
 mod oracle;
 mod packaging;
-mod policy;
 mod prefixes;
 mod presets;
 mod properties_reader;

@@ -1,6 +1,7 @@
 //! The boundary between a service that writes in transactions and one that reads its records.
 
 mod law;
+mod one_application;
 mod pipelines;
 mod summary;
 

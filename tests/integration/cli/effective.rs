@@ -5,6 +5,7 @@ use ackward::version::RELEASES;
 use crate::{
     generated::assert_snapshot,
     project::{PRODUCER, Project, Run, unwrapped},
+    single_file::{STREAMS, json},
 };
 
 fn run_effective(project: &Project, args: &[&str]) -> Run {
@@ -730,5 +731,19 @@ fn transactional_producer_output_includes_its_timeout() {
             assert_eq!(out.contains(" transaction.timeout.ms  "), is_shown, "{out}");
             assert_eq!(out.contains("transactional  yes"), is_shown, "{out}");
         }
+    }
+}
+
+#[test]
+fn streams_derives_client_ids_and_loads_the_users_serde() {
+    let text = format!("{STREAMS}client.id=till\ndefault.key.serde=x.Y\n");
+    for (client, thread) in [("3.9.1", "StreamThread"), ("4.0.0", "StateUpdater")] {
+        let report =
+            json("a.properties", &text, &format!("effective --complete --client {client} --keys client.id"));
+        for id in ["till-admin", "till-StreamThread-N-producer", &format!("till-{thread}-N-restore-consumer")]
+        {
+            assert!(report.to_string().contains(id), "{id} is not in {report}");
+        }
+        assert_eq!(report["files"][0]["clients"][0]["construction"]["outcome"], "depends");
     }
 }

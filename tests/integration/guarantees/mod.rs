@@ -8,6 +8,7 @@ mod chart_values;
 mod code_values;
 mod constructions;
 mod coverage;
+mod dead_letters;
 mod environments;
 mod exceptions;
 mod file_values;

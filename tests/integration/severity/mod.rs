@@ -4,4 +4,5 @@ mod evidence;
 mod explicit_mistakes;
 mod guessed_inputs;
 mod guesses;
+mod single_findings;
 mod warning_costs;

@@ -1,0 +1,98 @@
+//! The four main checks: `acks=1` disabling idempotence, the default bug of 3.0.0, more than 5 requests in flight,
+//! and `read_committed` with auto-commit.
+
+use crate::{
+    project::Project,
+    single_file::{STREAMS, WORKER, findings, json, run},
+};
+
+#[test]
+fn essential_checks_fire_on_a_file_with_one_setting() {
+    let in_flight = "max.in.flight.requests.per.connection=6";
+    for (setting, client, expected) in [
+        ("acks=1", "3.9.1", "warning idempotence-silently-off"),
+        ("acks=all", "3.0.0", "warning idempotence-default-not-applied"),
+        ("linger.ms=5", "3.1.0,3.9.1", "warning idempotence-default-not-applied"),
+        (in_flight, "2.8.2", "warning reordering-possible"),
+        (in_flight, "3.0.0", "warning idempotence-silently-off-by-in-flight"),
+        (in_flight, "3.9.1", "warning idempotence-silently-off-by-in-flight"),
+        (in_flight, "4.0.0", "error idempotence-above-five-in-flight"),
+        ("isolation.level=read_committed", "3.9.1", "warning read-committed-with-auto-commit"),
+    ] {
+        let text = format!("{}{setting}\n", "\n".repeat(76));
+        assert_eq!(
+            findings("a.properties", &text, client),
+            [format!("77 {expected}")],
+            "{setting} on {client}"
+        );
+        for (format, line) in [
+            ("text", ":77:1"),
+            ("concise", ":77:1"),
+            ("sarif", "\"startLine\":77"),
+            ("github", "line=77"),
+            ("gitlab", ":77"),
+            ("junit", ":77:1"),
+            ("checkstyle", "line=\"77\""),
+            ("rdjson", "\"line\":77"),
+            ("markdown", ":77`|"),
+        ] {
+            let output = run("a.properties", &text, &format!("--client {client} --format {format}"));
+            assert!(output.replace(' ', "").contains(line), "{output}");
+        }
+    }
+}
+
+#[test]
+fn idempotence_default_bug_is_info_for_an_inferred_release_range() {
+    let pom = "<project><properties><kafka>3.0.0</kafka></properties><dependencies><dependency>\
+               <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka}</version>\
+               </dependency></dependencies><profiles><profile><id>next</id>\
+               <properties><kafka>3.0.1</kafka></properties></profile></profiles></project>";
+    let report = Project::repository(&[("pom.xml", pom), ("a.properties", "acks=all")]).json("");
+    assert_eq!(report["findings"][0]["rule"], "idempotence-default-not-applied");
+    assert_eq!(report["findings"][0]["severity"], "info");
+}
+
+#[test]
+fn read_committed_is_accepted_if_the_framework_disables_auto_commit() {
+    for (name, text) in [
+        ("a.properties", format!("{STREAMS}isolation.level=read_committed")),
+        ("a.properties", format!("{WORKER}consumer.isolation.level=read_committed")),
+        ("application.properties", "spring.kafka.consumer.isolation-level=read_committed".into()),
+        ("application.properties", "mp.messaging.incoming.a.connector=smallrye-kafka\nmp.messaging.incoming.a.isolation.level=read_committed".into()),
+    ] {
+        assert_eq!(findings(name, &text, "3.9.1"), [""; 0], "{text}");
+    }
+}
+
+#[test]
+fn help_uses_the_key_syntax_of_the_file() {
+    let variables = "CONNECT_BOOTSTRAP_SERVERS=b:9092\nCONNECT_GROUP_ID=c\nCONNECT_CONFIG_STORAGE_TOPIC=a\n";
+    for (name, base, setting, expected) in [
+        (
+            "a.env",
+            variables,
+            "CONNECT_PRODUCER_COMPRESSION_TYPE=lz5",
+            " CONNECT_PRODUCER_COMPRESSION_TYPE=lz4",
+        ),
+        (
+            "a.env",
+            variables,
+            "CONNECT_CONSUMER_ISOLATION_LEVEL=READ_COMMITTED",
+            " CONNECT_CONSUMER_ISOLATION_LEVEL=read_committed",
+        ),
+        ("a.env", variables, "CONNECT_STATUS_STORAGE_PARTITONS=3", " CONNECT_STATUS_STORAGE_PARTITIONS"),
+        ("a.properties", STREAMS, "producer.acks=1", " producer.enable.idempotence=false"),
+        ("application.properties", "", "spring.kafka.producer.acks=1", " spring.kafka.producer.acks=all"),
+        (
+            "application.properties",
+            "",
+            "spring.kafka.producer.acks=1",
+            " spring.kafka.producer.properties.enable.idempotence=false",
+        ),
+    ] {
+        let report = json(name, &format!("{base}{setting}\n"), "--client 3.9.1");
+        let help = report["findings"][0]["help"].to_string();
+        assert!(help.contains(expected), "{setting}: {help}");
+    }
+}
