@@ -7,7 +7,6 @@ mod project;
 mod sample;
 mod single_file;
 
-mod advice;
 mod applications;
 mod boundary;
 mod brokers;

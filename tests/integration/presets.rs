@@ -9,6 +9,8 @@ use ackward::{
 };
 use sha2::{Digest, Sha256};
 
+use crate::project::Project;
+
 #[test]
 fn every_rule_of_a_preset_is_in_the_catalogue() {
     for preset in Preset::ALL {
@@ -113,7 +115,7 @@ fn config_schema_is_valid_and_agrees_with_the_parser() {
 
 #[test]
 fn a_short_poll_interval_is_a_warning_only_from_2026_6() {
-    let project = crate::project::Project::with(&[(
+    let project = Project::with(&[(
         "consumer.properties",
         "bootstrap.servers=k:9092\ngroup.id=g\nmax.poll.interval.ms=5000\n",
     )]);
@@ -125,5 +127,26 @@ fn a_short_poll_interval_is_a_warning_only_from_2026_6() {
             if number == 6 { "warning" } else { "info" },
             "{number}"
         );
+    }
+}
+
+#[test]
+fn doubt_that_0_6_added_starts_with_its_preset() {
+    let dead_letters = "spring.cloud.stream.bindings.a-in-0.destination=a\n\
+                        spring.cloud.stream.kafka.streams.binder.application-id=a\n\
+                        spring.cloud.stream.kafka.streams.binder.deserialization-exception-handler=sendToDlq\n";
+    let connector = "apiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnect\nmetadata:\n  name: {{ .Release.Name }}\n\
+                     spec:\n  bootstrapServers: k:9092\n---\napiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaConnector\n\
+                     metadata:\n  name: sink\n  labels:\n    strimzi.io/cluster: {{ .Release.Name }}\n\
+                     spec:\n  class: com.example.JdbcSinkConnector\n  config:\n    topics: a\n";
+    for (name, text, reason) in [
+        ("application.properties", dead_letters, "the Streams binder builds this producer"),
+        ("templates/connect.yaml", connector, "a template names its worker"),
+    ] {
+        for preset in ["2026.5", "2026.6"] {
+            let project = Project::with(&[(name, text), ("ackward.toml", &format!("preset = '{preset}'"))]);
+            let run = project.run_line("--client 3.9.1 --require idempotent,manual-commit --format concise");
+            assert_eq!(run.out.contains(reason), preset == "2026.6", "{preset}: {}", run.out);
+        }
     }
 }

@@ -109,3 +109,12 @@ fn pin_is_found_through_the_dockerfile() {
     assert_passes(&files, "");
     assert!(Project::repository(&files).run_line("check -v").err.contains("conf/pip/requirements.txt:1"));
 }
+
+#[test]
+fn a_line_that_the_streams_binder_copies_is_no_duplicate() {
+    let text = "spring.kafka.security.protocol=SSL\nspring.cloud.stream.bindings.a-in-0.destination=a\n\
+                spring.cloud.stream.kafka.streams.binder.application-id=a\n\
+                spring.cloud.stream.kafka.streams.binder.configuration.compression.type=lz4\n";
+    let run = Project::with(&[("application.properties", text)]).run_line("--client 3.9.1 --format concise");
+    assert!(!run.completed().out.contains("duplicate-key"));
+}

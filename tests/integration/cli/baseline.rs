@@ -242,3 +242,22 @@ fn an_untracked_baseline_is_an_error_with_the_tracked_flag() {
     project.git(&["add", "."]);
     project.run_line("--tracked").assert_status(0);
 }
+
+#[test]
+fn a_baseline_covers_further_profiles_only_for_a_literal_outside_them() {
+    let key = "spring.kafka.producer.acks";
+    for (base, dev, status) in [("1", "", 0), ("${orders.acks}", "orders.acks=1", 1)] {
+        let entry = serde_json::json!({
+            "path": "application.properties", "rule": "idempotence-silently-off", "role": "producer",
+            "keys": {key: base}, "profiles": ["dev"],
+        });
+        let project = Project::with(&[
+            ("application.properties", &format!("{key}={base}\n")),
+            ("application-dev.properties", dev),
+            ("application-prod.properties", dev),
+            ("baseline.json", &serde_json::json!({"version": 1, "findings": [entry]}).to_string()),
+        ]);
+        let run = project.run_line("--client 3.9.1 --baseline baseline.json");
+        assert_eq!(run.status, status, "{base}: {}", run.out);
+    }
+}

@@ -389,3 +389,12 @@ fn a_failed_write_keeps_the_previous_report() {
     }
     assert!(project.run_line("rules -o /dev/stdout").completed().out.contains("idempotence-silently-off"));
 }
+
+#[test]
+fn client_accepts_the_versions_of_vendors() {
+    let project = Project::with(&[("producer.properties", "acks=all\n")]);
+    for (version, release) in [("7.9.1-ccs", "3.9."), ("8.0.0-ce", "4.0."), ("3.9.0.redhat-00005", "3.9.0")] {
+        let report = project.json(&format!("--client {version}"));
+        assert!(report["files"][0]["clients"][0].as_str().unwrap().starts_with(release), "{report}");
+    }
+}

@@ -75,3 +75,19 @@ fn simulate_prints_an_outcome_of_every_fault_once() {
     let text = output("producer.properties", settings, "simulate producer.properties");
     assert_eq!(text.matches("depends on the brokers").count(), 1, "{text}");
 }
+
+#[test]
+fn a_suggested_class_is_of_the_kind_that_its_key_takes() {
+    let package = "org.apache.kafka.common.serialization";
+    for (line, expected) in [
+        (
+            "partitioner.class=sticky".into(),
+            "name an existing class of the right kind, with its package".into(),
+        ),
+        (format!("key.serializer={package}.StringDeserialiser"), format!("use {package}.StringSerializer")),
+    ] {
+        let (line, expected): (String, String) = (line, expected);
+        let project = Project::with(&[("producer.properties", &format!("acks=all\n{line}\n"))]);
+        assert_eq!(project.json("--client 3.9.1")["findings"][0]["help"], expected);
+    }
+}

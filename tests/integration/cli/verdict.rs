@@ -214,3 +214,17 @@ fn the_result_claims_only_what_holds_for_all_its_clients() {
         assert!(text.contains(expected), "{arguments}: {text}");
     }
 }
+
+#[test]
+fn only_a_producer_that_retries_is_said_to_write_duplicates() {
+    let binder =
+        "spring.cloud.stream.kafka.binder.brokers=k\nspring.cloud.stream.bindings.a-out-0.destination=a\n";
+    for (name, text, duplicates) in [
+        ("producer.properties", "acks=1\n", true),
+        ("producer.properties", "acks=1\nretries=0\n", false),
+        ("application.properties", binder, true),
+    ] {
+        let run = Project::with(&[(name, text)]).run_line("--client 3.9.1");
+        assert_eq!(run.out.contains("etries can write duplicates"), duplicates, "{}", run.out);
+    }
+}

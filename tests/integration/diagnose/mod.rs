@@ -7,6 +7,7 @@ mod logs;
 mod replay;
 mod search;
 mod simulate;
+mod with_files;
 
 use std::fs;
 

@@ -1,0 +1,49 @@
+//! With files, `explain` answers for the clients that are there.
+
+use crate::project::{Project, unwrapped};
+
+const CONSUMER: &str = "bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_committed\n";
+
+#[test]
+fn the_question_about_exactly_once_starts_with_the_three_settings() {
+    let project =
+        Project::with(&[("consumer.properties", CONSUMER), ("producer.properties", "transactional.id=t\n")]);
+    let out = unwrapped(&project.run(&["explain", "Do I have exactly-once?", ".", "--client", "3.9.1"]).out);
+    let parts = [
+        "producer.properties:1: transactional.id",
+        "consumer.properties:3: isolation.level",
+        "missing: consumer.properties",
+        "sendOffsetsToTransaction",
+    ];
+    assert!(parts.iter().try_fold(&*out, |rest, part| Some(rest.split_once(part)?.1)).is_some(), "{out}");
+    assert!(!out.contains("Streams") && !out.contains("Connect"), "{out}");
+    assert!(project.run(&["explain", "what should I monitor?"]).out.starts_with("metrics:"));
+}
+
+#[test]
+fn explain_speaks_only_of_the_clients_in_the_files() {
+    let project = Project::with(&[
+        (
+            "streams/streams.properties",
+            "application.id=a\nbootstrap.servers=k:9092\nprocessing.guarantee=exactly_once_v2\n",
+        ),
+        ("plain/producer.properties", "transactional.id=t\n"),
+        ("spring/application.properties", "spring.kafka.producer.transaction-id-prefix=t-\n"),
+    ]);
+    let explain = |args: &[&str]| unwrapped(&project.run(&[&["explain"], args].concat()).out);
+    for (query, advice, wanted, unwanted) in [
+        ("ProducerFencedException", "its own stable transactional.id", "plain", "streams"),
+        ("No transaction is in process", "@Transactional", "spring", "plain"),
+    ] {
+        assert!(explain(&[query]).contains(advice) && explain(&[query, wanted]).contains(advice), "{query}");
+        assert!(!explain(&[query, unwanted]).contains(advice), "{query}");
+        assert!(!explain(&[query, wanted]).contains("rules that find a cause"), "{query}");
+    }
+}
+
+#[test]
+fn every_part_of_an_answer_sees_standard_input() {
+    let producer = b"bootstrap.servers=k:9092\nacks=1\ntransactional.id=a\n";
+    let run = Project::new().pipe(producer, &["explain", "do I have exactly-once?", "-"]);
+    assert!(run.out.contains("transactional-without-idempotence"), "{}{}", run.out, run.err);
+}
