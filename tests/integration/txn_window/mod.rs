@@ -5,28 +5,32 @@ mod advice;
 mod agreement;
 mod answers;
 mod bad_input;
+mod broker_limits;
 mod clients;
+mod directories;
 mod files;
 mod fix;
 mod flink;
 mod gate;
 mod guidance;
 mod hook;
+mod last_line;
 mod measurements;
 mod overview;
 mod pairing;
 mod pause_limits;
-mod promises;
 #[cfg(unix)]
 mod prompt;
 mod remedies;
+mod repairs;
 mod save;
 mod saved;
 mod streams_binder;
 mod summary;
 mod trials;
+mod wording;
 
-use crate::project::{Project, Run};
+use crate::project::{Project, Run, unwrapped};
 
 /// The flags of the ledger example that most of these tests start from.
 const LEDGER: &str = "--commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s";
@@ -35,6 +39,10 @@ const LEDGER: &str = "--commit-interval 30s --commit-latency 12s --restart 180s 
 const LEDGER_PIPELINE: &str = "[[pipeline]]\nname = \"ledger\"\nproducer = \"producer.properties\"\n\n\
     [pipeline.transaction]\ncommit-interval = \"30s\"\ncommit-latency = \"12s\"\nrestart = \"180s\"\n\
     visibility = \"480s\"\n";
+
+const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=t\n";
+const FITTING: &str = "--commit-interval 30s --commit-latency 12s --restart 3m --visibility 8m";
+const SPRING: &str = "spring.kafka.producer.transaction-id-prefix=t-\n";
 
 fn ledger_producer(timeout: u32) -> String {
     format!("bootstrap.servers=kafka:9092\ntransactional.id=ledger-1\ntransaction.timeout.ms={timeout}\n")
@@ -55,6 +63,10 @@ fn run(flags: &str) -> Run {
 
 fn run_in(project: &Project, flags: &str) -> Run {
     project.run_line(&format!("txn-window {flags}"))
+}
+
+fn all_text(run: &Run) -> String {
+    unwrapped(&format!("{}{}", run.out, run.err))
 }
 
 /// Returns SQL for an exactly-once Flink job with checkpoints every 10 s. `settings` are `SET` statements.

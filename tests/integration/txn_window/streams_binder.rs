@@ -69,3 +69,15 @@ fn a_timeout_that_the_binder_copies_fits_a_long_commit_interval() {
     );
     assert_eq!(run.status, 0, "{}", run.out);
 }
+
+#[test]
+fn a_timeout_that_the_streams_binder_uses_is_not_called_ignored() {
+    let binder = "spring.cloud.stream.kafka.streams.binder";
+    let text = format!(
+        "{binder}.application-id=a\n{binder}.configuration.processing.guarantee=exactly_once_v2\n\
+         spring.cloud.stream.bindings.a-in-0.destination=a\nspring.kafka.producer.properties.transaction.timeout.ms=60000\n"
+    );
+    let out =
+        Project::with(&[("application.properties", &text)]).run_line("--format concise").completed().out;
+    assert!(!out.contains("without-transactional-id"), "{out}");
+}

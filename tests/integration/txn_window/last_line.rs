@@ -1,0 +1,72 @@
+//! After an edit, `txn-window` says what it wrote and whether a plain run passes.
+
+use super::{FITTING, PRODUCER, SPRING, all_text};
+use crate::project::Project;
+
+#[test]
+fn the_last_line_of_an_edit_says_whether_a_plain_run_passes() {
+    let (profile, timeout) =
+        ("application-prod.properties", "spring.kafka.producer.properties.transaction.timeout.ms");
+    let too_long = "--commit-interval 90s --commit-latency 8s --restart 1m --visibility 5m";
+    for (file, text, of_profile, flags, last) in [
+        ("producer.properties", PRODUCER, "", format!("{FITTING} --save --fix"), "`ackward` now passes"),
+        (
+            "producer.properties",
+            PRODUCER,
+            "",
+            format!("{FITTING} --save"),
+            "set transaction.timeout.ms=450000",
+        ),
+        (
+            "producer.properties",
+            PRODUCER,
+            "",
+            format!("{too_long} --save --fix"),
+            "--commit-interval 77s --save",
+        ),
+        (
+            "application.properties",
+            SPRING,
+            &*format!("{timeout}=90000"),
+            format!("{FITTING} --save --fix"),
+            "yet; still to do: application-prod",
+        ),
+    ] {
+        let project =
+            Project::with(&[(file, text), (profile, of_profile), ("ackward.toml", "client = '3.9.1'")]);
+        let run = project.run_line(&format!("txn-window {file} {flags}"));
+        let text = all_text(&run);
+        assert!(text.rsplit("note: ").next().unwrap().contains(last), "{text}");
+        assert_eq!(project.run_line("").status == 0, text.contains("now passes"), "{text}");
+    }
+}
+
+#[test]
+fn a_fix_names_the_line_that_it_wrote() {
+    let run = Project::with(&[("producer.properties", PRODUCER)])
+        .run_line(&format!("txn-window producer.properties {FITTING} --fix"));
+    assert!(run.err.contains("producer.properties:3: set transaction.timeout.ms=450000"), "{}", run.err);
+}
+
+#[test]
+fn the_last_line_names_a_file_that_the_pipeline_did_not_add() {
+    let project = Project::repository(&[("producer.properties", PRODUCER), ("other.properties", PRODUCER)]);
+    let last_line = |file: &str| {
+        let run = project.run_line(&format!("txn-window {file} {FITTING} --pipeline ledger --save --fix"));
+        run.completed().err.lines().last().unwrap().to_owned()
+    };
+    for _ in 0..2 {
+        let line = last_line("producer.properties");
+        assert!(line.starts_with("note: `ackward` now passes") && !line.contains("not checked"), "{line}");
+    }
+    assert!(last_line("other.properties").contains("the window of other.properties is not checked"));
+}
+
+#[test]
+fn a_refused_fix_does_not_say_that_a_run_now_passes() {
+    let project = Project::with(&[("producer.properties", "bootstrap.servers=k:9092\ntransactional.id=a\n")]);
+    let inputs = "--commit-interval 30s --commit-latency 12s --restart 180s --visibility 480s";
+    let run = project.run_line(&format!("txn-window producer.properties --for flink {inputs} --fix"));
+    run.assert_status(1);
+    assert!(run.err.contains("not changed") && !run.err.contains("now passes"), "{}", run.err);
+}
