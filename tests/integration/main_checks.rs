@@ -2,6 +2,7 @@
 //! and `read_committed` with auto-commit.
 
 use crate::{
+    applications::boot_module::{MAIN, SETTINGS, application, pom, sender},
     project::Project,
     single_file::{STREAMS, WORKER, findings, json, run},
 };
@@ -94,5 +95,18 @@ fn help_uses_the_key_syntax_of_the_file() {
         let report = json(name, &format!("{base}{setting}\n"), "--client 3.9.1");
         let help = report["findings"][0]["help"].to_string();
         assert!(help.contains(expected), "{setting}: {help}");
+    }
+}
+
+#[test]
+fn the_default_bug_is_reported_for_a_producer_that_no_line_configures() {
+    let listener = application("@KafkaListener(topics = \"a\", groupId = \"a\") void take(String record) {}");
+    for (code, preset, is_reported) in
+        [(&sender(""), "2027.1", true), (&sender(""), "2026.6", false), (&listener, "2027.1", false)]
+    {
+        let config = ("ackward.toml", &*format!("preset = '{preset}'\n"));
+        let run = Project::with(&[config, ("pom.xml", &pom("2.6.2", &[])), SETTINGS, (MAIN, code)])
+            .run_line("check");
+        assert_eq!(run.out.contains("idempotence-default-not-applied"), is_reported, "{preset}: {}", run.out);
     }
 }

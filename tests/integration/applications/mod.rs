@@ -1,5 +1,6 @@
 //! Tests the settings that Spring Boot, Quarkus, Micronaut and Camel pass to their Kafka clients.
 
+pub(crate) mod boot_module;
 mod custom_blocks;
 mod examples;
 mod false_errors;
@@ -10,6 +11,7 @@ mod recorded;
 mod running;
 mod settings_files;
 mod single_files;
+mod starters;
 mod stray_keys;
 mod transaction_managers;
 mod wiring;

@@ -1,6 +1,6 @@
 //! Tests of the `guarantees` command, of requirements, and of guarantees lost since the diff base.
 
-mod blind_passes;
+mod absent_clients;
 mod build_releases;
 mod caveats;
 mod channels;
@@ -27,6 +27,7 @@ mod report_page;
 mod required_scope;
 mod required_values;
 mod requirements;
+mod run_time_overrides;
 mod services;
 mod surplus_rows;
 mod unknown_cells;

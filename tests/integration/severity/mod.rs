@@ -5,4 +5,6 @@ mod explicit_mistakes;
 mod guessed_inputs;
 mod guesses;
 mod single_findings;
+mod stages;
+mod unknown_values;
 mod warning_costs;
