@@ -132,7 +132,7 @@ fn a_transactional_producer_without_a_paired_consumer_gets_a_note() {
     let project = project_with_clients(&[("orders-producer", TRANSACTIONAL), ("audit", "group.id=a")]);
     project.write("orders-consumer.properties", "bootstrap.servers=other:9092\ngroup.id=g\n");
     assert_prints(&project, "-v", 0, &["orders-producer.properties", "[[pipeline]]"]);
-    assert!(!project.run_line("").err.contains("[[pipeline]]"));
+    assert_eq!(project.run_line("").err, "");
     project.write(
         "ackward.toml",
         "[[pipeline]]\nname = 'a'\nproducer = 'orders-producer.properties'\nconsumer = 'audit.properties'",
@@ -212,5 +212,5 @@ fn a_passing_run_says_that_a_consumer_commits_automatically() {
     assert_prints(&project, "--client 3.9.1", 0, &note);
     assert_prints(&project, "--client 3.9.1 --require manual-commit", 1, &[]);
     let project = project_with_clients(&[("consumer", "group.id=g\nenable.auto.commit=false")]);
-    assert!(!project.run_line("--client 3.9.1").out.contains("manual-commit"));
+    assert_prints(&project, "--client 3.9.1", 0, &["1 consumer on kafka-clients 3.9.1."]);
 }

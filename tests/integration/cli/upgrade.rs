@@ -540,7 +540,10 @@ fn a_client_that_failed_to_start_has_no_guarantees_to_lose() {
     let project = Project::with(&[("p.properties", &text)]);
     let back = run_upgrade(&project, &["p.properties", "--from", "4.0.0", "--to", "3.9.2"]);
     assert_eq!(back.status, 0);
-    assert!(back.out.contains("starts again") && !back.out.contains("before it could not"), "{}", back.out);
+    // Each row starts with its kind, so a lost guarantee would add `weaker`.
+    let kinds = back.out.lines().filter_map(|line| line.strip_prefix(' ')?.split("  ").next());
+    let kinds: Vec<_> = kinds.filter(|kind| !kind.is_empty()).collect();
+    assert_eq!(kinds, ["starts again", "changes", "new warning"], "{}", back.out);
 }
 
 #[test]

@@ -223,8 +223,9 @@ fn a_patch_is_new_only_if_a_deciding_value_changes() {
 
 #[test]
 fn a_patch_of_a_written_setting_is_no_second_client() {
-    let out = overlay(&json_patch("replace", "env/1/value", "1")).run_line("guarantees").out;
-    assert!(!out.contains("unread client"), "{out}");
+    let report = overlay(&json_patch("replace", "env/1/value", "1")).json("guarantees");
+    let paths: Vec<_> = report["clients"].as_array().unwrap().iter().map(|client| &client["path"]).collect();
+    assert_eq!(paths, ["base/app.yaml"]);
 }
 
 #[test]

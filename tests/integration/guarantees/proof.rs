@@ -109,7 +109,12 @@ fn an_unread_client_is_held_only_to_the_demands_of_its_role() {
     project.run_line("check --require idempotent").assert_status(0);
     let run = project.run_line("check --require idempotent,read-committed");
     assert!(run.status == 1 && !run.out.contains("`idempotent`"), "{}", run.out);
-    assert!(!run.err.contains("newest known"), "{}", run.err);
+    // No client was read, so neither stream names an assumed release.
+    let summary = "No client was checked. Found 1 warning in 1 file.\n\
+                   The requirement of the command line applied to no producer.\n\
+                   1 file was not checked. Use -v for details.\n\
+                   If a file is never deployed, add it to `exclude` in ackward.toml.\n";
+    assert_eq!((run.out.rsplit("\n\n").next(), &*run.err), (Some(summary), ""));
 }
 
 #[test]
