@@ -273,17 +273,8 @@ fn text_fits_eighty_columns() {
 fn admin_keys_are_not_reported_on_releases_without_an_admin_client() {
     let project =
         Project::with(&[("a.properties", "bootstrap.servers=b:9092\ndefault.api.timeout.ms=90000\n")]);
-    let run = project.run(&[
-        "check",
-        "a.properties",
-        "--role",
-        "admin",
-        "--client",
-        "0.9.0.0..0.11.0.0",
-        "--format",
-        "concise",
-    ]);
-    assert!(!run.out.contains("bootstrap.servers"), "{}", run.out);
+    let run = project.run_line("check a.properties --role admin --client 0.9.0.0..0.11.0.0 --format json");
+    assert_eq!(run.findings(), ["key-of-later-release:2"]);
 }
 
 /// Checks `text` and returns each finding as `rule severity role: roles`.

@@ -46,6 +46,7 @@ fn no_format_shows_a_secret() {
         for complete in [&[][..], &["--complete"]] {
             let run = project
                 .run(&[&["a.properties", "--client", "3.0.0..", "--format", format], complete].concat());
+            run.assert_status(1);
             let all = (run.out + &run.err).replace("s3cr3t-plain", "");
             assert!(!all.contains("s3cr3t"), "{format}: {all}");
         }
@@ -61,6 +62,7 @@ fn no_format_shows_a_secret() {
             "--role",
             "producer",
         ]);
+        run.assert_status(0);
         assert!(
             !(run.out.clone() + &run.err).replace("s3cr3t-plain", "").contains("s3cr3t"),
             "{format}: {}",
@@ -86,6 +88,8 @@ fn a_pem_line_without_a_continuation_is_redacted() {
     for format in ["text", "concise", "json"] {
         let run =
             project.run(&["a.properties", "--client", "3.9.1", "--format", format, "--role", "producer"]);
+        // The finding on the next line would quote the PEM line as its context.
+        assert!(run.out.contains("enable.idempotent"), "{format}: {}{}", run.out, run.err);
         assert!(!run.out.contains("MIIEvQIBADANBgkqh"), "{format}: {}", run.out);
     }
 }
@@ -104,6 +108,7 @@ fn output_files_contain_no_secrets() {
     ]);
     for name in ["out.json", "out.txt"] {
         let text = fs::read_to_string(project.path().join(name)).unwrap();
+        assert!(text.contains("ssl.key.pasword"), "{name}: {text}");
         assert!(!text.replace("s3cr3t-plain", "").contains("s3cr3t"), "{text}");
     }
 }
