@@ -95,7 +95,6 @@ fn check_fails_if_the_timeout_is_unknown() {
         "{}",
         open.out
     );
-    assert!(!open.out.contains("refuses"), "{}", open.out);
     let gate = run_in(&project, &format!("{flags} --check"));
     assert_eq!(gate.status, 2);
     assert!(

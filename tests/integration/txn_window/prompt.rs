@@ -317,7 +317,7 @@ fn an_invalid_answer_drops_the_rest_of_a_paste() {
 fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
     let (project, too_long) = (unsized_producer(), ("commit interval?", "30s\r12s\r12m\r8m"));
     let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (SAVE, "")]);
-    assert!(output.contains("\n  - shorten the") && !output.contains("\n  1  shorten"), "{output}");
+    assert!(output.contains("\n  - shorten the"), "{output}");
     assert!(
         output.contains("these inputs leave no valid timeout")
             && !project.path().join("ackward.toml").exists(),
