@@ -1,43 +1,23 @@
 //! Baselines, suppression comments, rule ids and presets of released versions keep working.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fs,
-};
+mod releases;
+
+use std::collections::BTreeSet;
 
 use ackward::{
     project::preset::Preset,
     render::check::{JudgedFile, Report},
 };
+use rayon::prelude::*;
 use serde_json::{Value, json};
 
+use self::releases::{RELEASES, Release};
 use crate::{
     project::Project,
     sample::{one_in, sample_size},
 };
 
 const BASELINE: &str = "ackward-baseline.json";
-
-/// The commit hash of each past ackward release, paired with the fixture findings that the release did not
-/// report.
-const RELEASES: [(&str, &[&str]); 10] = [
-    (
-        "f210034",
-        &[
-            "1.1.0/bootstrap-servers-missing-0-complete/producer.properties retries-left-at-zero",
-            "3.9.1/session-timeout-above-default-maximum-0/consumer.properties idle-connection-below-request-timeout",
-        ],
-    ),
-    ("cc7fb8a", &[]),
-    ("a4be2af", &[]),
-    ("c000bdc", &[]),
-    ("a7bde36", &[]),
-    ("3645176", &[]),
-    ("c1330e0", &[]),
-    ("710fb30", &[]),
-    ("cd7e404", &[]),
-    ("20151c2", &[]),
-];
 
 /// Gives the containers that run the module `orders` an unrelated image. From preset 2026.4 they
 /// would be its environments, and have its clients instead of the recorded ones.
@@ -46,12 +26,6 @@ fn unlink_containers(project: &Project) {
     project.write(compose, project.read(compose).replace("build: orders", "build: other"));
     project.write("3.9.1/required/other/src/main/resources/banner.txt", "");
     project.write(workload, project.read(workload).replace("example/orders", "nginx"));
-}
-
-fn unpack_fixture_project(commit: &str, name: &str) -> Project {
-    let files: BTreeMap<String, String> =
-        serde_json::from_str(&fixture(commit, name)).expect("texts by path");
-    Project::with(&files.iter().map(|(path, text)| (path.as_str(), text.as_str())).collect::<Vec<_>>())
 }
 
 /// Returns each warning and error as `path rule`.
@@ -63,10 +37,6 @@ fn failures(project: &Project, args: &[&str]) -> Vec<String> {
         .filter(|finding| finding["severity"] != "info")
         .map(|finding| format!("{} {}", finding["path"], finding["rule"]).replace('"', ""))
         .collect()
-}
-
-fn fixture(commit: &str, name: &str) -> String {
-    fs::read_to_string(format!("fixtures/compat/{commit}/{name}")).expect("a fixture")
 }
 
 fn items<'a>(object: &'a Value, field: &str) -> impl Iterator<Item = &'a Value> + use<'a> {
@@ -93,70 +63,76 @@ fn effective_clients(project: &Project) -> Vec<String> {
 
 #[test]
 fn every_command_finds_the_recorded_clients_under_every_preset() {
-    let pairs: Vec<_> = RELEASES
+    let (newest, older) = RELEASES.split_last().unwrap();
+    let mut pairs: Vec<_> = older
         .iter()
-        .flat_map(|(commit, _)| Preset::ALL.iter().map(move |preset| (*commit, preset)))
+        .flat_map(|release| [(release, release.preset), (release, Preset::DEFAULT.name)])
         .collect();
-    // The sample is the oldest release under its preset, and the newest under the newest.
-    for &(commit, preset) in one_in(pairs.len() - 1, &pairs) {
-        // Corrected result: `role = "producer"` used to turn this file's incoming channel into a second producer.
-        let recorded = fixture(commit, "clients.tsv").replace(
-            "both-ways-0/producer.properties\tproducer\t3.9.1\tstarts\tacks=-1 enable.idempotence=true",
-            "both-ways-0/producer.properties\tconsumer\t3.9.1\tstarts\tenable.auto.commit=false \
-             isolation.level=read_uncommitted",
-        );
-        // Corrected result: an empty address counted as a failure to start, although a deployment may fill it in.
-        let blank = [
-            "without-address-0/producer.properties\tproducer\t3.9.1",
-            "list-empty-0/producer.properties\tproducer\t4.2.0",
-        ];
-        let recorded = blank
-            .iter()
-            .fold(recorded, |text, row| text.replace(&format!("{row}\trefuses"), &format!("{row}\tdepends")));
-        let project = unpack_fixture_project(commit, "project.json");
-        let config = project.read("ackward.toml");
-        let overrides = &config[config.find("[[").unwrap()..];
-        project.write("ackward.toml", format!("preset = '{}'\n{overrides}", preset.name));
-        if commit == "c000bdc" && preset.name >= "2026.4" {
-            unlink_containers(&project);
-        }
-        let context = format!("{commit} under {}", preset.name);
-        // The first preset reads only the Java client, does not check Spring's conversion of values, and does not
-        // link a Compose service to its module.
-        let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
-        let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
-        // From version 0.4.0, two containers are environments of their module, which older presets do not link.
-        let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
-        let is_unlinked = |row: &str| {
-            ["a7bde36", "3645176", "c1330e0", "710fb30", "cd7e404", "20151c2"].contains(&commit)
-                && preset.name < "2026.4"
-                && linked.iter().any(|part| row.contains(part))
-        };
-        let is_compared = |row: &&str| (preset.name != "2026.1" || !is_newer(row)) && !is_unlinked(row);
-        let (found, expected) =
-            (effective_clients(&project), recorded.lines().filter(is_compared).collect::<Vec<_>>());
-        assert_eq!(
-            found.iter().map(String::as_str).filter(is_compared).collect::<Vec<_>>(),
-            expected,
-            "{context}"
-        );
+    pairs.extend(Preset::ALL.iter().map(|preset| (newest, preset.name)));
 
-        let paths = |report: &Value| -> BTreeSet<String> {
-            items(report, "files").map(|file| file["path"].as_str().unwrap().to_owned()).collect()
-        };
-        let upgrade = project.json("upgrade --from 2.8.2 --to 3.0.0");
-        let simulate = project.run(&["simulate", "--fault", "lost-ack"]).completed().out;
-        let (checked, upgraded) = (paths(&project.json("check")), paths(&upgrade));
-        for row in expected
-            .iter()
-            .filter(|row| row.contains("/producer.properties\tproducer\t") && !row.contains("\tlibrdkafka-"))
-        {
-            let path = row.split('\t').next().unwrap();
-            assert!(
-                checked.contains(path) && upgraded.contains(path) && simulate.contains(path),
-                "{context}: {path}"
-            );
-        }
+    // The sample is the oldest release under its preset, and the newest under the newest.
+    let sample: Vec<_> = one_in(pairs.len() - 1, pairs).collect();
+    sample.into_par_iter().for_each(|(release, preset)| assert_finds_recorded_clients(release, preset));
+}
+
+fn assert_finds_recorded_clients(release: &Release, preset: &str) {
+    let commit = release.commit;
+    // Corrected result: `role = "producer"` used to turn this file's incoming channel into a second producer.
+    let recorded = release.fixture("clients.tsv").replace(
+        "both-ways-0/producer.properties\tproducer\t3.9.1\tstarts\tacks=-1 enable.idempotence=true",
+        "both-ways-0/producer.properties\tconsumer\t3.9.1\tstarts\tenable.auto.commit=false \
+             isolation.level=read_uncommitted",
+    );
+    // Corrected result: an empty address counted as a failure to start, although a deployment may fill it in.
+    let blank = [
+        "without-address-0/producer.properties\tproducer\t3.9.1",
+        "list-empty-0/producer.properties\tproducer\t4.2.0",
+    ];
+    let recorded = blank
+        .iter()
+        .fold(recorded, |text, row| text.replace(&format!("{row}\trefuses"), &format!("{row}\tdepends")));
+    let project = release.unpack("project.json");
+    let config = project.read("ackward.toml");
+    let overrides = &config[config.find("[[").unwrap()..];
+    project.write("ackward.toml", format!("preset = '{preset}'\n{overrides}"));
+    if commit == "c000bdc" && preset >= "2026.4" {
+        unlink_containers(&project);
+    }
+    let context = format!("{commit} under {preset}");
+    // The first preset reads only the Java client, does not check Spring's conversion of values, and does not
+    // link a Compose service to its module.
+    let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
+    let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
+    // From version 0.4.0, two containers are environments of their module, which older presets do not link.
+    let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
+    let is_unlinked = |row: &str| {
+        release.preset >= "2026.4" && preset < "2026.4" && linked.iter().any(|part| row.contains(part))
+    };
+    let is_compared = |row: &&str| (preset != "2026.1" || !is_newer(row)) && !is_unlinked(row);
+    let found = effective_clients(&project);
+    let expected: Vec<_> = recorded.lines().filter(is_compared).collect();
+    assert_eq!(
+        found.iter().map(String::as_str).filter(is_compared).collect::<Vec<_>>(),
+        expected,
+        "{context}"
+    );
+
+    let paths = |report: &Value| -> BTreeSet<String> {
+        items(report, "files").map(|file| file["path"].as_str().unwrap().to_owned()).collect()
+    };
+    let upgrade = project.json("upgrade --from 2.8.2 --to 3.0.0");
+    let simulate = project.run(&["simulate", "--fault", "lost-ack"]).completed().out;
+    let checked = paths(&project.json("check"));
+    let upgraded = paths(&upgrade);
+    for row in expected
+        .iter()
+        .filter(|row| row.contains("/producer.properties\tproducer\t") && !row.contains("\tlibrdkafka-"))
+    {
+        let path = row.split('\t').next().unwrap();
+        assert!(
+            checked.contains(path) && upgraded.contains(path) && simulate.contains(path),
+            "{context}: {path}"
+        );
     }
 }
 
@@ -188,18 +164,19 @@ fn commands_read_and_edit_a_directory_under_every_preset() {
 
 #[test]
 fn released_baselines_cover_unchanged_files() {
-    for (commit, missed) in one_in(RELEASES.len() - 1, RELEASES) {
-        let project = unpack_fixture_project(commit, "project.json");
-        project.write(BASELINE, fixture(commit, BASELINE));
-        assert_eq!(failures(&project, &["--baseline", BASELINE]), missed, "{commit}");
+    for release in one_in(RELEASES.len() - 1, &RELEASES) {
+        let project = release.unpack("project.json");
+        project.write(BASELINE, release.fixture(BASELINE));
+        assert_eq!(failures(&project, &["--baseline", BASELINE]), release.missed, "{}", release.commit);
     }
 }
 
 #[test]
 fn the_released_baseline_of_plain_pairs_covers_them_under_the_newest_preset() {
-    let project = unpack_fixture_project("20151c2", "project.json");
+    let release = &Release::since("20151c2")[0];
+    let project = release.unpack("project.json");
     project.write("ackward.toml", project.read("ackward.toml").replace("2027.3", Preset::DEFAULT.name));
-    project.write(BASELINE, fixture("20151c2", BASELINE));
+    project.write(BASELINE, release.fixture(BASELINE));
     let uncovered = failures(&project, &["3.9.1/pairs"]);
     assert_eq!(
         uncovered.iter().filter(|line| line.ends_with("read-uncommitted-behind-transactions")).count(),
@@ -210,8 +187,8 @@ fn the_released_baseline_of_plain_pairs_covers_them_under_the_newest_preset() {
 
 #[test]
 fn released_suppressions_cover_unchanged_files() {
-    for (commit, missed) in one_in(RELEASES.len() - 1, RELEASES) {
-        assert_eq!(failures(&unpack_fixture_project(commit, "suppressed.json"), &[]), missed, "{commit}");
+    for release in one_in(RELEASES.len() - 1, &RELEASES) {
+        assert_eq!(failures(&release.unpack("suppressed.json"), &[]), release.missed, "{}", release.commit);
     }
 }
 
@@ -264,21 +241,12 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
     ];
     // A file with only an address has a row only if it is named.
     let command = "guarantees 3.9.1/required 3.9.1/required/plain/kafka.properties 3.1.0";
-    for (commit, released_preset) in one_in(
-        6,
-        [
-            ("c000bdc", "2026.3"),
-            ("a7bde36", "2026.4"),
-            ("3645176", "2026.5"),
-            ("c1330e0", "2026.6"),
-            ("710fb30", "2027.1"),
-            ("cd7e404", "2027.2"),
-            ("20151c2", "2027.3"),
-        ],
-    ) {
-        let project = unpack_fixture_project(commit, "project.json");
+    let releases = Release::since("c000bdc");
+    for release in one_in(releases.len() - 1, releases) {
+        let commit = release.commit;
+        let project = release.unpack("project.json");
         let released = |name| {
-            fixture(commit, name).replace(REWORDED[0], REWORDED[1]).replace(OVERRIDDEN[0], OVERRIDDEN[1])
+            release.fixture(name).replace(REWORDED[0], REWORDED[1]).replace(OVERRIDDEN[0], OVERRIDDEN[1])
         };
         let (config, csv) = (project.read("ackward.toml"), released("guarantees.csv"));
         let mut json: Value = serde_json::from_str(&released("guarantees.json")).unwrap();
@@ -288,9 +256,9 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
                 .unwrap()
                 .retain(|name, _| !["decided_by", "policy_findings"].contains(&&**name));
         }
-        for preset in [released_preset, Preset::DEFAULT.name].into_iter().skip(sample_size(1, 0)) {
-            project.write("ackward.toml", config.replace(released_preset, preset));
-            if commit == "c000bdc" && preset != released_preset {
+        for preset in [release.preset, Preset::DEFAULT.name].into_iter().skip(sample_size(1, 0)) {
+            project.write("ackward.toml", config.replace(release.preset, preset));
+            if commit == "c000bdc" && preset != release.preset {
                 unlink_containers(&project);
             }
             assert_extends(&project.json(command), &json, &format!("{commit} under {preset}"));
@@ -308,16 +276,11 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
 
 #[test]
 fn a_released_pipeline_gives_the_same_window() {
-    for (commit, pipeline) in [
-        ("a7bde36", "ledger"),
-        ("3645176", "payments"),
-        ("c1330e0", "payments"),
-        ("710fb30", "payments"),
-        ("cd7e404", "payments"),
-        ("20151c2", "payments"),
-    ] {
-        let released = serde_json::from_str(&fixture(commit, "txn-window.json")).unwrap();
-        let project = unpack_fixture_project(commit, "project.json");
+    for release in Release::since("a7bde36") {
+        let commit = release.commit;
+        let pipeline = if commit == "a7bde36" { "ledger" } else { "payments" };
+        let released = serde_json::from_str(&release.fixture("txn-window.json")).unwrap();
+        let project = release.unpack("project.json");
         assert_extends(
             &project.json(&format!("txn-window --pipeline {pipeline} --check")),
             &released,

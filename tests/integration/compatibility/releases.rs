@@ -1,0 +1,70 @@
+//! The released versions, and the files that each wrote to `fixtures/compat`.
+
+use std::{collections::BTreeMap, fs, path::Path};
+
+use crate::project::Project;
+
+/// A released version of ackward.
+pub(super) struct Release {
+    pub(super) commit: &'static str,
+    /// The default preset of that version, which its project pins.
+    pub(super) preset: &'static str,
+    /// The findings in its project that it did not report.
+    pub(super) missed: &'static [&'static str],
+}
+
+/// Every release, the oldest first.
+pub(super) static RELEASES: [Release; 10] = [
+    Release {
+        commit: "f210034",
+        preset: "2026.1",
+        missed: &[
+            "1.1.0/bootstrap-servers-missing-0-complete/producer.properties retries-left-at-zero",
+            "3.9.1/session-timeout-above-default-maximum-0/consumer.properties idle-connection-below-request-timeout",
+        ],
+    },
+    Release { commit: "cc7fb8a", preset: "2026.1", missed: &[] },
+    Release { commit: "a4be2af", preset: "2026.2", missed: &[] },
+    Release { commit: "c000bdc", preset: "2026.3", missed: &[] },
+    Release { commit: "a7bde36", preset: "2026.4", missed: &[] },
+    Release { commit: "3645176", preset: "2026.5", missed: &[] },
+    Release { commit: "c1330e0", preset: "2026.6", missed: &[] },
+    Release { commit: "710fb30", preset: "2027.1", missed: &[] },
+    Release { commit: "cd7e404", preset: "2027.2", missed: &[] },
+    Release { commit: "20151c2", preset: "2027.3", missed: &[] },
+];
+
+impl Release {
+    /// Returns the release of `commit` and all later ones.
+    pub(super) fn since(commit: &str) -> &'static [Self] {
+        let position = RELEASES.iter().position(|release| release.commit == commit).expect("a release");
+        &RELEASES[position..]
+    }
+
+    /// Returns a file that this release wrote. It is stored under the last release that changed it.
+    pub(super) fn fixture(&self, name: &str) -> String {
+        self.stored_versions(name).pop().unwrap_or_else(|| panic!("{} has no {name}", self.commit))
+    }
+
+    /// Writes out the project `name`. Each release stores only the paths that it changed, and null for a removed one.
+    pub(super) fn unpack(&self, name: &str) -> Project {
+        let mut files = BTreeMap::<String, Option<String>>::new();
+        for changes in self.stored_versions(name) {
+            files.append(&mut serde_json::from_str(&changes).expect("texts by path"));
+        }
+
+        let project = Project::new();
+        for (path, text) in files {
+            text.inspect(|text| project.write(&path, text));
+        }
+        project
+    }
+
+    /// Returns each stored version of a file up to this release, the oldest first.
+    fn stored_versions(&self, name: &str) -> Vec<String> {
+        let count = RELEASES.len() - Self::since(self.commit).len() + 1;
+        let paths =
+            RELEASES[..count].iter().map(|one| Path::new("fixtures/compat").join(one.commit).join(name));
+        paths.filter(|path| path.exists()).map(|path| fs::read_to_string(path).unwrap()).collect()
+    }
+}
