@@ -14,7 +14,7 @@ pub(super) struct Release {
 }
 
 /// Every release, the oldest first.
-pub(super) static RELEASES: [Release; 10] = [
+pub(super) static RELEASES: [Release; 11] = [
     Release {
         commit: "f210034",
         preset: "2026.1",
@@ -32,6 +32,7 @@ pub(super) static RELEASES: [Release; 10] = [
     Release { commit: "710fb30", preset: "2027.1", missed: &[] },
     Release { commit: "cd7e404", preset: "2027.2", missed: &[] },
     Release { commit: "20151c2", preset: "2027.3", missed: &[] },
+    Release { commit: "ade3002", preset: "2027.4", missed: &[] },
 ];
 
 impl Release {
