@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, fs};
 
+use rayon::prelude::*;
 use serde_json::Value;
 
 use crate::project::Project;
@@ -115,7 +116,7 @@ const FILES: [(&str, &str, &[&str]); 15] = [
 
 #[test]
 fn pinned_settings_are_inserted_where_their_clients_read_them() {
-    for (name, text, expected) in FILES {
+    FILES.into_par_iter().for_each(|(name, text, expected)| {
         let project = Project::with(&[(name, text)]);
         let upgrade_args = ["upgrade", name, "--from", "2.8.2", "--to", "4.4.0"];
         let report = || project.run(&[&upgrade_args[..], &["--format", "json"]].concat()).json();
@@ -138,7 +139,7 @@ fn pinned_settings_are_inserted_where_their_clients_read_them() {
             let is_same_line = |new: &str| new == old || new.strip_suffix(',') == Some(old);
             assert!(rest.any(is_same_line), "{name} lost {old:?}:\n{now}");
         }
-    }
+    });
 }
 
 /// Returns the values and guarantees that still change in the report `now`, except those that `before` lists

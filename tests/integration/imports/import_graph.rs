@@ -7,6 +7,7 @@ use std::{
     sync::LazyLock,
 };
 
+use rayon::prelude::*;
 use syn::{
     Attribute, Expr, Item, ItemMod, ItemUse, Macro, Token, UseTree, Visibility,
     punctuated::Punctuated,
@@ -64,8 +65,7 @@ impl ImportGraph {
 
     fn from_source_tree() -> Self {
         let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-        let mut modules = BTreeMap::new();
-        read_module_file(&source, &source.join("lib.rs"), Vec::new(), false, &mut modules);
+        let modules = read_module_file(&source, &source.join("lib.rs"), Vec::new(), false);
         let mut graph =
             Self { files: BTreeSet::new(), edges: BTreeSet::new(), external_uses: BTreeSet::new() };
         for (name, Module { file, is_test, used, .. }) in &modules {
@@ -123,27 +123,33 @@ fn reachable_files<'a>(imports: &BTreeMap<&'a str, Vec<&'a str>>, file: &'a str)
     reached
 }
 
-/// Parses `file` and the files of its submodules, and adds them to `modules`.
-fn read_module_file(
-    source: &Path,
-    file: &Path,
-    name: ItemPath,
-    is_test: bool,
-    modules: &mut BTreeMap<ItemPath, Module>,
-) {
-    let parsed = syn::parse_file(&fs::read_to_string(file).unwrap()).unwrap();
-    let relative_path = file.strip_prefix(source).unwrap().to_str().unwrap().replace('\\', "/");
-    collect_modules(source, &relative_path, &parsed.items, name, is_test, modules);
+/// The modules of one file, and its declarations of modules that have a file of their own.
+#[derive(Default)]
+struct FileModules {
+    inline: BTreeMap<ItemPath, Module>,
+    /// The name of each declared module, and whether it is only for tests.
+    declared: Vec<(ItemPath, bool)>,
 }
 
-fn collect_modules(
-    source: &Path,
-    file: &str,
-    items: &[Item],
-    name: ItemPath,
-    is_test: bool,
-    modules: &mut BTreeMap<ItemPath, Module>,
-) {
+/// Parses `file` and the files of its submodules, and returns all of their modules.
+fn read_module_file(source: &Path, file: &Path, name: ItemPath, is_test: bool) -> BTreeMap<ItemPath, Module> {
+    let parsed = syn::parse_file(&fs::read_to_string(file).unwrap()).unwrap();
+    let relative_path = file.strip_prefix(source).unwrap().to_str().unwrap().replace('\\', "/");
+    let mut found = FileModules::default();
+    collect_modules(&relative_path, &parsed.items, name, is_test, &mut found);
+
+    // Parsing takes most of the time of these tests.
+    let children = found.declared.into_par_iter().flat_map_iter(|(name, is_test)| {
+        let base_path = source.join(name.join("/"));
+        let single_file = base_path.with_extension("rs");
+        let file = if single_file.exists() { single_file } else { base_path.join("mod.rs") };
+        read_module_file(source, &file, name, is_test)
+    });
+    found.inline.par_extend(children);
+    found.inline
+}
+
+fn collect_modules(file: &str, items: &[Item], name: ItemPath, is_test: bool, found: &mut FileModules) {
     let mut module = Module { file: file.to_owned(), is_test, ..Module::default() };
     for item in items {
         let Item::Mod(child) = item else {
@@ -152,21 +158,12 @@ fn collect_modules(
         };
         let is_test = is_test || has_cfg_test(&child.attrs);
         let child_name = [&name[..], &[child.ident.to_string()]].concat();
-        if let Some((_, items)) = &child.content {
-            collect_modules(source, file, items, child_name, is_test, modules);
-        } else {
-            let base_path = source.join(child_name.join("/"));
-            let [single_file, mod_file] = [base_path.with_extension("rs"), base_path.join("mod.rs")];
-            read_module_file(
-                source,
-                if single_file.exists() { &single_file } else { &mod_file },
-                child_name,
-                is_test,
-                modules,
-            );
+        match &child.content {
+            Some((_, items)) => collect_modules(file, items, child_name, is_test, found),
+            None => found.declared.push((child_name, is_test)),
         }
     }
-    modules.insert(name, module);
+    found.inline.insert(name, module);
 }
 
 fn has_cfg_test(attributes: &[Attribute]) -> bool {

@@ -1,6 +1,7 @@
 //! Follows every alternative of every help. Each must end its finding and add no warning.
 
 use ackward::rule::{Rule, rules};
+use rayon::prelude::*;
 use serde_json::Value;
 use toml::Table;
 
@@ -14,34 +15,46 @@ const NEED_A_RENDERER: [&str; 2] = [
 
 #[test]
 fn every_way_out_ends_its_finding_and_adds_no_warning() {
-    let (mut failures, mut tried) = (Vec::new(), 0);
-    for rule in rules() {
-        let file = read_rule_file(rule);
-        let mut helps = Vec::new();
-        if Example::all_bad(&file).filter(|example| example.has("shown")).count() != 1 {
-            failures.push(format!("{}: exactly one example needs a [bad.shown] table", rule.id));
-        }
-        for (index, example) in Example::all_bad(&file).enumerate() {
-            let ways = example.ways_out();
-            if ways.is_empty() {
-                continue;
-            }
-            tried += ways.iter().filter(|way| way.outside.is_none()).count();
-            match follow_help(rule, &example, &ways) {
-                Ok(help) => helps.push(help),
-                Err(reason) => failures.push(format!("{} [[bad]] {index}: {reason}", rule.id)),
-            }
-        }
-        let untried = help_templates(&file).into_iter().filter(|template| {
-            !NEED_A_RENDERER.contains(template) && !helps.iter().any(|help| is_instance(help, template))
-        });
-        failures.extend(
-            untried
-                .map(|template| format!("{}: no example with a way out has the help {template:?}", rule.id)),
-        );
-    }
+    let failures: Vec<_> = rules().par_iter().flat_map_iter(follow_helps_of_rule).collect();
+    let tried: usize = rules().iter().map(count_tried_ways_out).sum();
+
     assert!(failures.is_empty(), "of {tried} ways out:\n{}", failures.join("\n"));
     assert!(tried > 2 * rules().len(), "{tried} ways out are too few for {} rules", rules().len());
+}
+
+/// Counts the ways out that the test can follow, because they lie within the files.
+fn count_tried_ways_out(rule: &Rule) -> usize {
+    let file = read_rule_file(rule);
+    Example::all_bad(&file).flat_map(|example| example.ways_out()).filter(|way| way.outside.is_none()).count()
+}
+
+/// Follows the ways out of all examples of a rule, and returns what went wrong.
+fn follow_helps_of_rule(rule: &Rule) -> Vec<String> {
+    let file = read_rule_file(rule);
+    let mut failures = Vec::new();
+    if Example::all_bad(&file).filter(|example| example.has("shown")).count() != 1 {
+        failures.push(format!("{}: exactly one example needs a [bad.shown] table", rule.id));
+    }
+
+    let mut helps = Vec::new();
+    for (index, example) in Example::all_bad(&file).enumerate() {
+        let ways = example.ways_out();
+        if ways.is_empty() {
+            continue;
+        }
+        match follow_help(rule, &example, &ways) {
+            Ok(help) => helps.push(help),
+            Err(reason) => failures.push(format!("{} [[bad]] {index}: {reason}", rule.id)),
+        }
+    }
+
+    let untried = help_templates(&file).into_iter().filter(|template| {
+        !NEED_A_RENDERER.contains(template) && !helps.iter().any(|help| is_instance(help, template))
+    });
+    failures.extend(
+        untried.map(|template| format!("{}: no example with a way out has the help {template:?}", rule.id)),
+    );
+    failures
 }
 
 /// Follows each way out of one example, and returns the help that they are from.

@@ -7,6 +7,7 @@
 use std::{collections::BTreeSet, env, fs, path::Path};
 
 use ackward::render::check::Format;
+use rayon::prelude::*;
 use sha2::{Digest, Sha256};
 
 use super::{check, field_values};
@@ -146,24 +147,29 @@ fn no_output_contains_a_planted_secret() {
     // Pass each file explicitly, because a directory run does not read every format.
     let paths: BTreeSet<&str> = planter.planted.iter().map(|(_, path)| path.as_str()).collect();
     let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
-    let mut outputs = Vec::new();
+
     let commands = COMMANDS[..2].iter().chain(one_in(5, &COMMANDS[2..])).copied();
-    for command in [formats.as_str()].into_iter().chain(commands) {
+    let commands: Vec<&str> = [formats.as_str()].into_iter().chain(commands).collect();
+    let run_on_all_files = |command: &str| {
         let run =
             run_with_log(&project, &command.split(' ').chain(paths.iter().copied()).collect::<Vec<_>>());
         // A named file without a client is an error for some commands, which still report the others.
         assert!(run.status < 2 || run.status == 2 && !run.out.is_empty(), "{command}: {}", run.err);
-        outputs.push((command.to_owned(), run.out + &run.err));
-    }
+        (command.to_owned(), run.out + &run.err)
+    };
+    let mut outputs: Vec<_> = commands.into_par_iter().map(run_on_all_files).collect();
+
     project.write("clean/kcat.conf", b"bootstrap.servers=kafka:9092\n");
     project.write("clean/producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\n");
+    let originals: Vec<&str> =
+        one_in(8, paths.iter().copied().filter(|path| path.starts_with("0/"))).collect();
     for command in one_in(4, SINGLE_FILE_COMMANDS) {
-        let mut output = String::new();
-        for path in one_in(8, paths.iter().filter(|path| path.starts_with("0/"))) {
+        let run_on_file = |path: &&str| {
             let run = run_with_log(&project, &command.split(' ').chain([*path]).collect::<Vec<_>>());
             assert!(run.status <= 2, "{command} {path}: {}", run.err);
-            output += &(run.out + &run.err);
-        }
+            run.out + &run.err
+        };
+        let output: String = originals.par_iter().map(run_on_file).collect();
         assert!(output.contains("0/"), "{command}: {output}");
         outputs.push(((*command).to_owned(), output));
     }
