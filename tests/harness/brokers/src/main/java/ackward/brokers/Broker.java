@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -41,8 +42,10 @@ final class Broker implements AutoCloseable {
     /** Deleted when it stops. */
     final Path folder;
     private final List<Process> processes = new ArrayList<>();
+    private final String cluster;
+    private final Map<String, String> properties = new LinkedHashMap<>();
 
-    /** Starts a broker of that release; `transaction.version` among the settings is the feature's level. */
+    /** Starts a broker of that release; `transaction.version` among the settings is the feature's level, and null leaves a default. */
     static Broker start(String release, Map<String, String> settings) throws IOException, InterruptedException {
         return start(release, settings, List.of());
     }
@@ -78,13 +81,13 @@ final class Broker implements AutoCloseable {
     private Broker(String release, Map<String, String> settings, String cluster, int[] ports, List<String> protocols)
             throws IOException, InterruptedException {
         this.release = release;
+        this.cluster = cluster;
         folder = Files.createTempDirectory(Files.createDirectories(Path.of(System.getProperty("ackward.work"))), release + "-");
         RUNNING.add(this);
         proxy = new Proxy(ports[1]);
         address = "127.0.0.1:" + ports[0];
         throughProxy = "127.0.0.1:" + proxy.port;
         Files.writeString(folder.resolve("clock"), "0");
-        Map<String, String> properties = new LinkedHashMap<>();
         boolean zookeeper = release.startsWith("2.");
         properties.put("listeners", "PLAIN://" + address + ",PROXIED://127.0.0.1:" + ports[1]);
         properties.put("advertised.listeners", "PLAIN://" + address + ",PROXIED://" + throughProxy);
@@ -121,6 +124,7 @@ final class Broker implements AutoCloseable {
             properties.merge("listeners", "CONTROLLER://127.0.0.1:" + ports[2], (one, other) -> one + "," + other);
         }
         properties.putAll(settings);
+        properties.values().removeIf(Objects::isNull);
         String level = properties.remove("transaction.version");
         String file = write("server.properties", properties);
         if (zookeeper) {
@@ -143,6 +147,20 @@ final class Broker implements AutoCloseable {
             }
         }
         java(320, "kafka.Kafka", file);
+    }
+
+    /** Starts another broker in this KRaft node's cluster, without waiting for it. This node stays the only controller. */
+    Broker addNode(int id) throws IOException, InterruptedException {
+        int[] ports = freePorts(3);
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("node.id", String.valueOf(id));
+        settings.put("process.roles", "broker");
+        settings.put("listeners", "PLAIN://127.0.0.1:%d,PROXIED://127.0.0.1:%d".formatted(ports[0], ports[1]));
+        for (String key : List.of("controller.quorum.voters", "transaction.state.log.replication.factor", "transaction.state.log.min.isr")) {
+            settings.put(key, properties.get(key));
+        }
+
+        return new Broker(release, settings, cluster, ports, List.of());
     }
 
     /** The `timeout` process whose child is the broker's JVM. */

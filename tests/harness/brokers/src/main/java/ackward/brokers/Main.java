@@ -40,6 +40,7 @@ public final class Main {
         rows.put("late-errors", new Rows("late-errors", LateErrors.QUESTION));
         Set<String> scenarios = new TreeSet<>(rows.keySet());
         scenarios.add("pauses");
+        scenarios.add("steps");
         wanted.addAll(names.isEmpty() ? scenarios : names);
         if (!scenarios.containsAll(wanted)) {
             throw new IllegalArgumentException("the scenarios are " + scenarios);
@@ -57,7 +58,11 @@ public final class Main {
         int status;
         if (names.contains("--quick")) {
             String scenario = names.size() == 1 ? "duplicates" : names.get(1);
-            status = scenario.equals("pauses") ? Pauses.check(fixtures) : new Main(List.of(scenario)).quick(scenario, fixtures);
+            status = switch (scenario) {
+                case "pauses" -> Pauses.check(fixtures);
+                case "steps" -> StepsProcess.run("check", fixtures);
+                default -> new Main(List.of(scenario)).quick(scenario, fixtures);
+            };
         } else {
             status = new Main(names).whole(fixtures);
         }
@@ -75,7 +80,7 @@ public final class Main {
                     Duplicates.run(broker, QUICK_CLIENTS, seen);
                 }
             }
-            default -> throw new IllegalArgumentException("--quick takes duplicates, pauses or late-errors");
+            default -> throw new IllegalArgumentException("--quick takes duplicates, pauses, late-errors or steps");
         }
         List<String> differences = seen.differences(fixtures);
         differences.forEach(row -> System.out.println("not as recorded: " + row));
@@ -118,6 +123,9 @@ public final class Main {
                 e.printStackTrace();
                 failed.add("pauses");
             }
+        }
+        if (wanted.contains("steps") && StepsProcess.run("record", fixtures) != 0) {
+            failed.add("steps");
         }
         for (Map.Entry<String, Rows> scenario : rows.entrySet()) {
             if (wanted.contains(scenario.getKey()) && !failed.contains(scenario.getKey())) {
