@@ -13,6 +13,7 @@ use ackward::{
     kafka::{Role, Value},
     version::Version,
 };
+use rayon::prelude::*;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -200,10 +201,21 @@ fn go_source(real: &Observation) -> (&'static str, String) {
 
 #[test]
 fn check_reports_exactly_the_go_clients_that_fail_to_start() {
+    let observations: Vec<_> = one_in(13, recorded_observations().enumerate()).collect();
+
+    // One repository with all of these modules takes far longer to check than many small ones.
+    let differing: Vec<String> = observations.par_chunks(24).flat_map_iter(find_wrong_verdicts).collect();
+
+    let examples = &differing[..differing.len().min(12)];
+    assert!(differing.is_empty(), "{} differ\n{}", differing.len(), examples.join("\n"));
+}
+
+/// Checks one module for each numbered observation, and describes those for which `check` and the library disagree.
+fn find_wrong_verdicts(observations: &[(usize, Observation)]) -> Vec<String> {
     let mut files = Vec::new();
     let mut expected = BTreeMap::new();
-    for (index, real) in one_in(13, recorded_observations().enumerate()) {
-        let (module, body) = go_source(&real);
+    for (index, real) in observations {
+        let (module, body) = go_source(real);
         let release = real.release.rsplit('-').next().unwrap();
         let package = if module == "twmb/franz-go" { "/pkg/kgo" } else { "" };
         let imports = format!("import (\"time\"; \"github.com/{module}{package}\")");
@@ -213,7 +225,7 @@ fn check_reports_exactly_the_go_clients_that_fail_to_start() {
             format!("module m{index}\nrequire github.com/{module} v{release}\n"),
         ));
         files.push((format!("{index}/app.go"), text.clone()));
-        expected.insert(format!("{index}/app.go"), (real.error, text));
+        expected.insert(format!("{index}/app.go"), (&real.error, text));
     }
     let files: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     let report = Project::repository(&files).json("check");
@@ -222,9 +234,7 @@ fn check_reports_exactly_the_go_clients_that_fail_to_start() {
         findings.filter(|finding| finding["outcome"] == "refuses-to-start" && finding["severity"] == "error");
     let failing: BTreeSet<_> = failing.map(|finding| finding["path"].as_str().unwrap()).collect();
     expected.retain(|path, (error, _)| error.is_some() != failing.contains(path.as_str()));
-    let examples: Vec<_> =
-        expected.iter().take(12).map(|(path, (error, text))| format!("{path} {error:?}\n{text}")).collect();
-    assert!(expected.is_empty(), "{} differ\n{}", expected.len(), examples.join("\n"));
+    expected.iter().map(|(path, (error, text))| format!("{path} {error:?}\n{text}")).collect()
 }
 
 #[test]
