@@ -1,7 +1,12 @@
 //! Runs a fixed sample of a large set of cases, or all of it under `ALL_CASES=1`, which `.ci/run` sets.
 //! Use it only for recordings and generated cases. A case that someone wrote out always runs.
 
-use std::env;
+use std::{cell::RefCell, env};
+
+use proptest::{
+    strategy::Strategy,
+    test_runner::{Config, RngSeed, TestRunner},
+};
 
 /// Returns `all` under `ALL_CASES`, and otherwise `sample`.
 pub(crate) fn sample_size<T>(sample: T, all: T) -> T {
@@ -11,4 +16,22 @@ pub(crate) fn sample_size<T>(sample: T, all: T) -> T {
 /// Returns every case under `ALL_CASES`, and otherwise one in `step`, starting with the first.
 pub(crate) fn one_in<I: IntoIterator>(step: usize, cases: I) -> impl Iterator<Item = I::Item> {
     cases.into_iter().step_by(sample_size(step, 1))
+}
+
+/// Returns the first `count` values of a strategy for a seed. A slow property tests them in parallel, which proptest's own
+/// runner cannot do. A failing case is not shrunk, so its assertion must show it.
+pub(crate) fn generated_cases<S: Strategy>(seed: u64, count: u32, strategy: &S) -> Vec<S::Value> {
+    let config = Config {
+        cases: count,
+        rng_seed: RngSeed::Fixed(seed),
+        failure_persistence: None,
+        ..Config::default()
+    };
+    let cases = RefCell::new(Vec::new());
+    let collect = |case| {
+        cases.borrow_mut().push(case);
+        Ok(())
+    };
+    TestRunner::new(config).run(strategy, collect).unwrap();
+    cases.into_inner()
 }

@@ -1,9 +1,13 @@
 //! Evidence of a client that no reader accounts for fails a requirement, and nothing else does.
 
-use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+use proptest::{prelude::*, sample::select};
+use rayon::prelude::*;
 
 use super::spring_service;
-use crate::{project::Project, sample::sample_size};
+use crate::{
+    project::Project,
+    sample::{generated_cases, sample_size},
+};
 
 pub(super) const GATE: &str = "check --client 3.9.1 --require idempotent,read-committed --format concise";
 pub(super) const POM: &str = "<project><artifactId>freight</artifactId><dependencies><dependency>\
@@ -122,31 +126,39 @@ pub(super) fn commented(text: &str, marker: &str) -> String {
     text.lines().flat_map(|line| [marker, line, "\n"]).collect()
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig { cases: sample_size(6, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
-
-    #[test]
-    fn a_weak_setting_in_any_format_fails_the_requirement(name in file_name(), text in weak_setting()) {
+#[test]
+fn a_weak_setting_in_any_format_fails_the_requirement() {
+    let cases = generated_cases(1, sample_size(6, 300), &(file_name(), weak_setting()));
+    cases.into_par_iter().for_each(|(name, text)| {
         let path = format!("deploy/{name}");
         let run = service(&[(&path, &text)]).run_line(GATE);
-        prop_assert!(run.status == 1 && run.out.contains(&path), "{}{}", run.out, run.err);
+        assert!(run.status == 1 && run.out.contains(&path), "{name}: {text}\n{}{}", run.out, run.err);
 
-        let harmless = [(path, commented(&text, "# ")), (format!("tests/{name}"), text.clone()), (format!("docs/{name}.txt"), text.clone()), ("README.md".into(), text)];
-        let run = service(&harmless.each_ref().map(|(path, text)| (&**path, &**text))).run_line(&format!("{GATE} --fail-on-unchecked"));
-        prop_assert!(run.status == 0, "{}{}", run.out, run.err);
-    }
+        let harmless = [
+            (path, commented(&text, "# ")),
+            (format!("tests/{name}"), text.clone()),
+            (format!("docs/{name}.txt"), text.clone()),
+            ("README.md".into(), text.clone()),
+        ];
+        let run = service(&harmless.each_ref().map(|(path, text)| (&**path, &**text)))
+            .run_line(&format!("{GATE} --fail-on-unchecked"));
+        assert!(run.status == 0, "{name}: {text}\n{}{}", run.out, run.err);
+    });
+}
 
-    #[test]
-    fn an_invented_library_fails_the_requirement((name, text) in invented_library()) {
+#[test]
+fn an_invented_library_fails_the_requirement() {
+    let cases = generated_cases(1, sample_size(6, 300), &invented_library());
+    cases.into_par_iter().for_each(|(name, text)| {
         let path = format!("freight/{name}");
         let run = service(&[(&path, &text)]).run_line(GATE);
-        prop_assert!(run.status == 1 && run.out.contains(&path), "{}{}", run.out, run.err);
+        assert!(run.status == 1 && run.out.contains(&path), "{name}: {text}\n{}{}", run.out, run.err);
 
         let marker = if name.ends_with("py") { "# " } else { "// " };
         let test = format!("freight/src/test/{}", name.trim_start_matches("src/main/"));
         let run = service(&[(&path, &commented(&text, marker)), (&test, &text)]).run_line(GATE);
-        prop_assert!(run.status == 0, "{}{}", run.out, run.err);
-    }
+        assert!(run.status == 0, "{name}: {text}\n{}{}", run.out, run.err);
+    });
 }
 
 #[test]

@@ -1,12 +1,16 @@
 //! A line that no reader applies is an override, an unread client or a mention. Only the second has a row.
 
-use proptest::{prelude::*, sample::select, test_runner::RngSeed};
+use proptest::sample::select;
+use rayon::prelude::*;
 
 use super::{
     coverage::{FORMS, GATE, POM, SETTINGS, commented, file_name, service, unread},
     guarantee_cells, spring_service,
 };
-use crate::{project::Project, sample::sample_size};
+use crate::{
+    project::Project,
+    sample::{generated_cases, sample_size},
+};
 
 const OWN: &str = "freight/src/main/resources/application.properties";
 const RELAY: &str = "freight/src/main/java/shop/Relay.java";
@@ -39,23 +43,29 @@ fn reading(variable: &str, way: usize, files: &[(String, String)]) -> Project {
     project
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig { cases: sample_size(6, 300), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 16, ..ProptestConfig::default() })]
-
-    #[test]
-    fn only_a_weak_value_for_the_services_variable_fails_it(variable in "[A-Z]{3,8}_[A-Z]{2,6}[0-9]?", way in 0..3_usize, name in file_name(), form in select(&FORMS[..])) {
-        let [weak, same] = ["1", "all"].map(|value| format!("{form}\n").replace("%name%", &variable).replace("%value%", value));
+#[test]
+fn only_a_weak_value_for_the_services_variable_fails_it() {
+    let cases = generated_cases(
+        1,
+        sample_size(6, 300),
+        &("[A-Z]{3,8}_[A-Z]{2,6}[0-9]?", 0..3_usize, file_name(), select(&FORMS[..])),
+    );
+    cases.into_par_iter().for_each(|(variable, way, name, form)| {
+        let [weak, same] = ["1", "all"]
+            .map(|value| format!("{form}\n").replace("%name%", &variable).replace("%value%", value));
         let path = format!("deploy/{name}");
         let project = reading(&variable, way, &[(path.clone(), weak.clone())]);
         let run = project.run_line(GATE);
-        prop_assert!(run.status == 1 && run.out.starts_with(&path), "{}{}", run.out, run.err);
-        prop_assert_eq!(unread(&project), [""; 0]);
+        assert!(run.status == 1 && run.out.starts_with(&path), "{way} {name}: {weak}{}{}", run.out, run.err);
+        assert_eq!(unread(&project), [""; 0], "{way} {name}: {weak}");
 
         let mut harmless = vec![(path, commented(&weak, "// ")), (format!("freight/{name}"), same)];
-        harmless.extend(["tests", "docs", "tolls"].map(|directory| (format!("{directory}/{name}"), weak.clone())));
+        harmless.extend(
+            ["tests", "docs", "tolls"].map(|directory| (format!("{directory}/{name}"), weak.clone())),
+        );
         let run = reading(&variable, way, &harmless).run_line(&format!("{GATE} --fail-on-unchecked"));
-        prop_assert!(run.status == 0, "{}{}", run.out, run.err);
-    }
+        assert!(run.status == 0, "{way} {name}: {weak}{}{}", run.out, run.err);
+    });
 }
 
 fn job(image: &str, line: &str) -> String {

@@ -1,11 +1,15 @@
 //! `check` reports exactly the saved windows that `txn-window --check` rejects, and its fix gives the same files.
 
-use std::fmt::Write as _;
+use std::{collections::BTreeSet, fmt::Write as _};
 
-use proptest::{option, prelude::*, sample::select, test_runner::RngSeed};
+use proptest::{option, prelude::*, sample::select};
+use rayon::prelude::*;
 
 use super::{flink_job, hook::misfits, run_in};
-use crate::{project::Project, sample::sample_size};
+use crate::{
+    project::Project,
+    sample::{generated_cases, sample_size},
+};
 
 const COMPOSE_BROKER: &str = "services:\n  dev:\n    image: apache/kafka:3.9.1\n    environment:\n      \
     KAFKA_PROCESS_ROLES: broker\n      KAFKA_TRANSACTION_MAX_TIMEOUT_MS: 7200000\n";
@@ -189,43 +193,38 @@ fn case(application: Application) -> impl Strategy<Value = Case> {
 #[test]
 fn check_and_txn_window_agree() {
     use Application::{Connect, Flink, Java, Loop, Plain, Spring, Streams};
-    let cases = sample_size(1, 24);
-    let config = ProptestConfig {
-        cases,
-        rng_seed: RngSeed::Fixed(5),
-        failure_persistence: None,
-        max_shrink_iters: 16,
-        ..ProptestConfig::default()
-    };
-    let verdicts = std::cell::RefCell::new(std::collections::BTreeSet::new());
-    let mut runner = proptest::test_runner::TestRunner::new(config);
-    for application in [Plain, Loop, Spring, Streams, Connect, Flink, Java] {
-        runner = proptest::test_runner::TestRunner::new_with_rng(runner.config().clone(), runner.new_rng());
-        let agree = |case: Case| {
-            let (project, files) = (case.project(), case.files().1);
-            let is_reported = !misfits(&project.json("check")).is_empty();
-            verdicts.borrow_mut().insert(is_reported);
-            let writer = files
-                .iter()
-                .map(|(name, _)| *name)
-                .rfind(|name| case.files().0.lines().next().unwrap().contains(name))
-                .unwrap();
-            prop_assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported);
-            for path in ["", ".", "a", "--pipeline a", writer] {
-                let run = run_in(&project, &format!("{path} --check"));
-                prop_assert_eq!(run.status, i32::from(is_reported), "{}: {}{}", path, run.out, run.err);
-            }
-            let other = case.project();
-            project.run_line("check --select transaction-timeout-does-not-fit --fix").completed();
-            run_in(&other, "--fix").completed();
-            for (name, _) in files {
-                prop_assert_eq!(project.read(name), other.read(name), "{}", name);
-            }
-            Ok(())
-        };
-        runner.run(&case(application), agree).unwrap_or_else(|error| panic!("{error}"));
+    let applications = [Plain, Loop, Spring, Streams, Connect, Flink, Java];
+    let cases_of = |(seed, application)| generated_cases(seed, sample_size(1, 24), &case(application));
+    let cases: Vec<Case> = (5..).zip(applications).flat_map(cases_of).collect();
+
+    let verdicts: BTreeSet<bool> = cases.par_iter().map(assert_commands_agree).collect();
+    assert!(verdicts.len() >= sample_size(1, 2), "the cases must include both verdicts");
+}
+
+/// Returns whether `check` reports the window of the case.
+fn assert_commands_agree(case: &Case) -> bool {
+    let project = case.project();
+    let (config, files) = case.files();
+    let is_reported = !misfits(&project.json("check")).is_empty();
+
+    let writer = files
+        .iter()
+        .map(|(name, _)| *name)
+        .rfind(|name| config.lines().next().unwrap().contains(name))
+        .unwrap();
+    assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported, "{case:?}");
+    for path in ["", ".", "a", "--pipeline a", writer] {
+        let run = run_in(&project, &format!("{path} --check"));
+        assert_eq!(run.status, i32::from(is_reported), "{case:?}\n{path}: {}{}", run.out, run.err);
     }
-    assert!(verdicts.into_inner().len() >= sample_size(1, 2), "the cases must include both verdicts");
+
+    let other = case.project();
+    project.run_line("check --select transaction-timeout-does-not-fit --fix").completed();
+    run_in(&other, "--fix").completed();
+    for (name, _) in files {
+        assert_eq!(project.read(name), other.read(name), "{case:?}\n{name}");
+    }
+    is_reported
 }
 
 #[test]
