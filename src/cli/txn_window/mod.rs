@@ -323,7 +323,7 @@ fn solve_all(
             note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
         }
         terminal.flush()?;
-        let status = output::apply_advice(args, sizing, &advice, terminal)?;
+        let status = output::apply_advice(args, sizing, &advice, args.unsafe_fixes, terminal)?;
         // After a refused edit, "now passes" would claim a change that was not made.
         if !args.diff && (args.save || status == Status::Clean) {
             save::report_outcome(sizing, &advice, terminal);

@@ -94,11 +94,12 @@ pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) ->
 }
 
 /// Writes each advised timeout to its configuration, or prints the diff. Returns a failing status if a
-/// timeout cannot be written safely.
+/// timeout cannot be written safely, unless the user `accepts_risk`.
 pub(super) fn apply_advice(
     args: &WindowArgs,
     sizing: &Sizing,
     solved: &[(Query, Solution)],
+    accepts_risk: bool,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let mut status = Status::Clean;
@@ -108,7 +109,7 @@ pub(super) fn apply_advice(
             query.request.pipeline.as_ref().map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
         match solution.advice {
             Advice::Keep(_) => {}
-            Advice::Set(timeout) => match query.unsafe_fix_reason(solution).filter(|_| !args.unsafe_fixes) {
+            Advice::Set(timeout) => match query.unsafe_fix_reason(solution).filter(|_| !accepts_risk) {
                 Some(risk) => {
                     terminal.warning(&format!(
                         "the timeout{name} was not changed, because {risk}; --unsafe-fixes changes it"

@@ -74,7 +74,13 @@ impl Session<'_> {
             output::print_solutions(args, slice::from_ref(&solution), &[], terminal)?;
         }
         let sized = [(query, solution)];
-        let status = if edit { output::apply_advice(args, sizing, &sized, terminal)? } else { Status::Clean };
+        // Without these flags, the user was asked about the edit after its price was stated.
+        let accepts_risk = args.unsafe_fixes || !(args.fix || args.diff);
+        let status = if edit {
+            output::apply_advice(args, sizing, &sized, accepts_risk, terminal)?
+        } else {
+            Status::Clean
+        };
         if store || edit && !args.diff && status == Status::Clean {
             save::report_outcome(sizing, &sized, terminal);
         }
@@ -142,7 +148,11 @@ impl Session<'_> {
         if query.owner().is_none() || solution.has_given_timeout() || self.sizing.given.is_some() {
             return Ok(Decision::No);
         }
-        if let Some(risk) = query.unsafe_fix_reason(solution).filter(|_| !self.args.unsafe_fixes) {
+
+        let price = query.price_of_lowering(solution);
+        if let Some(risk) =
+            query.unsafe_fix_reason(solution).filter(|_| price.is_none() && !self.args.unsafe_fixes)
+        {
             self.prompter
                 .terminal
                 .warning(&format!("the timeout stays, because {risk}; --fix --unsafe-fixes changes it"));
@@ -155,7 +165,11 @@ impl Session<'_> {
         }
         let setting = timeout.format_assignment(solution.answer().timeout_key);
         let files = join_and(&edits.files.keys().collect::<Vec<_>>());
-        self.offer(&format!("write {setting} to {files}?"), solution)
+        let question = format!("write {setting} to {files}?");
+        let Some(price) = price else { return self.offer(&question, has_fitting_timeout(solution)) };
+
+        self.prompter.terminal.warning(&price);
+        self.offer(&question, false)
     }
 
     fn offer_save(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
@@ -173,12 +187,12 @@ impl Session<'_> {
         }
         self.prompter
             .explain("With saved inputs, `ackward check` and its hook report a timeout that does not fit.")?;
-        self.offer("save these inputs in ackward.toml?", solution)
+        self.offer("save these inputs in ackward.toml?", has_fitting_timeout(solution))
     }
 
-    /// Asks a question. Enter accepts it only if some timeout fits the inputs.
-    fn offer(&mut self, question: &str, solution: &Solution) -> Result<Decision, CliError> {
-        let proposed = if solution.answer().input_to_change().is_some() { "no" } else { "yes" };
+    /// Asks a question, which Enter accepts if it `is_proposed`.
+    fn offer(&mut self, question: &str, is_proposed: bool) -> Result<Decision, CliError> {
+        let proposed = if is_proposed { "yes" } else { "no" };
         let decision = self.prompter.ask(
             &format!("{question} (yes, no, change)"),
             Some(proposed),
@@ -191,6 +205,10 @@ impl Session<'_> {
         )?;
         Ok(decision.unwrap_or(Decision::ChangeInputs))
     }
+}
+
+fn has_fitting_timeout(solution: &Solution) -> bool {
+    solution.answer().input_to_change().is_none()
 }
 
 /// Returns the arguments that name the client's files, with its release and profiles. Empty if it has no file.

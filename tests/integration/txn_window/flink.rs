@@ -197,3 +197,21 @@ fn the_interval_of_a_batch_job_must_be_given() {
         assert_eq!(project.run_line(&format!("{command} --commit-interval 1h")).status, 1, "{mode}");
     }
 }
+
+#[test]
+fn a_job_that_its_broker_rejects_survives_no_outage_today() {
+    let project = Project::with(&[("job.sql", &super::flink_job("", 3_600_000))]);
+    for (broker, comparison) in
+        [("--broker-max 15m", ""), ("--broker-max 1h", " instead of 3,576 s"), ("", " instead of 3,576 s")]
+    {
+        let out = unwrapped_output(
+            &project,
+            &format!("job.sql --commit-latency 12s --restart 3m --visibility 8m {broker}"),
+        );
+
+        assert!(
+            out.contains(&format!("survives an outage of 446 s{comparison}; a longer")),
+            "{broker}: {out}"
+        );
+    }
+}

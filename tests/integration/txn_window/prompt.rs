@@ -338,11 +338,12 @@ fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
 }
 
 #[test]
-fn lowering_a_flink_timeout_at_the_prompt_needs_unsafe_fixes() {
+fn the_prompt_lowers_a_flink_timeout_only_if_the_user_accepts_its_price() {
     for (flags, offers, status, is_edited) in [
-        ("--save", &[][..], 0, false),
+        ("--save", &[("to job.sql?", "")][..], 0, false),
+        ("--save", &[("to job.sql?", "yes")], 0, true),
         ("--save --fix", &[], 1, false),
-        ("--save --unsafe-fixes", &[("to job.sql?", "")], 0, true),
+        ("--save --unsafe-fixes", &[("to job.sql?", "yes")], 0, true),
     ] {
         let project = Project::with(&[("job.sql", &super::flink_job("", 900_000))]);
         let (own, output) =
@@ -352,6 +353,9 @@ fn lowering_a_flink_timeout_at_the_prompt_needs_unsafe_fixes() {
             (status, is_edited),
             "{flags}: {output}"
         );
+        // The price comes once with the result, and again just before the question.
+        let price = "the job survives an outage of 458 s instead of 888 s";
+        assert_eq!(unwrapped(&output).matches(price).count(), 1 + offers.len(), "{flags}: {output}");
     }
 }
 

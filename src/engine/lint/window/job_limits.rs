@@ -61,14 +61,30 @@ fn survivable_outage(solution: &Solution, timeout: Millis) -> Millis {
     Assessment::of(timeout, &solution.answer().inputs).survives.unwrap_or_default()
 }
 
-/// Returns a warning that compares the longest survivable outage before and after the timeout is lowered.
-pub(super) fn lowered_timeout_warning(solution: &Solution) -> Option<Note> {
+/// Compares the longest survivable outage before and after the timeout is lowered.
+pub(super) fn price_of_lowering(solution: &Solution) -> Option<String> {
     let new = solution.advice.timeout()?;
-    let [before, after] =
-        [solution.current_timeout()?, new].map(|timeout| survivable_outage(solution, timeout));
-    let message = format!(
-        "with {new}, the job survives an outage of {after} instead of {before}; a longer one loses records"
-    );
+    let current = solution.current_timeout()?;
+
+    // A job whose timeout the broker rejects does not start, so it survives nothing today.
+    let answer = solution.answer();
+    let is_broker_known = answer.origin(InputName::BrokerMax).is_some_and(Origin::is_explicit);
+    let is_rejected = is_broker_known && current > answer.inputs.broker_max;
+    let comparison = if is_rejected {
+        String::new()
+    } else {
+        format!(" instead of {}", survivable_outage(solution, current))
+    };
+
+    let outage = survivable_outage(solution, new);
+    Some(format!(
+        "with {new}, the job survives an outage of {outage}{comparison}; a longer one loses records"
+    ))
+}
+
+/// Returns a warning with the price of lowering the timeout.
+pub(super) fn lowered_timeout_warning(solution: &Solution) -> Option<Note> {
+    let message = price_of_lowering(solution)?;
     let help = "raise the ceiling if you can; --fix lowers a Flink timeout only with --unsafe-fixes";
     Some(Note { help: Some(help.into()), ..Note::warning(message) })
 }

@@ -98,6 +98,11 @@ impl Query {
             && (solution.requested.abort_loses_records() || self.owner().is_some_and(Participant::is_flink))
     }
 
+    /// Returns what a Flink job gives up if its timeout is lowered as advised. `None` for any other advice.
+    pub(crate) fn price_of_lowering(&self, solution: &Solution) -> Option<String> {
+        job_limits::price_of_lowering(solution).filter(|_| self.lowers_flink_timeout(solution))
+    }
+
     /// Returns the reason why applying the advised timeout requires `--unsafe-fixes`, or `None` if it is
     /// safe.
     pub(crate) fn unsafe_fix_reason(&self, solution: &Solution) -> Option<&'static str> {
