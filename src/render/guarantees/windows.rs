@@ -76,7 +76,9 @@ fn sized(client: &Overview) -> [Cell; 3] {
         window.push(Prose(format!("Missing from `[pipeline.transaction]`: {}.", join_and(&names))));
     }
     let notes = client.solution.as_ref().map_or(&client.notes, |solution| &solution.answer().notes);
-    window.extend(notes.iter().filter(|note| note.severity > Severity::Info).map(|note| Note(note.line())));
+    window.extend(
+        notes.iter().filter(|note| note.severity > Severity::Info).map(|note| Note(note.line_with_help())),
+    );
     let verdict = match &client.solution {
         _ if client.timeout.is_none() => Verdict(Tone::Doubt, overview::verdict(client).into()),
         Some(solution) if solution.breaks_requirement => Verdict(Tone::Bad, "fails the policy".into()),

@@ -364,3 +364,27 @@ fn profiles_share_one_window_unless_they_set_one_of_its_lines() {
         assert_eq!(out.matches("producer.max.block.ms=90000").count(), expected, "{out}");
     }
 }
+
+#[test]
+fn no_limit_is_raised_for_a_pause_that_no_timeout_survives() {
+    let project = super::ledger(450_000);
+    for (pause, has_lines) in [("180s", true), ("720s", false)] {
+        let out =
+            project.run_line(&format!("txn-window producer.properties --restart {pause}")).completed().out;
+
+        assert_eq!(
+            [out.contains("max.block.ms="), !out.contains("no valid timeout")],
+            [has_lines; 2],
+            "{out}"
+        );
+    }
+}
+
+#[test]
+fn the_reports_show_the_lines_that_they_ask_for() {
+    for format in ["markdown", "html"] {
+        let out = super::ledger(450_000).run_line(&format!("guarantees --format {format}")).completed().out;
+
+        assert!(out.contains("set these lines yourself") && out.contains("max.block.ms=210000"), "{out}");
+    }
+}

@@ -60,6 +60,10 @@ pub(super) fn check_pause(
     if !answer.has_transactions || answer.inputs.restart <= Millis::ZERO {
         return (None, None);
     }
+    // Without a valid timeout the broker ends the transaction anyway, so higher limits would only block for longer.
+    if answer.window.recommended.is_none() {
+        return (None, None);
+    }
     if !matches!(clients.request.client.family(), Family::Java | Family::Librdkafka) {
         return (
             None,
