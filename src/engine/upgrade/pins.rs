@@ -102,10 +102,25 @@ impl Pins {
                 Comparison::between(releases.map(|version| pinned.resolve_one(client_ref.inner, version)));
             let Some((index, because)) = pins.first_ineffective_pin([before, after], &pinned) else {
                 pins.record_remaining_changes(&pinned);
+                // A framework creates its clients without the application's code.
+                if client_ref.inner.is_none() {
+                    pins.warn_of_settings_in_code();
+                }
                 return pins;
             };
             let pin = pins.lines.remove(index);
             pins.unpinnable.push(Unpinnable { what: PinnedValue::Value(pin.key), because });
+        }
+    }
+
+    /// Adds a condition to the pins that rule out idempotence. The old release replaced those defaults if code asked
+    /// for idempotence, but with the same values written, the producer fails to start.
+    fn warn_of_settings_in_code(&mut self) {
+        let rules_out_idempotence = |pin: &&mut Pin| {
+            matches!((pin.key, &*pin.value), (key::ACKS, "1") | (key::ENABLE_IDEMPOTENCE, "false"))
+        };
+        for pin in self.lines.iter_mut().filter(rules_out_idempotence) {
+            pin.because.push_str("; remove this line if code sets transactional.id or enable.idempotence");
         }
     }
 

@@ -54,10 +54,11 @@ producer.properties: a producer, from kafka-clients 2.8.2 to 4.4.0
 
 to keep producer.properties unchanged:
 
-# default changed since 3.0.0: which replicas must acknowledge a record
+# default changed since 3.0.0: which replicas must acknowledge a record; remove
+# this line if code sets transactional.id or enable.idempotence
 acks=1
 # default changed since 4.0.0: whether the broker discards duplicates from
-# retries
+# retries; remove this line if code sets transactional.id or enable.idempotence
 enable.idempotence=false
 # default changed since 4.0.0: how long a batch waits for more records
 linger.ms=0
