@@ -31,7 +31,7 @@ impl CommentCheck<'_> {
                 .map(|(name, text)| (name.successor(), text.clone()))
                 .collect(),
             edits: details.edits.clone(),
-            cause: None,
+            ..message::Details::default()
         };
         self.report(rule.successor(), span, &details)
     }

@@ -1,6 +1,5 @@
 //! Applies fixes to source text, verifies the result and writes it to disk atomically.
 
-mod commits;
 mod edits;
 #[cfg(feature = "system")]
 mod interrupt;
@@ -11,7 +10,6 @@ mod write;
 
 use std::{borrow::Cow, sync::Arc};
 
-pub(crate) use self::commits::{commits_offsets, disables_auto_commit};
 pub use self::edits::{FixLevel, Round, apply, apply_edits};
 pub(crate) use self::edits::{apply_and_list, encode_edit_text};
 #[cfg(feature = "system")]
@@ -30,9 +28,6 @@ use crate::{analysis::finding::Finding, base::source::Source, input::document::D
 /// The maximum number of fix rounds, after which the fixes are assumed to undo each other. Each round applies
 /// at least one fix, and only conflicting fixes need another round.
 const MAX_ROUNDS: usize = 100;
-
-/// The words in a fix's title before a step that the fix leaves to the user.
-pub(crate) const THEN: &str = "; then ";
 
 /// The result of fixing a file repeatedly until no applicable fix is left.
 #[derive(Debug)]

@@ -2,7 +2,7 @@
 
 use super::{
     clients::{ListedClient, ResolvablePart},
-    requirement::find_guarantee_remedy,
+    requirement::{Remedy, find_guarantee_remedy, prefix_for_new_keys},
 };
 use crate::{
     analysis::finding::{Edit, FileId, Finding, InnerClient},
@@ -19,7 +19,8 @@ use crate::{
         text::simple_name,
         version::{Version, VersionSet, release, releases},
     },
-    input::document::{Document, Host, NewEntry},
+    input::client::Correction,
+    input::document::{Document, Entry, Host, NewEntry},
     kafka::{DeliveryGuarantee::ReadCommitted, Role, java_trim, key},
     model::resolve::{ClientConfig, ResolvedClient},
 };
@@ -34,21 +35,21 @@ pub(crate) fn report_uncommitted_reads(
 ) -> Option<Violation> {
     let part = ResolvablePart::all(target, options).into_iter().find(|part| part.index == reader.part)?;
     let mut by_release = Vec::new();
+    let mut corrections = Vec::new();
     part.for_each_client(|config, client| {
         if !reader.keys.contains(&part.key(Some(client))) {
             return;
         }
         let as_written = config.as_written();
         let config = as_written.as_ref().unwrap_or(config);
-        let client = config.resolve_client(client.inner, client.effective.version);
-        by_release
-            .extend(client.and_then(|client| finding_on_release(part.input.id, config, &client, writer)));
+        let Some(client) = config.resolve_client(client.inner, client.effective.version) else { return };
+        by_release.extend(finding_on_release(part.input.id, config, &client, writer, &mut corrections));
     });
     let mut finding = by_release.into_iter().reduce(|newer, older| add_older_release(newer, &older))?;
     if reader.has_guarantee(ReadCommitted).is_none() {
         finding.add_help("settings that were not read may override this");
     }
-    let mut violation = policy::apply_to_pipeline_reader(finding, &part.input, options);
+    let mut violation = policy::apply_to_pipeline_reader(finding, &corrections, &part.input, options);
     // Baselines know the setting of a plain or declared file by the key that the client receives.
     let document = part.input.document;
     for key in violation.finding.keys.iter_mut().filter(|_| !document.is_whole_file()) {
@@ -59,11 +60,13 @@ pub(crate) fn report_uncommitted_reads(
     Some(Violation { client: part.index, ..violation })
 }
 
+/// Returns the finding for one release, and adds to `corrections` what its help asks for.
 fn finding_on_release(
     file: FileId,
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
     writer: &str,
+    corrections: &mut Vec<Correction>,
 ) -> Option<Finding> {
     let status = client.guarantee_status(ReadCommitted);
     let document = client.document;
@@ -72,13 +75,17 @@ fn finding_on_release(
     let mut details = Details::new([(Argument::Owner, writer.into())]);
     let mut setting = String::new();
     if let Some(value) = status.value {
-        let (line, edit) = find_remedy(file, config, client, name);
-        let condition = if may_need_manual_commits(client) { ", with auto-commit off" } else { "" };
+        let Remedy { text: line, edits } = find_remedy(file, config, client, entry);
+        let mut condition = "";
+        if may_need_manual_commits(client) {
+            condition = ", with auto-commit off";
+            corrections.extend(Correction::suggests_manual_commits());
+        }
         details.variant = Some(Variant::Pipeline);
         details.arguments.push((Argument::Key, status.key.name().into()));
         details.arguments.push((Argument::Value, value));
         details.arguments.push((Argument::Remedy, format!("{line}{condition}")));
-        details.edits.extend(edit);
+        details.edits = edits;
         setting = line;
     } else {
         details.variant = Some(Variant::Unsupported);
@@ -104,20 +111,27 @@ fn finding_on_release(
     Some(finding)
 }
 
-/// Returns the setting that gives a consumer `read_committed`, and its edit if that is known. `name` is the key.
+/// Returns the setting that gives a consumer `read_committed`. `entry` is the line that decides it now.
 fn find_remedy(
     file: FileId,
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
-    name: &str,
-) -> (String, Option<Edit>) {
+    entry: Option<Entry<'_>>,
+) -> Remedy {
     if client.document.worker().is_some_and(|worker| rejects_overrides(worker, client.effective.version)) {
-        return ("consumer.isolation.level=read_committed for the worker".into(), None);
+        return Remedy::without_edits("consumer.isolation.level=read_committed for the worker".into());
     }
-    let Some((line, edit)) = find_guarantee_remedy(ReadCommitted, config, client, file) else {
-        return (format!("{name}=read_committed"), None);
+    let Some(mut remedy) = find_guarantee_remedy(ReadCommitted, config, client, file) else {
+        let new_key =
+            || prefix_for_new_keys(config, client) + client.guarantee_status(ReadCommitted).key.name();
+        let name = entry.map_or_else(new_key, |entry| entry.key.to_owned());
+        return Remedy::without_edits(format!("{name}=read_committed"));
     };
-    (line, edit.or_else(|| replace_spring_default(file, client)))
+
+    if remedy.edits.is_empty() {
+        remedy.edits.extend(replace_spring_default(file, client));
+    }
+    remedy
 }
 
 /// Whether a Connect worker forbids its connectors to set `isolation.level`. Before 3.0.0, it does so by default.

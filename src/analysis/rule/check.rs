@@ -9,6 +9,7 @@ use super::{
     group::check_application,
     options::Options,
     policy::{self, DowngradeReason, Violation},
+    steps::{ClientPart, ConcernedClients},
     target::{CheckTarget, File},
 };
 use crate::{
@@ -56,7 +57,11 @@ pub(crate) fn check_file(target: &CheckTarget<'_>, options: &Options) -> Vec<Vio
 pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Vec<Finding> {
     let mut findings = Vec::<Finding>::new();
     let mut positions = HashMap::new();
-    for Violation { finding, client, .. } in violations {
+    for mut violation in violations {
+        let part = &document.parts_or_self()[violation.client];
+        violation.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file: document }));
+
+        let Violation { finding, client, .. } = violation;
         let Some(part) = document.parts().get(client) else {
             findings.push(finding);
             continue;

@@ -71,22 +71,17 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
             });
         }
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
-        for Violation { mut finding, evidence, client, shortfall, lowered } in check_family(&branch, options)
-        {
+        for mut violation in check_family(&branch, options) {
+            let finding = &mut violation.finding;
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
             if is_at_entry
-                && PolicyFlag::SingleCause.applies_to(&finding)
+                && PolicyFlag::SingleCause.applies_to(finding)
                 && finding.outcome != Outcome::RefusesToStart
             {
                 finding.fix = None;
                 finding.add_help("the template decides whether this line applies");
-                violations.push(Violation {
-                    finding,
-                    evidence: evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer)),
-                    client,
-                    shortfall,
-                    lowered,
-                });
+                violation.evidence = violation.evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer));
+                violations.push(violation);
             }
         }
     }
@@ -235,7 +230,8 @@ mod tests {
                         .iter()
                         .filter(|rule| rule.applies_to(view.role, version) && !triggered.contains(rule));
                     others.for_each(|rule| evaluate(rule, &cx, &mut found));
-                    let fired: Vec<&str> = found.finish().iter().map(|finding| finding.rule).collect();
+                    let fired: Vec<&str> =
+                        found.finish().findings.iter().map(|finding| finding.rule).collect();
                     assert!(fired.is_empty(), "{fired:?} fire unasked at\n{text}");
                 }
             }

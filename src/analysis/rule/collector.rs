@@ -14,6 +14,7 @@ use crate::{
     base::sort::group_by_key,
     base::source::Span,
     base::version::{Family, VersionSet},
+    input::client::Correction,
     kafka::Role,
     model::effective::exists,
 };
@@ -49,6 +50,35 @@ impl Grade {
 /// A rule id with the file and span of a finding.
 type RuleLocation = (&'static str, FileId, Option<Span>);
 
+/// The findings of one client or file, before the policy is applied.
+#[derive(Default)]
+pub(super) struct Collected {
+    pub(super) findings: Vec<Finding>,
+    pub(super) corrections: Corrections,
+}
+
+/// The corrections of the findings that have any. `Finding` is public and cannot gain a field.
+#[derive(Default)]
+pub(super) struct Corrections(HashMap<RuleLocation, Vec<Correction>>);
+
+impl Corrections {
+    pub(super) fn of(&self, finding: &Finding) -> &[Correction] {
+        self.0.get(&(finding.rule, finding.file, finding.span)).map_or(&[], Vec::as_slice)
+    }
+
+    fn add(&mut self, location: RuleLocation, corrections: Vec<Correction>) {
+        for correction in corrections {
+            let known = self.0.entry(location).or_default();
+            known.extend((!known.contains(&correction)).then_some(correction));
+        }
+    }
+
+    /// Gives a finding the corrections of the `cause` whose help it takes over.
+    fn inherit(&mut self, finding: &Finding, cause: &Finding) {
+        self.0.insert((finding.rule, finding.file, finding.span), self.of(cause).to_vec());
+    }
+}
+
 /// Accumulates the findings of one client or file.
 ///
 /// Rules run once per role and release, so one mistake is usually reported many times. The collector merges
@@ -63,6 +93,7 @@ pub(super) struct Collector {
     previous: Vec<Option<NonZeroU32>>,
     /// The messages of each finding that was added more than once, with their releases.
     messages: HashMap<usize, Vec<(VersionSet, Rendered)>>,
+    corrections: Corrections,
     keeps_former_errors: bool,
 }
 
@@ -97,7 +128,8 @@ impl Collector {
                     .messages
                     .entry(index)
                     .or_insert_with(|| vec![(before, Rendered::take_from(finding))]);
-                let texts = texts();
+                let mut texts = texts();
+                self.corrections.add(location, std::mem::take(&mut texts.corrections));
                 match messages.iter_mut().find(|(_, other)| *other == texts) {
                     Some((releases, _)) => *releases = releases.union(clients),
                     None => messages.push((clients, texts)),
@@ -108,7 +140,8 @@ impl Collector {
         self.last_index.insert(location, self.findings.len());
         // The stored index is one-based.
         self.previous.push(latest.and_then(|index| NonZeroU32::new(u32::try_from(index + 1).ok()?)));
-        let Rendered { message, label, help, related, fix } = texts();
+        let Rendered { message, label, help, related, fix, corrections } = texts();
+        self.corrections.add(location, corrections);
         self.findings.push(Finding {
             rule: rule.id,
             severity: grade.severity,
@@ -145,7 +178,7 @@ impl Collector {
     }
 
     /// Merges the collected findings and returns them sorted by location and rule.
-    pub(super) fn finish(mut self) -> Vec<Finding> {
+    pub(super) fn finish(mut self) -> Collected {
         // Frees the index, which can be large.
         (self.last_index, self.previous) = Default::default();
         for (index, messages) in self.messages.drain() {
@@ -159,7 +192,7 @@ impl Collector {
             let location = |finding: &Finding| (finding.file, finding.span.map(|span| span.start));
             location(a).cmp(&location(b)).then_with(|| a.rule.cmp(b.rule)).then_with(|| a.keys.cmp(&b.keys))
         });
-        self.findings
+        Collected { findings: self.findings, corrections: self.corrections }
     }
 }
 
@@ -295,6 +328,7 @@ impl Collector {
                 explained = explained.union(refusal.clients);
                 let help = cause.help.iter().map(|help| format!("; {help}"));
                 refusal.help = Some((cause.message.clone() + &help.collect::<String>()).into());
+                self.corrections.inherit(refusal, &cause);
                 refusal.fix = refusal.fix.take().or_else(|| cause.fix.clone());
                 refusal.related.append(&mut cause.related.clone());
                 add_keys_and_releases(refusal, cause.keys.clone(), VersionSet::NONE);
@@ -317,7 +351,7 @@ fn was_error(rule: &Rule, grade: Grade, clients: VersionSet) -> bool {
 /// Merges the per-release `messages` into the message, label, help and fix of `finding`.
 fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered)>) {
     if let [(_, texts)] = &mut messages[..] {
-        let Rendered { message, label, help, related, fix } = std::mem::take(texts);
+        let Rendered { message, label, help, related, fix, .. } = std::mem::take(texts);
         finding.message = message;
         finding.label = label;
         finding.help = help;
@@ -347,6 +381,7 @@ impl Rendered {
             help: finding.help.take(),
             related: std::mem::take(&mut finding.related),
             fix: finding.fix.take(),
+            corrections: Vec::new(),
         }
     }
 }

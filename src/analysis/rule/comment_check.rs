@@ -31,7 +31,7 @@ impl CommentCheck<'_> {
         if !self.options.is_enabled(rule) {
             return None;
         }
-        let Rendered { message, label, help, related, fix } = Rendered::of(rule, details, None);
+        let Rendered { message, label, help, related, fix, .. } = Rendered::of(rule, details, None);
         let severity = self.options.severities.iter().rfind(|(other, _)| other.id == rule.id);
         Some(Finding {
             rule: rule.id,

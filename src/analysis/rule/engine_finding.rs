@@ -27,7 +27,7 @@ pub(in crate::analysis) fn bare_finding(
     span: Option<Span>,
     details: &Details,
 ) -> Finding {
-    let Rendered { message, label, help, related, fix } = Rendered::of(rule, details, None);
+    let Rendered { message, label, help, related, fix, .. } = Rendered::of(rule, details, None);
     Finding {
         rule: rule.id,
         severity: rule.severity,

@@ -16,6 +16,7 @@ use crate::{
     },
     base::rule_id,
     base::version::Family,
+    input::client::Correction,
     kafka::{
         Client, KeyId, Role, Value,
         family::{Trait, keyword, property},
@@ -103,7 +104,10 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
         let Some(entry) = setting.entry().map(|index| file.document.entry(index)) else { continue };
         let definition = setting.definition;
         if only_client.is_some_and(|client| !definition.is_used_by(client)) {
-            check.report_at(FileRule::KeyOfOtherClient, entry).arg(Argument::Owner, definition.client.name());
+            check
+                .report_at(FileRule::KeyOfOtherClient, entry)
+                .arg(Argument::Owner, definition.client.name())
+                .corrects(Correction::moves(entry.key, Some(entry.value)));
         } else if definition.has_trait(Trait::Ignored)
             || definition.key == property::MAX_POLL_RECORDS && effective.role == Role::Consumer
         {
@@ -121,6 +125,7 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
             check
                 .report_at(FileRule::SettingWithoutEffect, entry)
                 .keys([entry.key, key::ENABLE_AUTO_COMMIT.name()])
+                .corrects(Correction::sets(key::ENABLE_AUTO_COMMIT.name(), Some("false")))
                 .variant(Variant::AutoCommit);
         }
     }

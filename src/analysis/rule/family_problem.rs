@@ -15,6 +15,7 @@ use crate::{
     },
     base::text::{join_and, join_or},
     base::version::Version,
+    input::client::Correction,
     input::document::Entry,
     kafka::{Definition, KeyId, Type, Validator, family::property},
     model::effective::{Cause, Impact, Reason, ResolverProblem, SetBy, Setting},
@@ -101,7 +102,18 @@ fn problem_details(
         |entry: &Entry<'_>| !entry.value.starts_with('"') && suggestion.as_deref() != Some("None");
     let change =
         entry.filter(is_editable).zip(suggestion.as_ref()).and_then(|(entry, value)| entry.with_value(value));
+    let key = definition.key.name();
+    let correction = match problem.cause {
+        // The help offers both values, so only a string that says "true" shows which one the user will choose.
+        Cause::StringForBoolean if entry.is_some_and(|entry| entry.value.to_lowercase().contains("true")) => {
+            None
+        }
+        Cause::StringForBoolean => Correction::sets(key, Some("false")),
+        _ => suggestion.as_deref().and_then(|value| Correction::sets(key, Some(value))),
+    };
+
     Details {
+        corrections: Vec::from_iter(correction),
         variant: (problem.cause == Cause::StringForBoolean).then_some(Variant::Boolean),
         edits: change.map(|change| Edit::of(cx.own.file.id, change)).into_iter().collect(),
         ..Details::new([

@@ -15,6 +15,7 @@ use crate::{
     base::source::Span,
     base::text::join_and,
     base::version::VersionSet,
+    input::client::Correction,
     input::document::{Change, Entry},
     kafka::{KeyId, Role, key},
     model::resolve::ClientSettings,
@@ -119,6 +120,18 @@ impl FindingBuilder<'_, '_> {
     pub(super) fn arg(mut self, argument: Argument, text: impl Display) -> Self {
         self.details.arguments.push((argument, text.to_string()));
         self
+    }
+
+    /// Records settings that take effect if the user follows the help.
+    pub(super) fn corrects(mut self, corrections: impl IntoIterator<Item = Correction>) -> Self {
+        self.details.corrections.extend(corrections);
+        self
+    }
+
+    /// Names the key that the entry was meant to have, as `{meant}`. The entry keeps its value.
+    pub(super) fn renames_to(self, intended: &str) -> Self {
+        let value = self.location.entry.map(|entry| entry.value);
+        self.corrects(Correction::sets(intended, value)).arg(Argument::Meant, intended)
     }
 
     /// Sets the edits of the rule's fix.

@@ -2,13 +2,14 @@
 
 use super::{
     client_context::{ClientContext, ClientState},
-    definition::{FixValue, KeyRef, Rule},
+    definition::{FixValue, KeyRef, PolicyFlag, Rule},
     message::{Details, render_optional},
 };
 use crate::{
     analysis::finding::{Edit, Fix},
     base::text::join_and,
     base::version::Family,
+    input::client::Correction,
     input::document::{Change, Entry, NewEntry},
     kafka::KeyId,
     model::effective::SetBy,
@@ -57,6 +58,17 @@ pub(super) fn build_fix(
     let title = render_optional(rule.definition().texts.fix_title, details, Some(cx))
         .unwrap_or_else(|| join_and(&steps).into());
     Some(Fix { safe: recipe.safe, title, edits })
+}
+
+/// Returns the settings that a rule's file asks for. They apply even if the fix cannot be built.
+pub(super) fn declared_corrections(rule: &Rule) -> impl Iterator<Item = Correction> {
+    let assignments = rule.fix.into_iter().flat_map(|recipe| recipe.set);
+    let of_fix = assignments.filter_map(|(key, value)| match value {
+        FixValue::Text(text) => Correction::sets(key.name(), Some(text)),
+        FixValue::Number(_) => None,
+    });
+    let of_help = PolicyFlag::SuggestsManualCommits.is_set_on(rule).then(Correction::suggests_manual_commits);
+    of_fix.chain(of_help.flatten())
 }
 
 pub(super) fn explicit_entry(client: ClientState<'_>, key: KeyId) -> Option<Entry<'_>> {

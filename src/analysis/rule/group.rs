@@ -60,7 +60,7 @@ pub(crate) fn check_group(members: &[CheckTarget<'_>], options: &Options) -> Vec
         let earlier = with_role(Role::Streams).take(count);
         let found = earlier
             .map(|(_, other)| native::run_pair_rules(file, other, file.releases, options))
-            .find(|found| !found.is_empty());
+            .find(|found| !found.findings.is_empty());
         let found = policy::apply_to_deployment(found.unwrap_or_default(), file, options).into_iter();
         violations.extend(found.map(|violation| Violation { client, ..violation }));
     }
@@ -74,7 +74,7 @@ pub(crate) fn check_group(members: &[CheckTarget<'_>], options: &Options) -> Vec
 fn check_connector(connector: &RuleInput<'_>, worker: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
     let shared = connector.releases.intersection(worker.releases);
     let clients = if shared.is_empty() { connector.releases } else { shared };
-    let mut findings = native::run_pair_rules(connector, worker, clients, options);
-    findings.extend(check_with_worker(connector, worker, clients, options));
-    policy::apply_to_deployment(findings, connector, options)
+    let mut found = native::run_pair_rules(connector, worker, clients, options);
+    found.findings.extend(check_with_worker(connector, worker, clients, options));
+    policy::apply_to_deployment(found, connector, options)
 }

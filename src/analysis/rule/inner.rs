@@ -75,8 +75,8 @@ pub(super) fn check_with_worker(
         }
     }
     check_inner_clients(connector, clients, options, &mut known);
-    let mut findings = findings.finish();
-    let known = known.finish();
+    let mut findings = findings.finish().findings;
+    let known = known.finish().findings;
     // For anything less than a failure, the worker's setting may be the cause.
     findings
         .retain(|finding| finding.severity == Severity::Error && finding.outcome == Outcome::RefusesToStart);

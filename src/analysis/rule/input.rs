@@ -18,7 +18,7 @@ use crate::{
     model::classify::{Classification, Kind},
     model::effective::exists,
     model::framework,
-    model::resolve::ClientSettings,
+    model::resolve::{ClientConfig, ClientSettings},
 };
 
 /// A file, or one part of a file, prepared for the rules.
@@ -130,6 +130,11 @@ impl<'a> RuleInput<'a> {
     /// client keys is read by the Scala clients instead.
     pub(in crate::analysis) fn java_client_releases(&self, clients: VersionSet) -> VersionSet {
         if self.is_scala { clients.intersection(releases!("2.0.0"..)) } else { clients }
+    }
+
+    /// Returns the configuration of each role, which can be resolved on any release.
+    pub(super) fn configs(&self) -> Vec<ClientConfig<'a>> {
+        ClientConfig::all(self.document, self.classification, self.completeness == Completeness::Complete)
     }
 
     /// Whether a finding holds for every role that may read the file.

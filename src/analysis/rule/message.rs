@@ -10,6 +10,7 @@ use super::{
 use crate::{
     analysis::finding::{Edit, Fix, Related},
     base::version::Family,
+    input::client::Correction,
     kafka::{KeyId, Value},
 };
 
@@ -24,6 +25,8 @@ pub(crate) struct Details {
     pub edits: Vec<Edit>,
     /// A related setting that is not one of the finding's keys, so that baselines ignore it.
     pub cause: Option<KeyRef>,
+    /// The settings that take effect if the user follows the help.
+    pub corrections: Vec<Correction>,
 }
 
 impl Details {
@@ -52,6 +55,7 @@ pub(super) struct Rendered {
     pub(super) help: Option<Cow<'static, str>>,
     pub(super) related: Vec<Related>,
     pub(super) fix: Option<Fix>,
+    pub(super) corrections: Vec<Correction>,
 }
 
 impl Rendered {
@@ -81,6 +85,7 @@ impl Rendered {
                 title: render_optional(texts.fix_title, details, cx).unwrap_or_default(),
                 edits,
             }),
+            corrections: details.corrections.clone(),
         }
     }
 }

@@ -44,6 +44,7 @@ pub(super) mod required_value;
 mod role;
 pub(crate) mod shortfall;
 mod spelling;
+mod steps;
 pub(super) mod target;
 mod text;
 mod unknown_key;
@@ -65,6 +66,7 @@ pub use native::{Foreign, KeyOwner};
 pub use options::Options;
 pub use refusal::rule_for_refusal;
 pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
+pub(crate) use steps::{ClientPart, ConcernedClients, RemainingStep, is_committed_by_framework};
 pub(crate) use target::CheckTarget;
 pub use target::File;
 

@@ -17,6 +17,7 @@ use crate::{
     analysis::finding::{Edit, Outcome, Severity},
     base::text::join_and,
     base::version::{Family, Version},
+    input::client::Correction,
     input::document::Document,
     kafka::{KeyId, Role, java_trim, key},
     model::effective::{Effective, Reason, Refusal, Setting},
@@ -200,6 +201,10 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
             _ => suggestion,
         };
         let suggestion = suggestion.and_then(|name| class_name::of_kind_for(subject, name, version));
+        // For these reasons, the help asks for another value of the key itself.
+        if matches!(refusal.reason, Reason::NotBoolean | Reason::Empty) {
+            details.corrections.extend(Correction::sets(subject.name(), suggestion.as_deref()));
+        }
         details.arguments.push((Argument::Accepted, accepted::describe_key(definition, version)));
         details.arguments.push((Argument::Meant, suggestion.unwrap_or_default()));
     }

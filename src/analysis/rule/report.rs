@@ -104,6 +104,7 @@ pub(super) fn report(
             |key: &KeyRef| matches!(key, KeyRef::Own(_) | KeyRef::Written(_)) && cx.entry(*key).is_some();
         let anchor = keys.iter().copied().find(is_local).or(first);
         rendered.fix = rendered.fix.or_else(|| fixes::build_fix(rule, cx, anchor, &details));
+        rendered.corrections.extend(fixes::declared_corrections(rule));
         spelling::respell_for_client(&mut rendered, cx, anchor);
         rendered.help = join_clauses(rendered.help, describe_framework_settings(&keys, cx));
         rendered

@@ -5,6 +5,7 @@ use super::{
 };
 use crate::{
     base::source::Span,
+    input::client::Correction,
     input::document::{Document, describe_environments},
     kafka::{DeliveryGuarantee, KeyId},
     model::effective::Setting,
@@ -39,6 +40,8 @@ pub(crate) struct Shortfall {
     pub(crate) clients: Vec<ClientKey>,
     /// The override that is responsible. The finding is reported there.
     pub(crate) overriding: Option<OverridePlace>,
+    /// The settings that take effect if the user follows the help.
+    pub(crate) corrections: Vec<Correction>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -84,7 +87,7 @@ impl Shortfall {
                 .map(|argument| details.argument(argument).unwrap_or_default().to_owned());
         let has_remedy = details.argument(Argument::Meant).is_some();
         let unmet = UnmetRequirement { origin, demands, condition, client, cause, has_remedy };
-        Self { requirement: Some(unmet), ..Self::default() }
+        Self { requirement: Some(unmet), corrections: details.corrections.clone(), ..Self::default() }
     }
 
     /// Records the setting that is responsible. If `has_caveat` is true, the cause is a framework that removes the

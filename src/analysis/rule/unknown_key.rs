@@ -53,7 +53,7 @@ pub(super) fn report(
         .arg(Argument::Owner, family)
         .arg(Argument::Client, effective.role.name())
         .arg(Argument::Release, releases.format_with_library())
-        .arg(Argument::Meant, suggest_replacement(entry.key, effective).unwrap_or_default());
+        .renames_to(suggest_replacement(entry.key, effective).unwrap_or_default());
 }
 
 fn suggest_replacement(name: &str, effective: &Effective<'_>) -> Option<&'static str> {

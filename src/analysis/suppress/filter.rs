@@ -166,7 +166,7 @@ impl SuppressionFilter<'_> {
                     variant: Some(variant),
                     arguments: key.into_iter().chain([(Argument::Rule, name.clone())]).collect(),
                     edits: vec![replace_span(&self.check, removed, "")],
-                    cause: None,
+                    ..Details::default()
                 };
                 found.extend(self.check.report(SuppressionRule::Unused, *span, &details));
             }

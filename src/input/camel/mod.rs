@@ -7,7 +7,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 pub(crate) use self::endpoints::find_endpoint_uri;
 use crate::{
     base::rule_id,
-    input::client::{LayerSetting, LayerValue, Problem},
+    input::client::{Correction, LayerSetting, LayerValue, Problem},
     input::config_source::{
         ClientDraft, ConfigDialect, Environment, PropertyDefinition, Versions, is_for_other_role, known_text,
         relaxed_name,
@@ -132,7 +132,8 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
 /// as `a={b=c}`, and Camel passes that to the client unchanged.
 fn missing_brackets_problem(definition: PropertyDefinition<'_>, key: &str) -> Problem {
     let problem = definition.property.problem(rule_id::KEY_UNKNOWN_TO_SPRING).variant("brackets");
-    problem.with_arg("part", key).with_arg("meant", format!("{MAP}[{key}]"))
+    let correction = Correction::sets(key, Some(&definition.property.text));
+    problem.with_arg("part", key).with_arg("meant", format!("{MAP}[{key}]")).with_corrections(correction)
 }
 
 impl Component<'_> {

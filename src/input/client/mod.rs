@@ -5,6 +5,7 @@
 
 mod call;
 mod caveat;
+mod correction;
 mod declared;
 mod evidence;
 mod file_span;
@@ -28,6 +29,7 @@ mod workload;
 
 pub(crate) use call::ConstructionCall;
 pub(crate) use caveat::{Caveat, CaveatEffect};
+pub(crate) use correction::{Correction, Effect, Receiver};
 pub(crate) use declared::{
     DeclaredClient, DeclaredFile, DeclaredInstance, VaryingKey, describe_declared_environments,
 };

@@ -1,6 +1,6 @@
 //! Problems that a reader finds while it builds a client.
 
-use super::file_span::FileSpan;
+use super::{correction::Correction, file_span::FileSpan};
 use crate::base::{
     source::{Source, Span},
     version::VersionSet,
@@ -25,6 +25,8 @@ pub(crate) struct Problem {
     pub(crate) exception: Option<&'static str>,
     /// The releases to which the problem applies. `None` means all.
     pub(crate) releases: Option<VersionSet>,
+    /// The settings that take effect if the user follows the help.
+    pub(crate) corrections: Vec<Correction>,
 }
 
 impl Problem {
@@ -54,6 +56,11 @@ impl Problem {
     /// Fills `{name}` in the message.
     pub(crate) fn with_arg(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.arguments.push((name, value.into()));
+        self
+    }
+
+    pub(crate) fn with_corrections(mut self, corrections: impl IntoIterator<Item = Correction>) -> Self {
+        self.corrections.extend(corrections);
         self
     }
 

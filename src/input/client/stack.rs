@@ -121,6 +121,8 @@ pub(crate) struct LayeredClient {
     pub(crate) overrides: Vec<Override>,
     pub(crate) offset_links: Vec<OffsetLink>,
     pub(crate) late_commit: Option<LateCommit>,
+    /// Whether Flink's checkpoints or a channel's strategy are seen to commit the offsets once auto-commit is off.
+    pub(crate) has_framework_commits: bool,
     /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
     /// that deserializes.
     pub(crate) misnamed_classes: Vec<String>,
@@ -203,6 +205,7 @@ impl LayeredClient {
             overrides: Vec::new(),
             offset_links: Vec::new(),
             late_commit: None,
+            has_framework_commits: false,
             misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),

@@ -42,6 +42,8 @@ pub(crate) struct ClientDraft {
     pub(crate) is_unused: bool,
     pub(crate) caveats: Vec<Caveat>,
     pub(crate) offset_links: Vec<OffsetLink>,
+    /// Whether the strategy of a channel commits its offsets once auto-commit is off.
+    pub(crate) has_framework_commits: bool,
     /// The source files that declare the client.
     pub(crate) depends_on: Vec<Source>,
     /// The number of instances specified in the application's deployment settings.
@@ -72,6 +74,7 @@ impl ClientDraft {
             overridden_by: None,
             caveats: Vec::new(),
             offset_links: Vec::new(),
+            has_framework_commits: false,
             depends_on: Vec::new(),
             replicas: None,
             settings: Vec::new(),

@@ -14,12 +14,15 @@ use crate::{
     kafka::Role,
 };
 
+/// The option with which a source can be told not to commit its offsets on checkpoints.
+pub(crate) const COMMIT_ON_CHECKPOINTS: &str = "commit.offsets.on.checkpoint";
+
 /// Whether a property is read by the connector and not by the client.
 pub(crate) fn is_connector_key(key: &str) -> bool {
     const KEYS: &[&str] = &[
         "client.id.prefix",
         "partition.discovery.interval.ms",
-        "commit.offsets.on.checkpoint",
+        COMMIT_ON_CHECKPOINTS,
         "register.consumer.metrics",
         "register.producer.metrics",
     ];

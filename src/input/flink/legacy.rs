@@ -30,7 +30,9 @@ pub(crate) fn add_legacy_caveats(client: &mut LayeredClient) {
 fn source_caveat(client: &LayeredClient) -> Option<Caveat> {
     let reason = "before Flink 1.14, a table leaves auto-commit on unless checkpoints are enabled";
     let caveat = Caveat::new(DeliveryGuarantee::ManualCommit, reason, None);
-    let remedy = Some("'properties.enable.auto.commit' = 'false'".into());
+    // The settings already have the newer connector's default, so no comparison of values would find this step.
+    let step = if client.has_framework_commits { "" } else { "; Flink then commits only on checkpoints" };
+    let remedy = Some(format!("'properties.enable.auto.commit' = 'false'{step}"));
     (!is_written(client, "enable.auto.commit")).then_some(Caveat { remedy, ..caveat })
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{
-    connector::{RestartDefaults, add_defaults, is_connector_key},
+    connector::{COMMIT_ON_CHECKPOINTS, RestartDefaults, add_defaults, is_connector_key},
     document::OptionInsertion,
     legacy::add_legacy_caveats,
     options::{JobOptions, OptionValue},
@@ -13,7 +13,8 @@ use super::{
 use crate::{
     base::rule_id,
     input::client::{
-        ClientLayer, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem, TransactionalIdPrefix,
+        ClientLayer, Correction, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem,
+        TransactionalIdPrefix,
     },
     input::document::{DeclaredReleases, Entry, FrameworkDefault, Gap, UNKNOWN},
     kafka::{self, KeyId, Role},
@@ -130,6 +131,7 @@ impl<'a> TableReader<'a> {
         if role == Role::Producer {
             self.configure_sink(&mut client);
         } else {
+            client.has_framework_commits = self.commits_on_checkpoints();
             self.configure_source(&mut client, connector);
         }
         if self.job.has_legacy_tables {
@@ -169,6 +171,18 @@ impl<'a> TableReader<'a> {
             job: self.table.write_session.map(|_| client.file.name().to_owned()),
         };
         sink.apply_to(client);
+    }
+
+    /// Whether the job is seen to take checkpoints, and the source commits its offsets on them.
+    fn commits_on_checkpoints(&self) -> bool {
+        let switch = self.option(&format!("{PROPERTIES}{COMMIT_ON_CHECKPOINTS}"));
+        if self.job.may_skip_checkpoints || switch.is_some_and(|own| !own.value.eq_ignore_ascii_case("true"))
+        {
+            return false;
+        }
+
+        let options = self.job.script.session.map(|index| Some(OptionValue::from(self.job.entries[index?])));
+        JobOptions(options).with_fallback(self.job.options).limits(None).active_interval().is_some()
     }
 
     /// Adds the effective `auto.offset.reset`. The user's value applies only if the source starts from the
@@ -242,6 +256,7 @@ fn validate_option(option: Entry<'_>) -> Option<Problem> {
         Problem::new(rule_id::FLINK_OPTION_INVALID, key)
             .with_location(option)
             .variant(variant)
+            .with_corrections(Correction::sets(key, known_value(option)))
             .with_exception("ValidationException"),
     )
 }

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     base::rule_id,
     base::version::{VersionSet, release, releases},
-    input::client::{CaveatEffect, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
+    input::client::{CaveatEffect, Correction, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
     input::config_source::audit::SMALLRYE,
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
@@ -91,6 +91,7 @@ pub(super) fn client(
     if channel.role == ClientKind::Producer || strategy.as_deref() == Some("ignore") {
         draft.offset_links.push(OffsetLink { route: OffsetRoute::Channel, is_certain: false });
     }
+    draft.has_framework_commits = has_committing_strategy(environment, channel);
     if !environment.is_fragment {
         draft.problems.extend(check_default_acks(&draft, channel));
         draft.problems.extend(check_auto_commit(&draft, channel));
@@ -102,6 +103,14 @@ pub(super) fn client(
 /// Returns the prefixes of a channel's attributes, from lowest to highest priority.
 fn levels<'a>(channel: &'a Channel<'_>) -> [&'a str; 3] {
     ["kafka", CONNECTOR, &channel.prefix]
+}
+
+/// Whether a channel commits its offsets once auto-commit is off. The default strategy then does.
+fn has_committing_strategy(environment: &Environment, channel: &Channel<'_>) -> bool {
+    let mut levels = levels(channel).into_iter().rev();
+    let strategy = levels.find_map(|level| environment.property(&format!("{level}.commit-strategy")));
+    strategy
+        .is_none_or(|own| known_text(&own).is_some_and(|name| !name.trim().eq_ignore_ascii_case("ignore")))
 }
 
 /// Returns the failure strategy of an incoming channel, if it sends the failed records to a topic.
@@ -199,7 +208,8 @@ fn check_auto_commit(draft: &ClientDraft, channel: &Channel<'_>) -> Option<Probl
         .winning_setting("enable.auto.commit")
         .filter(|_| channel.attribute("commit-strategy").is_none())?;
     let at = setting.location().filter(|_| known_text(setting) == Some("true"))?;
-    Some(Problem::new(rule_id::CHANNEL_AUTO_COMMIT, &at.raw_key).with_location(at.entry()))
+    let problem = Problem::new(rule_id::CHANNEL_AUTO_COMMIT, &at.raw_key).with_location(at.entry());
+    Some(problem.with_corrections(Correction::sets(&setting.key, Some("false"))))
 }
 
 /// Reports a producer that loses idempotence only because of the connector's default.

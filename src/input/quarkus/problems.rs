@@ -9,7 +9,7 @@ use super::{
 use crate::{
     base::rule_id,
     base::spelling,
-    input::client::{LayerOrigin, LayerSetting, Problem},
+    input::client::{Correction, LayerOrigin, LayerSetting, Problem},
     input::config_source::{Environment, PropertyDefinition, known_text, relaxed_name},
     input::document::ClientKind,
     kafka::KeyId,
@@ -27,7 +27,7 @@ pub(super) fn find<'a>(
     all.sort_by_key(|found| (found.rank, found.property.location.value_span));
     let in_names = all.into_iter().filter_map(|definition| {
         let name = &definition.property.name;
-        let problem = check_property_name(name, &kafka_channels)?;
+        let problem = check_property_name(name, &definition.property.text, &kafka_channels)?;
         // Everything below one quoted key is lost for the same reason.
         reported
             .insert(name.rsplit_once('"').map_or(&**name, |(parent, _)| parent))
@@ -46,14 +46,18 @@ pub(super) fn find<'a>(
     in_names.chain(in_channels).chain(between).map(setting).collect()
 }
 
-fn check_property_name(name: &str, kafka_channels: &HashSet<&str>) -> Option<Problem> {
+fn check_property_name(name: &str, value: &str, kafka_channels: &HashSet<&str>) -> Option<Problem> {
+    let renamed = |variant, intended: String| {
+        let correction = Correction::moves(&intended, Some(value));
+        ignored_property_problem(variant, intended).with_corrections(correction)
+    };
     if let Some(suggestion) = suggest_channel_property(name) {
-        return Some(ignored_property_problem("misspelt", suggestion));
+        return Some(renamed("misspelt", suggestion));
     }
     if let Some(key) =
         name.strip_prefix("quarkus.kafka.").and_then(|key| KeyId::named(&key.replace('-', ".")))
     {
-        return Some(ignored_property_problem("prefix", format!("kafka.{}", key.name())));
+        return Some(renamed("prefix", format!("kafka.{}", key.name())));
     }
     let channel = ["mp.messaging.incoming.", "mp.messaging.outgoing."]
         .iter()
@@ -67,7 +71,8 @@ fn check_property_name(name: &str, kafka_channels: &HashSet<&str>) -> Option<Pro
             .any(|prefix| unquoted.starts_with(prefix)),
     };
     let nested = || format!("{}: …{}", key.replace('.', ": {"), "}".repeat(key.matches('.').count()));
-    is_for_kafka.then(|| ignored_property_problem("dotted", nested()))
+    let correction = Correction::moves(&unquoted, Some(value));
+    is_for_kafka.then(|| ignored_property_problem("dotted", nested()).with_corrections(correction))
 }
 
 fn ignored_property_problem(variant: &'static str, suggestion: String) -> Problem {
@@ -115,10 +120,9 @@ fn check_channel_names<'a>(channels: &[Channel<'a>]) -> Vec<(PropertyDefinition<
                     .definitions
                     .iter()
                     .min_by_key(|found| (found.rank, found.property.location.value_span))?;
-                Some((
-                    *first,
-                    problem(rule_id::CHANNEL_WITHOUT_CONNECTOR).with_arg("meant", bare[&channel.role]),
-                ))
+                let problem =
+                    problem(rule_id::CHANNEL_WITHOUT_CONNECTOR).with_arg("meant", bare[&channel.role]);
+                Some((*first, problem.with_corrections([Correction::IGNORED_SETTINGS])))
             }
             None => None,
         }

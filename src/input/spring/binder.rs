@@ -10,7 +10,7 @@ use crate::{
     base::rule_id,
     base::version::VersionSet,
     input::assembly::InputKind,
-    input::client::{LayerOrigin, LayerSetting, LayerValue, Problem},
+    input::client::{Correction, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::config_source::{Environment, PropertyDefinition, Versions, known_text},
     input::yaml::Shape,
 };
@@ -114,7 +114,9 @@ impl<'a> Binder<'a> {
         let problem = definition.property.problem(rule_id::SPRING_VALUE_INVALID).variant(variant);
         let problem =
             problem.with_arg("accepted", accepted).with_exception("ConfigurationPropertiesBindException");
-        failures.push(problem.with_releases(releases));
+        // Unless only spaces are in the way, the user chooses the new value.
+        let correction = Correction::moves(name, trimmed.filter(|_| variant == "spaces"));
+        failures.push(problem.with_releases(releases).with_corrections(correction));
     }
 }
 

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     base::rule_id,
     input::{
-        client::Problem,
+        client::{Correction, Problem, Receiver},
         config_source::{Environment, Property, PropertyDefinition, is_for_other_role, relaxed_name},
         document::{ClientKind, Syntax},
     },
@@ -99,7 +99,15 @@ pub(super) fn check_levels(binder: &Binder<'_>, binding: &Binding<'_>) -> Vec<Pr
             found.extend(correct.map(|correct| (definition, correct)));
         }
     }
-    group_into_problems(rule_id::BINDING_SETTING_MISPLACED, found)
+
+    let mut problems = group_into_problems(rule_id::BINDING_SETTING_MISPLACED, found);
+    // A block that is indented too far belongs to another binding.
+    let own_level = format!(".bindings.{name}.");
+    let corrections = problems.iter_mut().flat_map(|problem| &mut problem.corrections);
+    for correction in corrections.filter(|one| !one.key.contains(&own_level)) {
+        correction.receiver = Receiver::Other;
+    }
+    problems
 }
 
 /// Reports `bindings` and `kafka` under `default`, which only has the properties of a single binding.
@@ -138,7 +146,11 @@ pub(super) fn group_into_problems(
     let problems = blocks.map(|block| {
         let (first, CorrectName { level, field }) = &block[0];
         let keys = block.iter().map(|(definition, _)| definition.property.name.clone()).collect();
+        let corrections = block.iter().filter_map(|(definition, name)| {
+            Correction::moves(&format!("{}.{}", name.level, name.field), Some(&definition.property.text))
+        });
         Problem { keys, ..first.property.problem(rule) }
+            .with_corrections(corrections)
             .variant(if block.len() == 1 { "one" } else { "several" })
             .with_arg("meant", format!("{level}.{field}"))
     });

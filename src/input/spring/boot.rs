@@ -11,7 +11,9 @@ use super::{
 use crate::{
     base::rule_id,
     base::version::{VersionSet, releases},
-    input::client::{Caveat, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
+    input::client::{
+        Caveat, Correction, LayerOrigin, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem,
+    },
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, audit, framework_defaults, is_for_other_role,
         known_text, relaxed_name,
@@ -118,7 +120,8 @@ pub(super) fn bind_section(binder: &Binder<'_>, role: ClientKind) -> Vec<LayerSe
             let suggestion = match_name_style(name_in_file(&setting), format!("{PREFIX}.properties.{key}"));
             let problem = Problem::for_setting(rule_id::KEY_UNKNOWN_TO_SPRING).variant("unknown");
             let problem = problem.with_arg("key", name_in_file(&setting)).with_arg("meant", suggestion);
-            setting.with_releases(missing).mark_ignored(problem)
+            let correction = Correction::sets(key, setting.value.text().as_deref());
+            setting.with_releases(missing).mark_ignored(problem.with_corrections(correction))
         }));
         settings.extend(bound);
     }

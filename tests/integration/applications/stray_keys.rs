@@ -52,7 +52,9 @@ fn a_stray_key_is_reported_once_with_a_place_that_works() {
     ] {
         let project = application(&format!("{key}={value}"));
         let help = format!("move it to spring.{}, or remove it", place.replace('~', "cloud.stream."));
-        assert_eq!(helps(&project), [help], "{key}");
+        let found = helps(&project);
+        let without_steps: Vec<_> = found.iter().filter_map(|help| help.split("; ").next()).collect();
+        assert_eq!(without_steps, [help], "{key}");
         project.write("ackward.toml", "preset = '2026.5'\n");
         assert!(helps(&project).is_empty(), "{key}");
         assert!(helps(&application(&format!("{place}={value}"))).is_empty(), "{place}");

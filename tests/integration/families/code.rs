@@ -282,5 +282,8 @@ fn an_old_keyword_gets_the_name_of_its_successor() {
     let code =
         "from kafka import KafkaConsumer\nKafkaConsumer('t', group_id='g', auto_commit_enable=False)\n";
     let report = Project::repository(&[("app.py", code)]).json("check --select unknown-key-rejected");
-    assert_eq!(report["findings"][0]["help"], "use enable_auto_commit instead");
+    assert_eq!(
+        report["findings"][0]["help"],
+        "use enable_auto_commit instead; without auto-commit, the code must commit its offsets"
+    );
 }

@@ -40,9 +40,10 @@ pub(crate) fn check_requirements(
         {
             check_part(&part, requirement, own, &mut findings, evaluation);
         }
-        let concluded = findings.into_iter().map(|(finding, shortfall)| Violation {
-            shortfall: Some(Box::new(shortfall)),
-            ..policy::apply_to_requirement(finding, &part.input, options)
+        let concluded = findings.into_iter().map(|(finding, shortfall)| {
+            let violation =
+                policy::apply_to_requirement(finding, &shortfall.corrections, &part.input, options);
+            Violation { shortfall: Some(Box::new(shortfall)), ..violation }
         });
         violations.extend(concluded.map(|violation| Violation { client: part.index, ..violation }));
     }

@@ -5,6 +5,8 @@ use std::fmt;
 use crate::{
     analysis::rule::required_value::{PROCESSING_GUARANTEE, ValueConstraint},
     base::version::{Family, Version, VersionSet},
+    input::client::Correction,
+    input::document::Host,
     kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
     model::{
         effective::{Effective, StartupVerdict},
@@ -95,6 +97,43 @@ impl RequiredCondition<'_> {
                     && features.into_iter().filter(is_set).all(|key| other.setting(key).is_some())
             })
         })
+    }
+
+    /// Returns the setting that a client has once it meets the condition, if that may leave a step for the user.
+    pub(super) fn correction(
+        self,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+    ) -> Option<Correction> {
+        let sets_one_of = |name: &str, allowed: &ValueConstraint| match allowed {
+            ValueConstraint::OneOf(values) => {
+                values.iter().find_map(|value| Correction::sets(name, Some(value)))
+            }
+            ValueConstraint::Range { .. } => None,
+        };
+        match self {
+            Self::Guarantee(DeliveryGuarantee::ManualCommit) => {
+                Correction::sets(key::ENABLE_AUTO_COMMIT.name(), Some("false"))
+            }
+            // A sink runs its transactions itself.
+            Self::Guarantee(DeliveryGuarantee::Transactional)
+                if Host::of(client.document) == Some(Host::Flink) =>
+            {
+                None
+            }
+            Self::Guarantee(DeliveryGuarantee::Transactional) if config.role == Role::Streams => {
+                Correction::sets(PROCESSING_GUARANTEE, None)
+            }
+            Self::Guarantee(DeliveryGuarantee::Transactional) => {
+                Correction::sets(key::TRANSACTIONAL_ID.name(), None)
+            }
+            Self::Guarantee(_) => None,
+            Self::Setting(key, allowed) => {
+                let prefix = config.prefix(client.inner, &[client.effective.version]);
+                sets_one_of(&format!("{prefix}{}", key.name()), allowed)
+            }
+            Self::Processing(allowed) => sets_one_of(PROCESSING_GUARANTEE, allowed),
+        }
     }
 
     pub(super) fn remedies(self, client: &Effective<'_>) -> Vec<(KeyId, String)> {

@@ -230,13 +230,17 @@ impl DemandCheck<'_> {
         let is_written_no = holds.is_some() || condition.is_met_by(&client.effective) == Some(false);
         if let Some(caveat) = caveat {
             details.arguments.extend(caveat.remedy.clone().map(|line| (Argument::Meant, line)));
-        } else if let Some((line, edit)) =
+        } else if let Some(remedy) =
             is_written_no.then(|| find_remedy(requirement, condition, config, client, file)).flatten()
         {
-            details.arguments.push((Argument::Meant, line));
-            details.edits.extend(edit.filter(|_| holds.is_some()));
+            details.arguments.push((Argument::Meant, remedy.text));
+            details.edits.extend(remedy.edits.into_iter().filter(|_| holds.is_some()));
         } else if holds.is_none() && help::names_setting(variant) {
             details.arguments.push((Argument::Meant, explicit_setting(condition, key, name, config, client)));
+        }
+        // The other helps ask for a review, a flag or an exception, which change no client.
+        if holds.is_some() || variant == Variant::Caveat || help::names_setting(variant) {
+            details.corrections.extend(condition.correction(config, client));
         }
         let entry = entry.map(|entry| part.input.document.entry(entry));
         let broken_rule = holds.map_or(FileRule::RequirementNotProved, |_| FileRule::RequirementNotMet);

@@ -6,8 +6,9 @@ mod declared;
 mod demand;
 mod help;
 mod remedy;
+mod transactions;
 
 pub(crate) use self::demand::PartRequirements;
 pub(crate) use check::{assumed_guarantees, check_requirements};
 pub(crate) use declared::Requirement;
-pub(super) use remedy::find_guarantee_remedy;
+pub(super) use remedy::{Remedy, find_guarantee_remedy, prefix_for_new_keys};

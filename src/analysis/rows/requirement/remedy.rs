@@ -1,6 +1,6 @@
 //! Finds the settings with which a client would meet a requirement.
 
-use super::{condition::RequiredCondition, declared::Requirement};
+use super::{condition::RequiredCondition, declared::Requirement, transactions::transactional_setting};
 use crate::{
     analysis::finding::{Edit, FileId},
     analysis::rows::required_edit,
@@ -8,12 +8,40 @@ use crate::{
     base::text::join_or,
     input::document::FrameworkDefault,
     input::document::NewEntry,
-    kafka::{DeliveryGuarantee, KeyId, key},
+    kafka::{Client, DeliveryGuarantee, KeyId, Role, Value, key, prefix::PrefixKind},
     model::{
         effective::{Certainty, Effective, SetBy},
         resolve::{ClientConfig, ResolvedClient},
     },
 };
+
+const READ_COMMITTED: &str = "read_committed";
+
+/// The settings that meet a requirement.
+pub(in crate::analysis::rows) struct Remedy {
+    /// The settings as they follow the word "set", such as `acks=all`.
+    pub(in crate::analysis::rows) text: String,
+    /// The edits that apply them to the required profiles. Empty if that is not possible.
+    pub(in crate::analysis::rows) edits: Vec<Edit>,
+}
+
+impl Remedy {
+    pub(in crate::analysis::rows) const fn without_edits(text: String) -> Self {
+        Self { text, edits: Vec::new() }
+    }
+}
+
+/// Returns the prefix under which a new key reaches every client concerned. The rows of a Streams application show only
+/// its main consumer, but `main.consumer.` would miss those that fill global and restored tables.
+pub(in crate::analysis::rows) fn prefix_for_new_keys(
+    config: &ClientConfig<'_>,
+    client: &ResolvedClient<'_>,
+) -> String {
+    let prefix = config.prefix(client.inner, &[client.effective.version]);
+    PrefixKind::StreamsConsumer
+        .split(&prefix)
+        .map_or_else(|| prefix.clone(), |(consumer, _)| consumer.prefix().into())
+}
 
 /// Returns the line that sets `key` explicitly, so that `condition` no longer depends on the key's default. `name` is
 /// the key's name in messages.
@@ -30,7 +58,7 @@ pub(super) fn explicit_setting(
     else {
         return format!("{name} explicitly");
     };
-    let prefix = config.prefix(client.inner, &[client.effective.version]);
+    let prefix = prefix_for_new_keys(config, client);
     let assignment = |name: &str, value: &str| {
         required_edit::assignment(client.document, None, &format!("{prefix}{name}"), value)
     };
@@ -47,21 +75,66 @@ pub(in crate::analysis::rows) fn find_guarantee_remedy(
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
     file: FileId,
-) -> Option<(String, Option<Edit>)> {
+) -> Option<Remedy> {
     find_remedy(&Requirement::default(), RequiredCondition::Guarantee(guarantee), config, client, file)
 }
 
-/// Finds a setting that meets `condition` without causing a start-up failure. If one setting is not enough, tries
-/// two.
-///
-/// Returns the remedy as `key=value`. If an edit can apply it to the required profiles, returns that edit too.
+/// Finds the settings that meet `condition` without causing a start-up failure.
 pub(super) fn find_remedy(
     requirement: &Requirement,
     condition: RequiredCondition<'_>,
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
     file: FileId,
-) -> Option<(String, Option<Edit>)> {
+) -> Option<Remedy> {
+    let remedy = remedy_for_client(requirement, condition, config, client, file)?;
+    let asks_for_read_committed =
+        condition.remedies(&client.effective).contains(&(key::ISOLATION_LEVEL, READ_COMMITTED.into()));
+    if !asks_for_read_committed || !misses_streams_tables(config, client) {
+        return Some(remedy);
+    }
+
+    let document = client.document;
+    let name = format!("{}{}", Client::Consumer.prefix(), key::ISOLATION_LEVEL.name());
+    let entry = config.settings.last_setting(&name).map(|(_, entry)| entry);
+    let text =
+        format!("{} and {}", required_edit::assignment(document, entry, &name, READ_COMMITTED), remedy.text);
+
+    let added =
+        || document.with_entry(client.entry(key::ISOLATION_LEVEL), NewEntry::new(&name, READ_COMMITTED));
+    let change = entry.map_or_else(added, |entry| entry.with_value(READ_COMMITTED));
+    let edit =
+        change.map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
+    // Half of the fix would end the finding, and leave the aborted records in the tables.
+    let Some(edit) = edit.filter(|_| !remedy.edits.is_empty()) else {
+        return Some(Remedy::without_edits(text));
+    };
+    Some(Remedy { text, edits: [remedy.edits, vec![edit]].concat() })
+}
+
+/// Whether the line that sets `isolation.level` is only for the main consumer of a Streams application, while another
+/// of its consumers reads aborted records too.
+fn misses_streams_tables(config: &ClientConfig<'_>, client: &ResolvedClient<'_>) -> bool {
+    let entry = client.entry(key::ISOLATION_LEVEL);
+    if entry.is_none_or(|entry| PrefixKind::StreamsConsumer.split(entry.key).is_none()) {
+        return false;
+    }
+
+    config.resolve_known_settings(None, client.effective.version).iter().any(|other| {
+        other.effective.role == Role::Consumer
+            && !other.handles_application_records()
+            && other.effective.value(key::ISOLATION_LEVEL).and_then(Value::as_text) != Some(READ_COMMITTED)
+    })
+}
+
+/// Finds a setting with which one client meets `condition`. If one setting is not enough, tries two.
+fn remedy_for_client(
+    requirement: &Requirement,
+    condition: RequiredCondition<'_>,
+    config: &ClientConfig<'_>,
+    client: &ResolvedClient<'_>,
+    file: FileId,
+) -> Option<Remedy> {
     let effective = &client.effective;
     let document = client.document;
     let family = effective.version.family();
@@ -74,18 +147,21 @@ pub(super) fn find_remedy(
                 PROCESSING_GUARANTEE,
                 &allowed.nearest_value(None)?,
             );
-            return Some((line, None));
+            return Some(Remedy::without_edits(line));
+        }
+        RequiredCondition::Guarantee(DeliveryGuarantee::Transactional) => {
+            return transactional_setting(config, client).map(Remedy::without_edits);
         }
         RequiredCondition::Guarantee(guarantee) if family.is_go() => {
-            return Some((required_edit::go_guarantee(family, guarantee)?.into(), None));
+            return Some(Remedy::without_edits(required_edit::go_guarantee(family, guarantee)?.into()));
         }
         RequiredCondition::Setting(..) if family.is_go() => {
             let (key, value) = condition.remedies(effective).pop()?;
-            return Some((required_edit::go_setting(family, key, &value)?, None));
+            return required_edit::go_setting(family, key, &value).map(Remedy::without_edits);
         }
         _ => {}
     }
-    let prefix = config.prefix(client.inner, &[effective.version]);
+    let prefix = prefix_for_new_keys(config, client);
     let failures = |client: &Effective<'_>| client.refusals.iter().filter(|refusal| refusal.certain).count();
     let candidates = condition.remedies(effective).into_iter().filter_map(|(key, value)| {
         let setting = effective.setting(key)?;
@@ -119,7 +195,7 @@ pub(super) fn find_remedy(
                 (required_edit::assignment(document, entry, &name, &value), (name, value))
             })
             .unzip();
-        return (lines.len() == 2 && meets(&lines)).then(|| (texts.join(" and "), None));
+        return (lines.len() == 2 && meets(&lines)).then(|| Remedy::without_edits(texts.join(" and ")));
     };
     let added = || document.with_entry(None, NewEntry::new(&name, &value));
     let line = required_edit::assignment(document, entry, &name, &value);
@@ -131,21 +207,23 @@ pub(super) fn find_remedy(
         });
         let line = variable
             .map_or(line, |via| format!("the variable at {}:{} to {value}", via.source.name(), via.line()));
-        let needs_commits = key == key::ENABLE_AUTO_COMMIT && value == "false";
-        return Some((line + if needs_commits { ", and commit offsets after processing" } else { "" }, None));
+        return Some(Remedy::without_edits(line));
     };
     let edit = Edit::of(file, change);
     if requirement.allows_edit(&edit, document) {
-        return Some((line, Some(edit)));
+        return Some(Remedy { text: line, edits: vec![edit] });
     }
     // A container's variable has no profile.
     if document.client().is_some_and(|client| client.environment.is_some())
         && document.locate(edit.span).0.name() == document.source().name()
     {
-        return Some((line, None));
+        return Some(Remedy::without_edits(line));
     }
     let edit =
         added().map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
     let profiles = join_or(&requirement.editable_profiles);
-    Some((format!("{line} under profile {}", profiles.escape_debug()), edit))
+    Some(Remedy {
+        text: format!("{line} under profile {}", profiles.escape_debug()),
+        edits: Vec::from_iter(edit),
+    })
 }

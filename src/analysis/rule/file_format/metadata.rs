@@ -89,6 +89,10 @@ pub(crate) enum PolicyFlag {
     FormerlyInfo,
     /// The rule's warnings were errors until a real broker accepted them. Presets before 2027.4 keep the error.
     FormerlyError,
+    /// The rule's help has its own words for the step that remains, so only the title of its fix gains that step.
+    NamesStep,
+    /// The rule's help asks for auto-commit to be off, although its fix changes another setting.
+    SuggestsManualCommits,
 }
 
 /// What a client may lose if its user follows the last alternative of a help.

@@ -12,6 +12,7 @@ use crate::{
         },
     },
     base::version::{Version, VersionSet, release},
+    input::client::Correction,
     input::document::Entry,
     kafka::{KeyId, Role, Validator, key},
     model::{
@@ -91,6 +92,7 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
                 _ => FileRule::FrameworkValueRefused,
             };
             cx.report_at(violated, entry)
+                .corrects(Correction::sets(name, suggestion.as_deref()))
                 .arg(Argument::Accepted, expected)
                 .arg(Argument::Meant, suggestion.unwrap_or_default())
                 .arg(Argument::Owner, owner)

@@ -224,7 +224,7 @@ fn report_typo(
     };
     let prefix = entry.key.strip_suffix(name).unwrap_or_default();
     let severity = KeyId::named(intended).map(|key| cx.misnamed_key_grade(key).severity);
-    let report = cx.report_at(rule, entry).arg(Argument::Meant, format!("{prefix}{intended}"));
+    let report = cx.report_at(rule, entry).renames_to(&format!("{prefix}{intended}"));
     // Other rules decide whether the framework starts without the key.
     if let Some(severity) = severity {
         report.grade(severity, Outcome::SilentlyDifferent);

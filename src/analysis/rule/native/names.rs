@@ -22,6 +22,7 @@ use crate::{
         text::is_digits,
         version::{Version, VersionSet, releases},
     },
+    input::client::Correction,
     input::document::{Change, Entry, Separator},
     kafka::{
         Client, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
@@ -109,6 +110,7 @@ fn check_known_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, key: 
     let is_prefixed = Client::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
     let rule = if is_prefixed { FileRule::PrefixedKeyOfOtherClient } else { FileRule::KeyOfOtherClient };
     report_misnamed_key(cx, rule, entry, unsupported, None)
+        .corrects(Correction::moves(key.name(), Some(entry.value)))
         .arg(Argument::Owner, clients_with_key(key).join(" and "));
 }
 
@@ -191,7 +193,7 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
             if DeliveryUse::Decisive.includes(key.name()) { Severity::Warning } else { Severity::Info };
         report_misnamed_key(cx, FileRule::PrefixedKeyIgnored, entry, releases_with_key(key, clients), None)
             .grade(severity, Outcome::Ignored)
-            .arg(Argument::Meant, key.name());
+            .renames_to(key.name());
     } else if let Some((rule, key)) =
         slips::find_slip(file, name, KeyId::all().filter(|key| key.name().starts_with(name)).map(KeyId::name))
         && let Some(key) = KeyId::named(key).filter(|key| is_read(*key))
@@ -304,6 +306,7 @@ fn report_separator<'c, 'a>(
     let span = Span::at(entry.key_part(name.len()..entry.key.len()).start);
     cx.report_absent(FileRule::SeparatorMissing, name)
         .span(entry.key_span)
+        .corrects(Correction::sets(name, Some(&entry.key[name.len()..])))
         .fix([Change { span, text: "=".into() }])
 }
 
@@ -318,6 +321,9 @@ fn report_misnamed_key<'c, 'a>(
     let file = cx.file;
     let Grade { severity, outcome } = grade_misnamed_key(cx, rule, entry, releases, intended);
     let report = cx.report_at(rule, entry).only_on(releases).grade(severity, outcome);
+    if rule == FileRule::StreamsKeyInClient {
+        return report.corrects(Correction::moves(entry.key, Some(entry.value)));
+    }
     let Some(intended) = intended else { return report };
     let name = file.views.iter().find_map(|view| view.key_for_entry(entry.index)).unwrap_or(entry.key);
     let name = file.keys[entry.index].map(KeyId::name).filter(|key| name.ends_with(key)).unwrap_or(name);
@@ -333,7 +339,7 @@ fn report_misnamed_key<'c, 'a>(
     // Renaming cannot finish a file of the Scala client: its serializers and modes have no equivalent.
     let keeps_value =
         keeps_value && !(file.is_scala && file.document.entries().any(|other| is_scala_only(other.key)));
-    report.fix(keeps_value.then(|| entry.with_key(&renamed)).flatten()).arg(Argument::Meant, renamed)
+    report.fix(keeps_value.then(|| entry.with_key(&renamed)).flatten()).renames_to(&renamed)
 }
 
 fn is_scala_only(name: &str) -> bool {

@@ -47,6 +47,7 @@ fn problem_details(problem: &Problem) -> Details {
     Details {
         variant: problem.variant.and_then(Variant::named),
         arguments: named.chain(key).collect(),
+        corrections: problem.corrections.clone(),
         ..Details::default()
     }
 }

@@ -8,6 +8,7 @@ use crate::{
         nearest,
     },
     base::version::VersionSet,
+    input::client::Correction,
     input::document::{Document, Entry, Host, Syntax},
     input::spring,
     kafka::{Client, KeyId, Role, key, prefix::PrefixKind},
@@ -77,7 +78,10 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String
     if lines.next().is_some_and(|first| first.index == entry.index) {
         let others: Vec<Entry<'_>> = lines.collect();
         let keys = [&entry].into_iter().chain(&others).map(|line| line.key);
-        report_unknown(cx, entry, intended).keys(keys).related(&others);
+        let corrections = others.iter().filter_map(|line| {
+            Correction::moves(&spring::correct_misplaced_property(line.key)?, Some(line.value))
+        });
+        report_unknown(cx, entry, intended).keys(keys).related(&others).corrects(corrections);
     }
 }
 
@@ -180,6 +184,7 @@ fn report_unknown<'c, 'a>(
 ) -> FindingBuilder<'c, 'a> {
     let report = cx.report_at(FileRule::KeyUnknownToSpring, entry).variant(Variant::Unknown);
     report
+        .corrects(Correction::moves(&intended, Some(entry.value)))
         .arg(Argument::Key, entry.raw_key())
         .arg(Argument::Meant, spring::match_name_style(entry.raw_key(), intended))
 }

@@ -12,6 +12,7 @@ use crate::{
             message::{display_key, display_keys, display_value},
         },
     },
+    input::client::Correction,
     input::document::{Document, Entry, SyntaxKind, SyntaxProblem},
     kafka::{KeyId, is_secret_key},
 };
@@ -56,12 +57,14 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
     let marks_entry =
         matches!(kind, SyntaxKind::QuotedValue | SyntaxKind::InlineComment | SyntaxKind::BrokenJaas { .. });
     let (argument, text) = message_argument(document, problem, entry);
+    let corrections = entry.map(|entry| corrections(document, problem, entry)).unwrap_or_default();
     cx.report_at(rule, entry)
         .span(entry.filter(|_| marks_entry).map_or(problem.span, |entry| entry.span()))
         .keys(keys.chain(dropped_key(kind)))
         .related(&detached)
         .grade(severity, outcome)
         .variant(variant)
+        .corrects(corrections)
         .arg(argument, text)
         .arg(Argument::Fault, line_join_reason(kind))
         .arg(Argument::Keys, display_keys(&detached_keys))
@@ -163,6 +166,37 @@ fn intended_name(problem: &SyntaxProblem, entry: Entry<'_>) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// Returns the settings that the client receives in place of `entry` once a syntax problem is corrected.
+fn corrections(document: &Document, problem: &SyntaxProblem, entry: Entry<'_>) -> Vec<Correction> {
+    let value = entry.trimmed();
+    if let Some(key) = intended_name(problem, entry) {
+        // The value of `export KEY=VALUE` is the whole assignment.
+        let is_assignment = matches!(problem.kind, SyntaxKind::ShellAssignment { .. });
+        let value = value.split_once('=').filter(|_| is_assignment).map_or(value, |(_, value)| value);
+        return Vec::from_iter(Correction::sets(&key, Some(value)));
+    }
+
+    // Text that joined the value, such as a comment, may have lost an escape. The clean value is then unknown.
+    let excess = document.text(problem.span);
+    let before_excess = value.rfind(excess.trim()).map(|start| &value[..start]);
+    let with_value = |value: Option<&str>| Correction::sets(entry.key, value);
+    let corrections = match &problem.kind {
+        SyntaxKind::QuotedValue => [with_value(Some(value.trim_matches(|char| QUOTES.contains(char)))), None],
+        SyntaxKind::DoubledSeparator => [with_value(Some(value.trim_start_matches(['=', ':']))), None],
+        SyntaxKind::InvisibleCharacter { character } => {
+            [with_value(Some(&value.replace(*character, ""))), None]
+        }
+        SyntaxKind::InlineComment | SyntaxKind::SwallowedComment => [with_value(before_excess), None],
+        SyntaxKind::SwallowedEntry { key } | SyntaxKind::FoldedEntry { key } => {
+            let swallowed = excess.split_once(['=', ':']).map(|(_, value)| value);
+            [with_value(before_excess), Correction::sets(key, swallowed)]
+        }
+        SyntaxKind::EatenBackslash => [with_value(None), None],
+        _ => [None, None],
+    };
+    corrections.into_iter().flatten().collect()
 }
 
 const QUOTES: &str = "\"'“”‘’";

@@ -29,12 +29,15 @@ pub(crate) use self::{
     module_text::KeyInModule,
     violation::{DowngradeReason, Violation},
 };
-use super::{definition::PolicyFlag, edition::Edition, input::RuleInput, options::Options};
+use super::{
+    collector::Collected, definition::PolicyFlag, edition::Edition, input::RuleInput, options::Options,
+    steps::effective_corrections,
+};
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     base::source::Span,
     input::{
-        client::{EvidenceLevel, Inference},
+        client::{Correction, EvidenceLevel, Inference},
         document::Document,
     },
     kafka::Role,
@@ -58,6 +61,8 @@ enum Action {
     RemoveFix,
     /// Replaces the help and removes the fix, because following them could do harm.
     Advise(&'static str),
+    /// Adds the cost of following the help to it.
+    Caution(&'static str),
     /// Lowers the severity by one step.
     Lower(&'static str),
 }
@@ -80,6 +85,10 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (
         reasons::own_provider_may_support_the_name,
         Action::Advise("check that a provider in security.providers supports this name"),
+    ),
+    (
+        reasons::help_lowers_flink_timeout,
+        Action::Caution("Flink loses records after an outage longer than its timeout"),
     ),
     (reasons::value_is_intentionally_blank, Action::Drop),
     (reasons::mixes_exclusive_branches, Action::Drop),
@@ -119,7 +128,8 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
 ];
 
 /// Applies the policy to the findings of one client, or of one file that several clients share.
-pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
+pub(super) fn apply(found: Collected, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
+    let Collected { mut findings, corrections } = found;
     let mut lowered = apply_actions(FILE_POLICY, &mut findings, input, options);
     findings.iter_mut().for_each(defer_task_failure);
     lowered.extend(apply_actions(CLIENT_POLICY, &mut findings, input, options));
@@ -129,7 +139,7 @@ pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: 
     consequences::drop_caused_by_misnamed_keys(&mut findings, input.document);
     let mut violations = findings
         .into_iter()
-        .map(|finding| finalize_finding(finding, input, None, options, &lowered))
+        .map(|finding| finalize_finding(corrections.of(&finding), finding, input, None, options, &lowered))
         .collect();
     if input.edition >= Edition::V2026_4 {
         consequences::merge_lost_idempotence(&mut violations, options);
@@ -139,7 +149,7 @@ pub(super) fn apply(mut findings: Vec<Finding>, input: &RuleInput<'_>, options: 
 
 /// Applies the policy to the findings from comparing the client `subject` with `other`.
 pub(super) fn apply_to_pair(
-    mut findings: Vec<Finding>,
+    Collected { mut findings, corrections }: Collected,
     subject: &RuleInput<'_>,
     other: &RuleInput<'_>,
     options: &Options,
@@ -157,21 +167,25 @@ pub(super) fn apply_to_pair(
     lowered.extend(apply_actions(CLIENT_POLICY, &mut findings, subject, options));
     findings
         .into_iter()
-        .map(|finding| finalize_finding(finding, subject, Some(other), options, &lowered))
+        .map(|finding| {
+            finalize_finding(corrections.of(&finding), finding, subject, Some(other), options, &lowered)
+        })
         .collect()
 }
 
 /// Applies the policy to findings from comparing a connector with its worker, or one Streams application with
 /// another.
 pub(super) fn apply_to_deployment(
-    mut findings: Vec<Finding>,
+    Collected { mut findings, corrections }: Collected,
     input: &RuleInput<'_>,
     options: &Options,
 ) -> Vec<Violation> {
     findings.iter_mut().for_each(defer_task_failure);
     findings
         .into_iter()
-        .map(|finding| finalize_finding(finding, input, None, options, &Lowered::new()))
+        .map(|finding| {
+            finalize_finding(corrections.of(&finding), finding, input, None, options, &Lowered::new())
+        })
         .collect()
 }
 
@@ -179,21 +193,23 @@ pub(super) fn apply_to_deployment(
 /// evidence can lower it.
 pub(in crate::analysis) fn apply_to_pipeline_reader(
     finding: Finding,
+    corrections: &[Correction],
     input: &RuleInput<'_>,
     options: &Options,
 ) -> Violation {
-    finalize_finding(finding, input, None, options, &Lowered::new())
+    finalize_finding(corrections, finding, input, None, options, &Lowered::new())
 }
 
 /// Applies the policy to a requirement finding. The severity never drops below warning, because weak evidence
 /// does not prove that the requirement is met.
 pub(in crate::analysis) fn apply_to_requirement(
     finding: Finding,
+    corrections: &[Correction],
     input: &RuleInput<'_>,
     options: &Options,
 ) -> Violation {
     let original = finding.severity;
-    let mut violation = finalize_finding(finding, input, None, options, &Lowered::new());
+    let mut violation = finalize_finding(corrections, finding, input, None, options, &Lowered::new());
     violation.finding.severity = violation.finding.severity.max(Severity::Warning);
     violation.lowered.take_if(|_| violation.finding.severity >= original);
     violation
@@ -229,8 +245,9 @@ fn defer_task_failure(finding: &mut Finding) {
 }
 
 /// Limits a finding's severity and fix according to its evidence, gives it a location, and applies severity
-/// overrides.
+/// overrides. The violation keeps those of the finding's `corrections` that change the client.
 fn finalize_finding(
+    corrections: &[Correction],
     mut finding: Finding,
     input: &RuleInput<'_>,
     partner: Option<&RuleInput<'_>>,
@@ -271,7 +288,9 @@ fn finalize_finding(
     if let Some((_, severity)) = options.severities.iter().rfind(|(rule, _)| rule.id == finding.rule) {
         finding.severity = *severity;
     }
-    Violation { finding, evidence, client: 0, shortfall: None, lowered }
+
+    let corrections = effective_corrections(corrections, input, finding.clients);
+    Violation { lowered, corrections, ..Violation::new(finding, evidence) }
 }
 
 fn apply_actions(
@@ -301,6 +320,10 @@ impl Action {
             Self::Advise(help) => {
                 finding.fix = None;
                 finding.help = Some(help.into());
+                return true;
+            }
+            Self::Caution(cost) => {
+                finding.add_help(cost);
                 return true;
             }
             Self::DropByDefault => return options.reports_in_snippets(finding),

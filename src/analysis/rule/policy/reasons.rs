@@ -16,7 +16,7 @@ use crate::{
     base::rule_id,
     base::spelling,
     base::stage::Stage,
-    input::client::{BranchVariation, Explicit, Inference, OtherReader},
+    input::client::{BranchVariation, ExactlyOnceSink, Explicit, Inference, OtherReader},
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
     input::{evidence::mentions, layout::is_source_code},
     kafka::{Client, KeyId, Role, family::lookup, java_trim, key},
@@ -28,6 +28,12 @@ use crate::{
 /// authenticate, so the problem may never occur.
 pub(super) fn framework_client_may_be_unused(_: &RuleInput<'_>, finding: &Finding) -> bool {
     !finding.inner.is_empty() && finding.outcome != Outcome::RefusesToStart
+}
+
+/// Whether the help asks for a shorter timeout for a Flink sink. Other producers only abort the transaction.
+pub(super) fn help_lowers_flink_timeout(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    finding.rule == rule_id::TRANSACTION_TIMEOUT_ABOVE_DEFAULT_MAXIMUM
+        && ExactlyOnceSink::of(input.document).is_some()
 }
 
 /// Whether a framework-created client ignores a setting because another key is missing. Application code

@@ -7,7 +7,7 @@ use crate::{
         text,
         version::{Version, VersionSet},
     },
-    input::client::EvidenceLevel,
+    input::client::{Correction, EvidenceLevel},
 };
 
 /// One client's violation of a rule, after the policy was applied.
@@ -24,6 +24,8 @@ pub(crate) struct Violation {
     pub(crate) shortfall: Option<Box<Shortfall>>,
     /// The reason why the severity was lowered, if it was.
     pub(crate) lowered: Option<&'static str>,
+    /// The changes to the client that following the advice makes, if they may leave a step for the user.
+    pub(crate) corrections: Vec<Correction>,
 }
 
 /// A reason to lower a violation's severity, based on context outside the client's settings.
@@ -49,6 +51,10 @@ pub(crate) enum DowngradeReason<'a> {
 }
 
 impl Violation {
+    pub(crate) const fn new(finding: Finding, evidence: EvidenceLevel) -> Self {
+        Self { finding, evidence, client: 0, shortfall: None, lowered: None, corrections: Vec::new() }
+    }
+
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
         let finding = &mut self.finding;
@@ -103,6 +109,7 @@ impl Violation {
             DowngradeReason::SetInCode { key, path } => {
                 finding.help = Some(format!("check that {path} sets {key} for this client").into());
                 finding.fix = None;
+                self.corrections.clear();
             }
             DowngradeReason::LoginInFile { path } => {
                 finding.help = Some(format!("check that this client gets its login through {path}").into());

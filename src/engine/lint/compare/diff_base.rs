@@ -26,6 +26,7 @@ use super::{
     old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
     replica_changes::lowered_replicas,
+    restored_names::remove_steps_for_restored_names,
     review::Comparison,
     weaker_lines::{WeakerLine, weaker_lines},
     window_changes::UncheckedWindow,
@@ -60,6 +61,7 @@ pub(crate) fn apply(
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
     remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
+    remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report.findings);
     let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
     old_findings.suppress(&old, find_old(&old, pass, &BTreeMap::new(), &pairing), &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;

@@ -45,7 +45,7 @@
 //! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
 //! - `observed_peers` lets a service's observed clients speak for its inferred ones.
 //! - `base_renders` sets aside the charts that do not render at the base.
-//! - `opt_outs` removes advice that the hook would block.
+//! - `opt_outs` removes advice that the hook would block, and `restored_names` a step that the base makes needless.
 //! - `baseline` reads and writes baseline files.
 //! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy.
 
@@ -73,6 +73,7 @@ mod old_files;
 mod old_findings;
 mod opt_outs;
 mod replica_changes;
+mod restored_names;
 pub(super) mod review;
 mod shared_ids;
 mod split_files;

@@ -204,7 +204,7 @@ impl<'a> MovedFindings<'a> {
             moved.services.entry(&new.identity.service).or_insert(&old.identity.service);
         }
         for (index, finding) in old.run.report.findings.iter().enumerate() {
-            let Some(Subject { mistake, clients }) = subject(old, finding) else { continue };
+            let Some(Subject { mistake, clients, .. }) = subject(old, finding) else { continue };
             *moved.vacated.entry(mistake).or_default() += usize::from(!matched.contains(&index));
             for client in clients {
                 moved.mistakes.entry(client).or_default().push((mistake, finding.severity));
@@ -221,7 +221,7 @@ impl<'a> MovedFindings<'a> {
     }
 
     /// Whether each client already had a mistake, but a more specific rule reported it.
-    fn was_superseded(&self, finding: &Finding, Subject { mistake, clients }: &Subject) -> bool {
+    fn was_superseded(&self, finding: &Finding, Subject { mistake, clients, .. }: &Subject) -> bool {
         clients.iter().all(|client| {
             let rows = self.predecessors.get(&**client).into_iter().flatten();
             let mut old = rows.filter_map(|old| self.mistakes.get(&*old.row.identity)).flatten();
@@ -231,7 +231,7 @@ impl<'a> MovedFindings<'a> {
 
     /// Whether a finding is an old one that moved. Every client of the finding must have had the same mistake before.
     /// A match uses up one count in `vacated`, unless the mistake is only about unset keys or its file was split.
-    fn take(&mut self, finding: &Finding, Subject { mistake, clients }: &'a Subject) -> bool {
+    fn take(&mut self, finding: &Finding, Subject { mistake, clients, .. }: &'a Subject) -> bool {
         let had = |owner| self.severities.get(&(mistake, owner)) >= Some(&finding.severity);
         let row_had = |row: &'a ListedClient| {
             if !row.is_anticipated() {

@@ -34,6 +34,8 @@ pub(super) fn remove_opt_outs(
         let mut compared = subject.clients.iter().filter_map(|client| by_client.get(&**client)).flatten();
         if compared.any(|pair| would_be_a_loss(opt_out.gives_up, finding, *pair)) {
             finding.help = Some(remedy.to_owned().into());
+            // The steps follow the opt-out in the text, but they belong to the remedy.
+            subject.steps.iter().for_each(|step| finding.add_help(&step.clause()));
         }
     }
 }

@@ -2,8 +2,7 @@
 
 use crate::{
     analysis::{
-        finding::Finding,
-        fix::THEN,
+        finding::{Finding, THEN},
         report::{Report, SecretsCache},
     },
     base::{

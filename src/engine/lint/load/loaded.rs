@@ -8,7 +8,7 @@ use std::{
 
 use crate::{
     analysis::finding::FileId,
-    analysis::rule::File,
+    analysis::rule::{ClientPart, File},
     engine::lint::request::{applied::ReleaseOrigin, task::Task},
     input::client::LayeredClient,
     input::document::{ClientIdentity, Document, Gap},
@@ -115,6 +115,11 @@ impl LoadedFile {
     pub(crate) fn client(&self, id: ClientId) -> File<'_> {
         let classification = self.classification.parts.get(id.part).unwrap_or(&self.classification);
         File { id: FileId(id.file), document: &self.parts()[id.part], classification }
+    }
+
+    /// Returns one of this file's clients together with the file.
+    pub(crate) fn client_part(&self, id: ClientId) -> ClientPart<'_> {
+        ClientPart { part: &self.parts()[id.part], file: &self.document }
     }
 
     /// Returns the role of a checked file that consists of a single standalone configuration, and otherwise

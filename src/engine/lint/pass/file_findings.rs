@@ -71,8 +71,8 @@ pub(super) fn apply_file_settings(
     let mut settings_by_finding = HashMap::<_, FindingSettings>::new();
     for found in found {
         let settings = found.settings(files);
-        let ClientViolation { violation, client, is_affected, also_in, problems, .. } = found;
-        let Violation { finding, evidence, shortfall, lowered, .. } = violation;
+        let ClientViolation { violation, client, is_affected, also_in, problems, steps, .. } = found;
+        let Violation { finding, evidence, shortfall, lowered, corrections, .. } = violation;
         let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
         let environments =
             also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
@@ -99,6 +99,7 @@ pub(super) fn apply_file_settings(
         let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
         let causes = Causes { patches, problems };
         subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+        subjects.record_advice(&finding, steps, &corrections);
         if let Some(mut shortfall) = shortfall {
             shortfall.is_strict = applied.project.has_strict_requirements();
             shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);

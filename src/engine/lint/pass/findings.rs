@@ -128,6 +128,7 @@ pub(crate) fn collect(
             failed_starts.adjust(&mut violation.finding, *client, also_in)
         });
         for found in &mut found {
+            found.add_remaining_steps(files, &dependents);
             found.mark_fix_unsafe_if_shared(files, &dependents);
             // Do this after merging, because a baseline has one entry for all such clients of a file.
             if rendered_environment(found.client, files).is_none() {

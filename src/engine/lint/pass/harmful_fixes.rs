@@ -1,13 +1,13 @@
-//! Removes fixes with side effects beyond the edited setting, and names the steps that a fix leaves to the user.
+//! Removes fixes with side effects beyond the edited setting.
 
 use std::{cell::OnceCell, collections::HashMap, path::Path};
 
-use super::file_findings::FileFindings;
+use super::{file_findings::FileFindings, remaining_steps::readers_of_file};
 use crate::{
     analysis::{
         finding::{Edit, Finding},
-        fix::{References, THEN, commits_offsets, disables_auto_commit},
-        rule::{Rule, definition::FileRule},
+        fix::References,
+        rule::{ClientPart, Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
     engine::lint::load::inventory::Inventory,
@@ -36,15 +36,9 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
             file.rejection_reason(finding, edit)
         });
         if let Some(reason) = reason {
-            finding.fix = None;
-            finding.add_help(&format!("there is no automatic fix, because {reason}"));
+            finding.withhold_fix(reason);
         }
-        let mut edits = finding.fix.iter().flat_map(|fix| &fix.edits);
-        let remaining = edits.find_map(|edit| files.get(&edit.file)?.remaining_step(finding, edit));
         if let Some(fix) = &mut finding.fix {
-            if let Some(step) = remaining {
-                fix.title = format!("{}{THEN}{step}", fix.title).into();
-            }
             fix.safe &= fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));
         }
     }
@@ -53,16 +47,12 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
 /// A file that a fix edits, with everything that depends on its values.
 struct EditedFile<'a> {
     document: &'a Document,
-    /// The non-test clients that read this file, each with the file that it is listed under.
-    readers: Vec<(&'a Document, &'a Document)>,
+    readers: Vec<ClientPart<'a>>,
     /// Whether a config server sends the file to several services, which makes every fix in it unsafe.
     is_shared: bool,
     anchors: UsedAnchors<'a>,
     /// The placeholders in this file and in the other files of its clients, by file name.
     references: HashMap<String, References>,
-    /// Whether every consumer that reads this file commits its offsets. `None` if no consuming code was
-    /// found.
-    all_commit: OnceCell<Option<bool>>,
 }
 
 impl<'a> EditedFile<'a> {
@@ -73,17 +63,8 @@ impl<'a> EditedFile<'a> {
         here: &Path,
     ) -> Self {
         let document = &*inventory.files[index].document;
-        let name = document.source().name();
-        let reads_file = |part: &&Document| {
-            part.source().name() == name || part.entries().any(|entry| entry.source().name() == name)
-        };
-        let files = dependents.get(&index).into_iter().flatten().copied().chain([index]);
-        let readers: Vec<_> = files
-            .map(|reader| &*inventory.files[reader].document)
-            .flat_map(|file| file.parts().iter().filter(reads_file).map(move |part| (part, file)))
-            .filter(|(part, _)| part.client().is_some_and(|client| !client.is_test))
-            .collect();
-        let clients = readers.iter().filter_map(|(part, _)| part.client());
+        let readers = readers_of_file(index, &inventory.files, dependents);
+        let clients = readers.iter().filter_map(|reader| reader.part.client());
         let profiles =
             application_files(&normalize_path(inventory.files[index].task.input.path(here)), inventory);
         let mut references = HashMap::new();
@@ -100,7 +81,6 @@ impl<'a> EditedFile<'a> {
             readers,
             anchors: UsedAnchors::of(document),
             references,
-            all_commit: OnceCell::new(),
         }
     }
 
@@ -114,23 +94,9 @@ impl<'a> EditedFile<'a> {
             Some(
                 "Flink loses records after an outage longer than its timeout; size it with `ackward txn-window`",
             )
-        } else if disables_auto_commit(finding, edit, self.document.source())
-            && !self.consumers_commit(finding)
-        {
-            Some("this consumer was not seen to commit its offsets")
         } else {
             None
         }
-    }
-
-    /// Returns what the application's code must do after an edit, unless it is seen to do so.
-    fn remaining_step(&self, finding: &Finding, edit: &Edit) -> Option<&'static str> {
-        if disables_auto_commit(finding, edit, self.document.source()) && self.all_commit() != Some(true) {
-            return Some("the code must commit its offsets, because auto-commit is disabled");
-        }
-        let is_renamed_to_id = edit.text.ends_with(key::TRANSACTIONAL_ID.name());
-        is_renamed_to_id
-            .then_some("the code must send in transactions, because the producer is transactional")
     }
 
     fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
@@ -160,19 +126,8 @@ impl<'a> EditedFile<'a> {
         };
         finding.rule != Rule::of(FileRule::TransactionTimeoutDoesNotFit).id
             && finding.keys.iter().chain([&edit.text]).any(|text| text.contains(name))
-            && self.readers.iter().any(|(part, _)| ExactlyOnceSink::of(part).is_some())
+            && self.readers.iter().any(|reader| ExactlyOnceSink::of(reader.part).is_some())
             && !is_not_lower()
-    }
-
-    fn consumers_commit(&self, finding: &Finding) -> bool {
-        // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, which says that the
-        // code must commit. A requirement loses its fix, because the requirement would simply pass afterwards.
-        self.all_commit().unwrap_or(!Rule::reports_requirement(finding.rule))
-    }
-
-    fn all_commit(&self) -> Option<bool> {
-        let all = || self.readers.iter().filter_map(|(part, file)| commits_offsets(part, file)).min();
-        *self.all_commit.get_or_init(all)
     }
 }
 

@@ -8,6 +8,7 @@ pub(super) mod fixed_file;
 mod harmful_fixes;
 mod partly_checked;
 mod places;
+mod remaining_steps;
 pub(super) mod run;
 pub(super) mod subjects;
 mod violations;

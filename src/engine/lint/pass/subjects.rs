@@ -8,11 +8,11 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{Causes, FindingKey},
-        rule::{Rule, calls_line_ignored, rule, shortfall::Shortfall},
+        rule::{RemainingStep, Rule, calls_line_ignored, rule, shortfall::Shortfall},
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::{ClientId, LoadedFile},
-    input::client::split_own_name,
+    input::client::{Correction, Effect, split_own_name},
     input::document::{ClientIdentity, Document, Entry},
     kafka::KeyId,
 };
@@ -70,6 +70,10 @@ impl Mistake {
 pub(crate) struct Subject {
     pub(crate) mistake: Mistake,
     pub(crate) clients: Vec<Arc<ClientIdentity>>,
+    /// The remaining steps in the finding's help.
+    pub(crate) steps: Vec<RemainingStep>,
+    /// The `group.id` or `application.id` that the advice leads to, if it changes one and the new name is known.
+    pub(crate) corrected_group: Option<String>,
 }
 
 /// The subjects of one file's findings.
@@ -117,9 +121,29 @@ impl Subjects {
             Subject {
                 mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
                 clients: Vec::new(),
+                steps: Vec::new(),
+                corrected_group: None,
             }
         });
         subject.clients.extend(others.iter().map(|id| part(id).identity()).chain([first]).cloned());
+    }
+
+    /// Records what the advice of a finding leaves to do, so that a comparison can adapt its help.
+    pub(super) fn record_advice(
+        &mut self,
+        finding: &Finding,
+        steps: Vec<RemainingStep>,
+        corrections: &[Correction],
+    ) {
+        if steps.is_empty() {
+            return;
+        }
+        let Some(subject) = self.by_finding.get_mut(&FindingKey::of(finding)) else { return };
+
+        let is_rename =
+            |one: &&Correction| matches!(one.effect, Effect::NewGroupId | Effect::NewApplicationId);
+        subject.corrected_group = corrections.iter().find(is_rename).and_then(|one| one.value.clone());
+        subject.steps = steps;
     }
 
     pub(crate) fn get(&self, finding: &Finding) -> Option<&Subject> {

@@ -9,7 +9,7 @@ use super::finding_settings::FindingSettings;
 use crate::{
     analysis::{
         finding::{Edit, FileId, Finding},
-        rule::Violation,
+        rule::{RemainingStep, Violation},
     },
     base::source::Span,
     engine::lint::load::{
@@ -30,6 +30,8 @@ pub(super) struct ClientViolation {
     pub(super) public: Vec<(FileId, Span)>,
     /// The reasons why a timeout does not fit its saved window.
     pub(super) problems: BTreeSet<String>,
+    /// The steps that the help has gained.
+    pub(super) steps: Vec<RemainingStep>,
 }
 
 /// Merges the requirement findings about an unset key that occur both in a module and in a container that runs it.
@@ -143,6 +145,7 @@ impl ClientViolation {
             also_in: Vec::new(),
             public: Vec::new(),
             problems: BTreeSet::new(),
+            steps: Vec::new(),
         }
     }
 
@@ -171,6 +174,10 @@ impl ClientViolation {
     fn merge(&mut self, repeat: &Self) {
         self.is_affected |= repeat.is_affected;
         self.problems.extend(repeat.problems.iter().cloned());
+        let corrections = &mut self.violation.corrections;
+        for correction in &repeat.violation.corrections {
+            corrections.extend((!corrections.contains(correction)).then(|| correction.clone()));
+        }
         if let (Some(own), Some(other)) = (&mut self.violation.shortfall, &repeat.violation.shortfall) {
             own.clients.extend_from_slice(&other.clients);
         }

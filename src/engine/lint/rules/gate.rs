@@ -128,11 +128,8 @@ pub(crate) fn check_requirements_and_gaps(
     }
     let clients = file.task.applied.releases_for(&file.document).clients;
     let observed = |(finding, shortfall)| Violation {
-        finding: Finding { clients, ..finding },
-        evidence: EvidenceLevel::Observed,
-        client: 0,
         shortfall,
-        lowered: None,
+        ..Violation::new(Finding { clients, ..finding }, EvidenceLevel::Observed)
     };
     let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
@@ -217,13 +214,8 @@ pub(crate) fn window_gap_violation(
         ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
     };
     let fails_on_gaps = lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
-    fails_on_gaps.then_some(Violation {
-        finding,
-        evidence: EvidenceLevel::Observed,
-        client: client.part,
-        shortfall: None,
-        lowered: None,
-    })
+    fails_on_gaps
+        .then_some(Violation { client: client.part, ..Violation::new(finding, EvidenceLevel::Observed) })
 }
 
 fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {

@@ -12,7 +12,7 @@ use super::{
     sizer::Sizer,
 };
 use crate::{
-    analysis::fix::THEN,
+    analysis::finding::THEN,
     analysis::{
         finding::{Edit, FileId, Finding},
         rule::{
@@ -194,13 +194,7 @@ impl WindowViolation {
             clients: releases,
             ..engine_finding(rule, FileId(file), span, details)
         };
-        let violation = Violation {
-            finding,
-            evidence: client.listed.evidence,
-            client: id.part,
-            shortfall: None,
-            lowered: None,
-        };
+        let violation = Violation { client: id.part, ..Violation::new(finding, client.listed.evidence) };
         Self { clients: [vec![id], client.merged.clone()].concat(), violation, problems: BTreeSet::new() }
     }
 }

@@ -7,7 +7,9 @@ use crate::{
     base::rule_id,
     base::version::Version,
     input::assembly::{InputKind, InputKinds},
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Problem, SettingLocation},
+    input::client::{
+        ClientLayer, Correction, LayerSetting, LayerValue, LayeredClient, Problem, Receiver, SettingLocation,
+    },
     input::code::keys::is_delivery_key,
     input::document::{ClientKind, Host},
     input::spring::{ACK_MODE, is_transaction_prefix},
@@ -185,7 +187,9 @@ fn adjust_spring_client(
             && !usage.updated.contains(&role)
             && custom.iter().flat_map(|custom| custom.settings()).all(|one| one.key != "transactional.id");
         let problem = |setting: &LayerSetting| match setting.location() {
-            Some(at) if misses_prefix && is_transaction_prefix(&at.raw_key) => Some(not_passed_on(at, role)),
+            Some(at) if misses_prefix && is_transaction_prefix(&at.raw_key) => {
+                Some(not_passed_on(setting, at, role))
+            }
             _ if usage.uses_kafka_properties => None,
             _ => unused_setting_problem(setting, role, &custom, usage),
         };
@@ -236,12 +240,17 @@ fn unused_setting_problem(
     let is_set_in_code = in_code.clone().next().is_some();
     let is_lost = if is_set_in_code { in_code.all(differs) } else { !is_default };
     let is_for_role = at.raw_key.starts_with(&format!("spring.kafka.{}.", role.name()));
-    (is_for_role && is_lost && !usage.reads_property(&at.raw_key)).then(|| not_passed_on(at, role))
+    (is_for_role && is_lost && !usage.reads_property(&at.raw_key)).then(|| not_passed_on(setting, at, role))
 }
 
-fn not_passed_on(at: &SettingLocation, role: Role) -> Problem {
+fn not_passed_on(setting: &LayerSetting, at: &SettingLocation, role: Role) -> Problem {
+    // The finding belongs to Spring Boot's default, but the custom factory gets the setting.
+    let correction = Correction::sets(&setting.key, setting.value.text().as_deref());
+    let correction = correction.map(|own| Correction { receiver: Receiver::Other, ..own });
+
     Problem::new(rule_id::SETTING_NOT_PASSED_ON, &at.raw_key)
         .with_location(at.entry())
         .variant(if is_transaction_prefix(&at.raw_key) { "prefix" } else { "default" })
         .with_arg("client", role.name())
+        .with_corrections(correction)
 }

@@ -2,7 +2,7 @@
 
 use crate::{
     base::rule_id,
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient, Problem},
+    input::client::{ClientLayer, Correction, LayerSetting, LayerValue, LayeredClient, Problem},
     input::code::{
         jvm::{FLINK, SPARK},
         site::{CodeClient, OpenReason, RuntimeType, Write},
@@ -68,7 +68,9 @@ fn check_flink_source(client: &mut LayeredClient, code: &CodeClient) {
                 )]));
             }
             (_, Some("true")) if lacks_group => {
-                client.problems.push(write.problem(rule_id::FLINK_SOURCE_REJECTS_SETTING).variant("group"));
+                // Without the line, the source's default of false applies.
+                let problem = write.problem(rule_id::FLINK_SOURCE_REJECTS_SETTING).variant("group");
+                client.problems.push(problem.with_corrections(Correction::sets(&write.key, Some("false"))));
             }
             (_, Some(class))
                 if class.starts_with("org.apache.kafka.common.serialization.") && class != BYTES =>

@@ -22,7 +22,10 @@ use crate::{
     input::document::Gap,
     input::flink::{
         cluster_options,
-        connector::{RestartDefaults, add_defaults, requires_transactional_id_prefix, shaded_release},
+        connector::{
+            COMMIT_ON_CHECKPOINTS, RestartDefaults, add_defaults, requires_transactional_id_prefix,
+            shaded_release,
+        },
         legacy::{add_legacy_caveats, has_legacy_tables},
         options::{JobOption, JobOptions, OptionValue},
         script::SqlScript,
@@ -43,6 +46,8 @@ pub(super) fn apply_connector_settings(
 ) {
     add_defaults(client);
     client.implied_release = code.target.implied_release;
+    client.has_framework_commits =
+        code.target.role == Role::Consumer && commits_on_checkpoints(code, scanned, module);
     client.problems.extend(find_repeated_prefix(code, scanned, module));
     let Some(guarantee) = guarantee_call(code).filter(|call| selects_exactly_once(call)) else {
         if let Some(guarantee) = find_run_time_choice(code, scanned) {
@@ -79,6 +84,17 @@ pub(super) fn apply_connector_settings(
     if is_legacy && module.files.project().inputs(&scanned.file.path).contains(InputKind::FrameworkVersions) {
         add_legacy_caveats(client);
     }
+}
+
+/// Whether the job of a source is seen to take checkpoints, and the source commits its offsets on them.
+fn commits_on_checkpoints(code: &CodeClient, scanned: &ScannedFile<'_>, module: &Module<'_>) -> bool {
+    let switch = code.writes().filter(|write| &*write.key == COMMIT_ON_CHECKPOINTS).last();
+    if switch.is_some_and(|write| write.value.known_text() != Some("true")) {
+        return false;
+    }
+
+    job_options(scanned, module).limits(None).active_interval().is_some()
+        && !may_skip_checkpoints(scanned, module)
 }
 
 /// Returns a call that may select exactly-once at run time: by its argument, or in another branch.

@@ -4,7 +4,7 @@ use super::libraries::preserves_value_types;
 use crate::{
     base::rule_id,
     base::version::{VersionSet, releases},
-    input::client::{FileSpan, LayeredClient, Problem},
+    input::client::{Correction, FileSpan, LayeredClient, Problem},
     input::code::{
         jvm::KAFKA,
         site::{CodeClient, ConfigStep, KeyForm, RuntimeType, Write},
@@ -30,7 +30,7 @@ const STREAMS_TYPES: &[(&str, Type)] = &[
 
 pub(super) fn find(code: &CodeClient, client: &LayeredClient) -> Vec<Problem> {
     let writes = code.writes().filter_map(|write| match write.place.key_form {
-        KeyForm::Documentation => Some(write.problem(rule_id::DOC_CONSTANT_AS_KEY)),
+        KeyForm::Documentation => Some(write.lost_write_problem(rule_id::DOC_CONSTANT_AS_KEY)),
         _ => wrong_type_problem(code.target, write, client),
     });
     let late = code.late_writes.iter().filter_map(|write| late_write_problem(code, write));
@@ -45,13 +45,22 @@ impl Write {
         Problem::new(rule, &*self.key)
             .with_location(FileSpan { source: key.source.clone(), span: key.span.cover(value) })
     }
+
+    /// Creates a problem about a write that does not reach the client, and will once the user follows the help.
+    fn lost_write_problem(&self, rule: &'static str) -> Problem {
+        self.problem(rule).with_corrections(self.correction())
+    }
+
+    fn correction(&self) -> Option<Correction> {
+        Correction::sets(&self.key, self.value.known_text())
+    }
 }
 
 fn late_write_problem(code: &CodeClient, write: &Write) -> Option<Problem> {
     let key = KeyId::named(&write.key)
         .filter(|key| code.target.role.client().is_none_or(|client| key.is_known_to(client)));
     let is_streams_key = code.target.role == Role::Streams && write.key.contains('.');
-    (key.is_some() || is_streams_key).then(|| write.problem(rule_id::WRITE_AFTER_CONSTRUCTION))
+    (key.is_some() || is_streams_key).then(|| write.lost_write_problem(rule_id::WRITE_AFTER_CONSTRUCTION))
 }
 
 fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
@@ -62,25 +71,26 @@ fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
         KeyId::named(&write.key).is_some_and(|key| key.is_known_to(client))
             && code.writes().all(|explicit| explicit.key != write.key)
     };
-    let mut keys: Vec<String> = steps
-        .iter()
-        .filter_map(ConfigStep::as_write)
-        .filter(is_lost)
-        .map(|write| write.key.to_string())
-        .collect();
+    let lost: Vec<&Write> = steps.iter().filter_map(ConfigStep::as_write).filter(is_lost).collect();
+    let mut keys: Vec<String> = lost.iter().map(|write| write.key.to_string()).collect();
     keys.dedup();
+    let is_fully_read = steps.iter().all(|step| step.as_write().is_some());
     let variant = match keys.len() {
-        0 if steps.iter().all(|step| step.as_write().is_some()) => return None,
+        0 if is_fully_read => return None,
         0 => "unknown",
         1 => "one",
         _ => "several",
     };
+
+    let unread = (!is_fully_read).then_some(Correction::IGNORED_SETTINGS);
+    let corrections = lost.iter().filter_map(|write| write.correction()).chain(unread);
     let names = crate::base::text::join_and(&keys);
     let problem = Problem { rule: rule_id::PROPERTIES_DEFAULTS_IGNORED, keys, ..Problem::default() };
     let at = FileSpan { source: call.source.clone(), span: call.callee_span() };
     Some(
         problem
             .with_location(at)
+            .with_corrections(corrections)
             .variant(variant)
             .with_arg("keys", names)
             .with_releases(VersionSet::ALL.difference(READS_DEFAULTS)),

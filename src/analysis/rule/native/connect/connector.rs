@@ -69,8 +69,11 @@ pub(in crate::analysis::rule) fn check_client_prefixes(cx: &mut FileContext<'_>)
         .map_or(supplied.map_or("", |supplied| &supplied.value), Entry::trimmed);
     for entry in cx.file.document.entries() {
         if let Some((client, key)) = intended_override(entry.key, class) {
-            cx.report_at(FileRule::ConnectorKeyWithoutOverride, entry)
-                .arg(Argument::Meant, format!("{}override.{}", client.prefix(), key.name()));
+            cx.report_at(FileRule::ConnectorKeyWithoutOverride, entry).renames_to(&format!(
+                "{}override.{}",
+                client.prefix(),
+                key.name()
+            ));
         }
     }
     check_iceberg_overrides(cx);

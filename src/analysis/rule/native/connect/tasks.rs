@@ -48,7 +48,7 @@ pub(in crate::analysis::rule) fn check_task_clients(
         if !cx.file.has(&intended) {
             cx.report_at(FileRule::BareKeyMissesTasks, entry)
                 .arg(Argument::Client, client.name())
-                .arg(Argument::Meant, intended);
+                .renames_to(&intended);
         }
     }
 }

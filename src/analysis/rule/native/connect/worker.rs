@@ -6,6 +6,7 @@ use crate::{
         file_context::FileContext,
     },
     base::version::releases,
+    input::client::Correction,
     kafka::{KeyId, prefix::PrefixKind},
     model::framework::Framework,
 };
@@ -15,7 +16,9 @@ pub(super) const OVERRIDE_POLICY: &str = "connector.client.config.override.polic
 /// Reports override prefixes, which only connectors can use, and an unknown override policy.
 pub(in crate::analysis::rule) fn check_override_settings(cx: &mut FileContext<'_>) {
     for entry in cx.file.entries_where(|entry| PrefixKind::Override.split(entry.key).is_some()) {
-        cx.report_at(FileRule::OverridePrefixInWorker, entry);
+        let intended = entry.key.replacen("override.", "", 1);
+        cx.report_at(FileRule::OverridePrefixInWorker, entry)
+            .corrects(Correction::sets(&intended, Some(entry.value)));
     }
     let Some(entry) = cx.file.get(OVERRIDE_POLICY) else { return };
     // The worker looks up a plugin by this exact name.

@@ -2,10 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::analysis::rule::{
-    definition::{Argument, FileRule},
-    file_context::FileContext,
-    input::RuleInput,
+use crate::{
+    analysis::rule::{
+        definition::{Argument, FileRule},
+        file_context::FileContext,
+        input::RuleInput,
+    },
+    input::client::Correction,
 };
 
 /// Reports an id that cannot be part of a topic name.
@@ -15,7 +18,8 @@ pub(in crate::analysis::rule) fn check_id_characters(cx: &mut FileContext<'_>) {
         let is_template =
             entry.known_value().is_none() || entry.value.contains(['{', '<', '%', '$', '#', '(']);
         if !is_template && !entry.trimmed().bytes().all(is_legal) {
-            cx.report_at(FileRule::ApplicationIdNoTopicName, entry);
+            cx.report_at(FileRule::ApplicationIdNoTopicName, entry)
+                .corrects(Correction::sets(entry.key, None));
         }
     }
 }
@@ -35,7 +39,9 @@ pub(in crate::analysis::rule) fn check_shared_id(cx: &mut FileContext<'_>, other
     if ["default.key.serde", "default.value.serde"].into_iter().any(differs)
         || have_unrelated_names(file.document.source().name(), path)
     {
-        cx.report_at(FileRule::ApplicationIdShared, entry).arg(Argument::Path, path);
+        cx.report_at(FileRule::ApplicationIdShared, entry)
+            .corrects(Correction::sets(entry.key, None))
+            .arg(Argument::Path, path);
     }
 }
 

@@ -16,7 +16,7 @@ use crate::{
     base::rule_id,
     base::sort::sorted_unique,
     base::source::Source,
-    input::client::{FileSpan, LayeredClient, Problem},
+    input::client::{Correction, FileSpan, LayeredClient, Problem},
     input::code::{
         clients::libraries::client_kind_of,
         jvm::SPRING,
@@ -198,9 +198,9 @@ impl Wiring {
             && let Some((_, cause)) = self.ignored.iter().find(|(bean, _)| encloses(bean, &code.site))
         {
             let at = FileSpan { source: code.site.source.clone(), span: code.site.callee_span() };
-            client.problems.push(
-                Problem::for_setting(rule_id::CONSUMER_FACTORY_IGNORED).variant(cause).with_location(at),
-            );
+            let problem =
+                Problem::for_setting(rule_id::CONSUMER_FACTORY_IGNORED).variant(cause).with_location(at);
+            client.problems.push(problem.with_corrections([Correction::IGNORED_SETTINGS]));
         }
     }
 

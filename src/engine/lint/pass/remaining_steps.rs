@@ -1,0 +1,70 @@
+//! Finds the clients that a finding's advice concerns, and names the steps that it leaves to their user.
+
+use std::collections::HashMap;
+
+use super::violations::ClientViolation;
+use crate::{
+    analysis::rule::{ClientPart, ConcernedClients},
+    base::sort::sorted_unique,
+    engine::lint::load::loaded::LoadedFile,
+    input::document::Host,
+};
+
+impl ClientViolation {
+    /// Completes the help and the fix. This follows merging, so that a step is named if any of the clients needs it.
+    pub(super) fn add_remaining_steps(
+        &mut self,
+        files: &[LoadedFile],
+        dependents: &HashMap<usize, Vec<usize>>,
+    ) {
+        if self.violation.corrections.is_empty() {
+            return;
+        }
+
+        let clients = self.concerned_clients(files, dependents);
+        self.violation.withhold_fix_without_commits(&clients);
+        self.steps = self.violation.name_remaining_steps(&clients);
+    }
+
+    fn concerned_clients<'a>(
+        &self,
+        files: &'a [LoadedFile],
+        dependents: &HashMap<usize, Vec<usize>>,
+    ) -> ConcernedClients<'a> {
+        let ids = self.also_in.iter().chain([&self.client]);
+        let own = ids.map(|id| files[id.file].client_part(*id)).collect();
+
+        let finding = &self.violation.finding;
+        let corrected_files = match &finding.fix {
+            Some(fix) => sorted_unique(fix.edits.iter().map(|edit| edit.file.0)),
+            None => vec![finding.file.0],
+        };
+        let readers = corrected_files.into_iter().flat_map(|index| readers_of_file(index, files, dependents));
+        // Each channel and each Flink source has its own way to commit, and its own line to correct.
+        let others =
+            readers.filter(|client| !matches!(Host::of(client.part), Some(Host::Quarkus | Host::Flink)));
+
+        ConcernedClients { own, others: others.collect() }
+    }
+}
+
+/// Returns the clients outside tests that take settings from a file.
+pub(super) fn readers_of_file<'a>(
+    index: usize,
+    files: &'a [LoadedFile],
+    dependents: &HashMap<usize, Vec<usize>>,
+) -> Vec<ClientPart<'a>> {
+    let name = files[index].document.source().name();
+    let is_reader = |ClientPart { part, .. }: &ClientPart<'_>| {
+        let reads_file =
+            part.source().name() == name || part.entries().any(|entry| entry.source().name() == name);
+        reads_file && part.client().is_some_and(|client| !client.is_test)
+    };
+
+    let listings = dependents.get(&index).into_iter().flatten().copied().chain([index]);
+    let documents = listings.map(|listing| &*files[listing].document);
+    documents
+        .flat_map(|file| file.parts().iter().map(move |part| ClientPart { part, file }))
+        .filter(is_reader)
+        .collect()
+}

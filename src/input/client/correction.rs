@@ -1,0 +1,112 @@
+//! What following a finding's advice does to the few settings whose change leaves work for the user.
+
+use serde::Deserialize;
+
+use crate::input::document::UNKNOWN;
+
+/// A change after which an application loses or repeats records, or stops, unless its user takes a further step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Effect {
+    AutoCommitOff,
+    /// Spring's container or the binder leaves it to the listeners to acknowledge.
+    ManualAckMode,
+    TransactionalId,
+    /// A Streams application starts to use transactions.
+    ExactlyOnce,
+    NewGroupId,
+    NewApplicationId,
+    /// Settings that are not known in full start to reach a client, so any of the other effects may follow.
+    IgnoredSettings,
+}
+
+/// A setting as it will be once the advice of a finding has been followed.
+///
+/// A rule or a reader records the key and the value that the author intended, whether or not it can offer a fix. It
+/// need not know which keys matter, or whether the client already has that value: the constructors drop all other
+/// settings, and `analysis::rule::steps` compares the rest with the client.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Correction {
+    /// The effect, if the client does not have this value yet.
+    pub(crate) effect: Effect,
+    /// The key with any prefix, or the name of a framework's property.
+    pub(crate) key: String,
+    /// The new value, or `None` if the user chooses it or it is only known at run time. It is never printed.
+    pub(crate) value: Option<String>,
+    pub(crate) receiver: Receiver,
+    /// Whether the finding's fix makes this change too, rather than only its help asking for it.
+    pub(crate) is_in_fix: bool,
+}
+
+/// The client that gets a corrected setting.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Receiver {
+    /// The client of the finding. Nothing changes if its role does not read the setting.
+    Own,
+    /// The client of the finding if its role reads the setting, and otherwise one that is not in view.
+    ByRole,
+    /// Another client, which is known to lack the setting.
+    Other,
+}
+
+impl Correction {
+    pub(crate) const IGNORED_SETTINGS: Self = Self {
+        effect: Effect::IgnoredSettings,
+        key: String::new(),
+        value: None,
+        receiver: Receiver::Own,
+        is_in_fix: true,
+    };
+
+    /// Records that the client of the finding gets a setting. Returns `None` if that can leave no step.
+    pub(crate) fn sets(key: &str, value: Option<&str>) -> Option<Self> {
+        let value = value.map(str::trim).filter(|text| !text.contains("${") && !text.contains(UNKNOWN));
+        let effect = possible_effect(key, value)?;
+        let value = value.map(str::to_owned);
+        Some(Self { effect, key: key.into(), value, receiver: Receiver::Own, is_in_fix: true })
+    }
+
+    /// Records that a misplaced setting moves to where a client of its role reads it.
+    pub(crate) fn moves(key: &str, value: Option<&str>) -> Option<Self> {
+        Some(Self { receiver: Receiver::ByRole, ..Self::sets(key, value)? })
+    }
+
+    /// Records that the help asks for auto-commit to be off, although the fix changes something else.
+    pub(crate) fn suggests_manual_commits() -> Option<Self> {
+        Some(Self { is_in_fix: false, ..Self::sets("enable.auto.commit", Some("false"))? })
+    }
+}
+
+/// Returns the effect that a setting has on a client without it. Libraries and frameworks spell a key in different
+/// ways, so only its letters count.
+fn possible_effect(key: &str, value: Option<&str>) -> Option<Effect> {
+    let letters = |text: &str| text.replace(|char: char| !char.is_ascii_alphanumeric(), "").to_lowercase();
+    let name = letters(key);
+    let is_named = |endings: &[&str]| endings.iter().any(|ending| name.ends_with(ending));
+    let may_be = |words: &[&str]| value.is_none_or(|text| words.contains(&&*letters(text)));
+
+    if value == Some("") {
+        return None;
+    }
+    if is_named(&["enableautocommit"]) {
+        return may_be(&["false", "0"]).then_some(Effect::AutoCommitOff);
+    }
+    if is_named(&["ackmode"]) {
+        return may_be(&["manual", "manualimmediate"]).then_some(Effect::ManualAckMode);
+    }
+    // The binder's switch from before it had an ack mode.
+    if is_named(&["autocommitoffset"]) {
+        return may_be(&["false"]).then_some(Effect::ManualAckMode);
+    }
+    if is_named(&["transactionalid", "transactionidprefix"]) {
+        return Some(Effect::TransactionalId);
+    }
+    if is_named(&["processingguarantee"]) {
+        return may_be(&["exactlyonce", "exactlyoncebeta", "exactlyoncev2"]).then_some(Effect::ExactlyOnce);
+    }
+    // A binding calls its group `group`, and Connect names the group of a sink after its connector.
+    if is_named(&["groupid"]) || key.rsplit('.').next() == Some("group") || key == "name" {
+        return Some(Effect::NewGroupId);
+    }
+    is_named(&["applicationid"]).then_some(Effect::NewApplicationId)
+}
