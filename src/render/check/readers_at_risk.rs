@@ -1,6 +1,8 @@
 //! Words the part of the summary that names the consumers which may read aborted records.
 
 use crate::{
+    analysis::rule::RemainingStep,
+    base::{sort::sorted_unique, text::join_or},
     engine::lint::ReadersAtRisk,
     render::{escaped, join_and},
 };
@@ -13,6 +15,8 @@ pub(super) struct RiskStatement {
     risk: String,
     /// The steps with their condition, without the leading "if".
     steps: String,
+    /// What the readers must do once they have those settings.
+    remaining: Vec<RemainingStep>,
 }
 
 impl RiskStatement {
@@ -27,7 +31,16 @@ impl RiskStatement {
         let writers = list_names(found.writers.iter(), limit);
         let readers = list_names(found.readers.iter().map(|reader| &reader.service), limit);
         let topics = if has_one_writer { "its topics" } else { "those topics" };
-        let commits = found.readers.iter().take(limit).any(|reader| reader.commits_automatically);
+
+        let named = || found.readers.iter().take(limit);
+        let prefixes =
+            sorted_unique(named().filter_map(|reader| Some(format!("`{}`", reader.connect_prefix?))));
+        let prefix = if prefixes.is_empty() {
+            String::new()
+        } else {
+            format!(" (in Connect, under {})", join_or(&prefixes))
+        };
+        let commits = named().any(|reader| reader.commits_automatically);
         let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
         let preset = if found.can_be_paired { "" } else { " under preset 2027.4" };
         Self {
@@ -35,18 +48,21 @@ impl RiskStatement {
                 "{writers} {verb} in transactions, but consumers in {readers} read aborted records too"
             ),
             steps: format!(
-                "they read {topics}, set isolation.level=read_committed{auto_commit}, or pair them in a [[pipeline]]{preset}"
+                "they read {topics}, set isolation.level=read_committed{prefix}{auto_commit}, or pair them in a [[pipeline]]{preset}"
             ),
+            remaining: sorted_unique(named().flat_map(|reader| reader.steps.iter().copied())),
         }
     }
 
-    pub(super) fn sentences(&self) -> [String; 2] {
-        [format!("{}.", self.risk), format!("If {}.", self.steps)]
+    pub(super) fn sentences(&self) -> Vec<String> {
+        let advice = [format!("{}.", self.risk), format!("If {}.", self.steps)];
+        advice.into_iter().chain(self.remaining.iter().map(|step| step.sentence())).collect()
     }
 
     /// Returns the statement as one note, for a format without a summary.
     pub(super) fn as_note(&self) -> String {
-        format!("{}; if {}", self.risk, self.steps)
+        let advice = format!("{}; if {}", self.risk, self.steps);
+        self.remaining.iter().fold(advice, |text, step| format!("{text}; {}", step.clause()))
     }
 }
 

@@ -1,5 +1,6 @@
 //! The boundary between a service that writes in transactions and one that reads its records.
 
+mod advice;
 mod law;
 mod one_application;
 mod pipelines;

@@ -12,11 +12,13 @@ use super::{
 };
 use crate::{
     analysis::rows::{ListedClient, ListedGuarantee, Requirement, rows_to_show},
+    analysis::rule::{ConcernedClients, RemainingStep},
+    base::sort::group_by_key,
     engine::lint::{
         load::{inventory::Inventory, loaded::ClientId},
         request::lookup::Lookup,
     },
-    input::client::EvidenceLevel,
+    input::client::{Effect, EvidenceLevel},
     kafka::{
         DeliveryGuarantee::{ManualCommit, ReadCommitted, Transactional},
         Role, key,
@@ -38,6 +40,10 @@ pub(crate) struct ReadersAtRisk {
 pub(crate) struct ReaderAtRisk {
     pub(crate) service: String,
     pub(crate) commits_automatically: bool,
+    /// The steps that remain once auto-commit is off.
+    pub(crate) steps: Vec<RemainingStep>,
+    /// The prefix without which Connect ignores a consumer's key. `None` for any other reader.
+    pub(crate) connect_prefix: Option<&'static str>,
 }
 
 impl ReadersAtRisk {
@@ -73,18 +79,43 @@ impl ReadersAtRisk {
         let proved = any_by_service(writers.iter().map(|writer| writer.row), |row| {
             row.has_guarantee(Transactional) == Some(true)
         });
-        let commits = any_by_service(readers.iter().copied(), commits_automatically);
+        let by_service = group_by_key(readers.iter().map(|row| (&row.identity.service, *row)));
         let mut files =
             readers.iter().flat_map(|row| clients_of(row, inventory)).map(|id| &inventory.files[id.file]);
         Some(Self {
             are_writers_proved: proved.values().all(|is_proved| *is_proved),
             writers: proved.into_keys().collect(),
-            readers: commits
-                .into_iter()
-                .map(|(service, commits_automatically)| ReaderAtRisk { service, commits_automatically })
+            readers: by_service
+                .iter()
+                .map(|(service, rows)| ReaderAtRisk::of(service, rows, inventory))
                 .collect(),
             can_be_paired: files.all(|file| file.task.applied.compares_all_pipeline_clients()),
         })
+    }
+}
+
+impl ReaderAtRisk {
+    fn of(service: &str, rows: &[&ListedClient], inventory: &Inventory) -> Self {
+        let files = &inventory.files;
+        let automatic: Vec<_> = rows.iter().filter(|row| commits_automatically(row)).collect();
+        let steps = automatic.iter().flat_map(|row| clients_of(row, inventory)).flat_map(|id| {
+            ConcernedClients::only(files[id.file].client_part(id)).steps_after(Effect::AutoCommitOff)
+        });
+
+        let mut clients = rows.iter().flat_map(|row| clients_of(row, inventory));
+        let connect_prefix =
+            clients.find_map(|id| match files[id.file].client(id).classification.kind.role()? {
+                Role::Connector => Some("consumer.override."),
+                Role::ConnectWorker => Some("consumer."),
+                _ => None,
+            });
+
+        Self {
+            service: service.into(),
+            commits_automatically: !automatic.is_empty(),
+            steps: steps.collect(),
+            connect_prefix,
+        }
     }
 }
 
