@@ -38,11 +38,13 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let everyone = Audience::default();
+    let steps = audience.unwrap_or(&everyone).remaining_steps(&symptom.effects);
+    let remedy = [vec![symptom.fix.clone()], steps].concat();
     for (heading, texts) in [
         ("what happened", std::slice::from_ref(&symptom.what)),
         ("causes in the configuration", &symptom.causes),
         ("configuration is not the only possible cause", symptom.other_causes.as_slice()),
-        ("what to change", std::slice::from_ref(&symptom.fix)),
+        ("what to change", &remedy),
     ] {
         let selected = texts.iter().map(|text| audience.unwrap_or(&everyone).select(text));
         write_section(heading, selected.filter(|text| !text.is_empty()), style, out)?;

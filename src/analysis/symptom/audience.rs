@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 
 use super::catalog::Symptom;
 use crate::{
-    analysis::rule::Rule,
-    input::document::Host,
+    analysis::rule::{RemainingStep, Rule, is_committed_by_framework},
+    base::sort::sorted_unique,
+    input::{client::Effect, document::Host},
     kafka::{Role, Value, key},
     model::resolve::ResolvedClient,
 };
@@ -42,6 +43,7 @@ impl Audience {
         let effective = &client.effective;
         let conditions = [
             ("consumer", effective.role == Role::Consumer),
+            ("framework-commits", client.inner.is_some() || is_committed_by_framework(document)),
             (
                 "weak-acks",
                 effective.role == Role::Producer
@@ -72,6 +74,15 @@ impl Audience {
         }
     }
 
+    /// Returns a sentence for each step that a remedy with these effects leaves to one of the clients.
+    pub(crate) fn remaining_steps(&self, effects: &[Effect]) -> Vec<String> {
+        let steps_after = |effect: &Effect| match self.0.len() {
+            0 => vec![RemainingStep::usual_after(*effect)],
+            _ => self.0.iter().filter_map(|traits| step_for_client(*effect, traits)).collect(),
+        };
+        sorted_unique(effects.iter().flat_map(steps_after)).into_iter().map(RemainingStep::sentence).collect()
+    }
+
     fn matches_tag(&self, tag: &str) -> bool {
         let (word, names) = tag.split_once(' ').unwrap_or_default();
         let is_named =
@@ -99,6 +110,24 @@ impl Audience {
         symptom.rules.is_empty()
             || symptom.linked_rules().any(|rule| !is_of_framework(rule) || self.includes_rule(rule))
     }
+}
+
+/// Returns the step that an effect leaves to a client, or `None` if the effect does not concern it.
+fn step_for_client(effect: Effect, traits: &ClientTraits) -> Option<RemainingStep> {
+    let has = |name| traits.contains(name);
+    let is_concerned = match effect {
+        Effect::AutoCommitOff => has("consumer") && !has("framework-commits"),
+        Effect::ManualAckMode => has("spring"),
+        Effect::TransactionalId => !["consumer", "connect", "flink", "streams"].into_iter().any(has),
+        Effect::ExactlyOnce | Effect::NewApplicationId => has("streams"),
+        Effect::NewGroupId => has("consumer") && !has("streams"),
+        Effect::IgnoredSettings => true,
+    };
+    is_concerned.then(|| match effect {
+        Effect::AutoCommitOff if has("flink") => RemainingStep::CommitOnCheckpoints,
+        Effect::AutoCommitOff if has("quarkus") => RemainingStep::CommitInChannel,
+        _ => RemainingStep::usual_after(effect),
+    })
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use super::{codes::ErrorCode, exposure::Risk};
 use crate::{
     analysis::finding::Outcome,
     analysis::rule::definition::{Rule, rule},
+    input::client::Effect,
 };
 
 const FILES: [&str; 11] = [
@@ -69,6 +70,8 @@ pub(crate) struct Symptom {
     /// Causes outside the configuration.
     pub other_causes: Option<String>,
     pub fix: String,
+    /// The effects of following `fix` that leave a step for the user. The answer adds those steps.
+    pub effects: Vec<Effect>,
     /// The ids of the rules that detect causes of this symptom. The affected releases are taken from these
     /// rules.
     pub rules: Vec<String>,

@@ -10,7 +10,7 @@ use crate::{
     base::{sort::sorted_unique, wording::for_people},
     cli::{CliError, Terminal, reading::build_scope},
     engine::lint::{Overrides, inspect_clients},
-    input::layout::is_source_code,
+    input::{client::Effect, layout::is_source_code},
     kafka::DeliveryGuarantee,
     model::resolve::ResolvedClient,
     render::symptom::write_section,
@@ -54,7 +54,9 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
         write_section(heading, lines, style, out)?;
     }
     let duties = DUTIES.iter().map(|duty| audience.select(duty)).filter(|duty| !duty.is_empty());
-    Ok(write_section("what the code must still do", duties, style, out)?)
+    write_section("what the code must still do", duties, style, out)?;
+    let steps = audience.remaining_steps(&[Effect::TransactionalId, Effect::ExactlyOnce]);
+    Ok(write_section("before you deploy", steps, style, out)?)
 }
 
 /// Cites `processing.guarantee` if Streams derives the setting from it.

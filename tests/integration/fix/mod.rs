@@ -3,4 +3,5 @@
 mod command;
 mod edits;
 mod messages;
+mod remaining_steps;
 mod safety;
