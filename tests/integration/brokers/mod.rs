@@ -7,6 +7,7 @@ mod pauses;
 mod prerequisites;
 mod refusals;
 mod settings;
+mod steps;
 mod transactions;
 
 use std::collections::BTreeSet;

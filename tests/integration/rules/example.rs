@@ -114,14 +114,28 @@ impl Example {
         args
     }
 
-    /// Checks the example in a new directory, and returns its findings.
-    pub(super) fn check(&self) -> Vec<serde_json::Value> {
+    /// Returns a new directory with the example's files, and its commit if it has one.
+    pub(super) fn project(&self) -> Project {
         let project = Project::new();
         if let Some(files) = self.0.get("committed") {
             write_all(files, &project);
             project.commit();
         }
         self.write(&project);
+        project
+    }
+
+    /// Returns a new directory with only the files of the example's commit, if it has one.
+    pub(super) fn committed(&self) -> Option<Project> {
+        let files = self.0.get("committed")?;
+        let project = Project::new();
+        write_all(files, &project);
+        Some(project)
+    }
+
+    /// Checks the example in a new directory, and returns its findings.
+    pub(super) fn check(&self) -> Vec<serde_json::Value> {
+        let project = self.project();
         let own = self.args();
         let args =
             ["check", "--preview", "--format", "json"].into_iter().chain(own.iter().map(String::as_str));

@@ -9,6 +9,7 @@ mod example;
 mod hook_advice;
 mod projects;
 mod reference;
+mod remaining_steps;
 mod slips;
 mod templates;
 mod trials;
