@@ -2,34 +2,23 @@
 //! checked with its own configuration and build files.
 
 use std::{
-    cell::{LazyCell, RefCell},
+    cell::RefCell,
     collections::{BTreeMap, BTreeSet},
 };
 
 use super::{
-    added_values::{compared_lines, report_added_values},
     base_pass::{BasePass, History},
     base_renders::UncomparedRenders,
     baseline::Baselines,
-    blame::report_changes,
-    changed_files::{changed_files, gained_settings},
     changed_lines::ChangedLines,
+    changes::{Base, Changes},
     client_pairs::{Pairing, pair_revisions},
-    deleted_logins::deleted_logins,
-    guarantee_changes::{ChangedClient, compare, newly_listed_clients},
-    line_users::LineUsers,
-    loss_report::LossReport,
+    guarantee_changes::{ChangedClient, compare},
     newly_failing::Uncovered,
-    observed_peers::defer_to_observed_peers,
-    offset_reset::OffsetReset,
-    old_files::OldFiles,
     old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
-    replica_changes::lowered_replicas,
     restored_names::remove_steps_for_restored_names,
     review::Comparison,
-    weaker_lines::{WeakerLine, weaker_lines},
-    window_changes::UncheckedWindow,
 };
 use crate::{
     analysis::report::Baseline,
@@ -58,93 +47,39 @@ pub(crate) fn apply(
         accept_unchanged(&commit, pass, notices);
         return Ok(Comparison::default());
     };
+
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
     remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
     remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report.findings);
+
     let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
     old_findings.suppress(&old, find_old(&old, pass, &BTreeMap::new(), &pairing), &mut pass.run, notices);
     let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
     let uncompared = UncomparedRenders::find(&history, &old, pass);
-    let binding = pairing.binding_pairs();
-    let mut changed = compare(&binding, &[], &[]);
-    let mut bases = vec![Base { pass: &old, pairing: &pairing }];
+
     // A merge commit does not introduce the changes that its other parent made since the merge base.
-    let mut merged =
-        if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
-    let theirs;
-    if let Some(OtherParent { parent, fork }) = &mut merged {
-        let mut inherited = Vec::new();
-        if let Some(fork) = &*fork {
-            let since_fork = pair_revisions(&fork.pass.clients, &parent.pass.clients, &fork.renames);
-            let is_inherited = find_old(fork, &parent.pass, &parent.renames, &since_fork);
-            Baseline::suppress(&mut parent.pass.run.report, &is_inherited);
-            inherited = since_fork.pairs;
-        }
-        theirs = pair_revisions(&parent.pass.clients, &pass.clients, &parent.renames);
-        old_findings.suppress(
-            parent,
-            find_old(parent, pass, &BTreeMap::new(), &theirs),
-            &mut pass.run,
-            notices,
-        );
-        changed = compare(&binding, &theirs.pairs, &inherited);
-        let has = |base: &BasePass, client: &ChangedClient| {
-            base.pass.clients.iter().any(|row| row.id() == client.before.id())
-        };
-        // An application that the other parent removed is not this commit's loss.
-        removed.retain(|client| has(parent, client) || fork.as_ref().is_none_or(|fork| !has(fork, client)));
-        bases.push(Base { pass: parent, pairing: &theirs });
+    let merged = if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
+    let theirs = merged.as_ref().map(|other| other.pair_with(&pass.clients));
+    let mut bases = vec![Base { pass: &old, pairing: &pairing }];
+    if let Some((other, theirs)) = merged.as_ref().zip(theirs.as_ref()) {
+        let is_old = find_old(&other.parent, pass, &BTreeMap::new(), theirs);
+        old_findings.suppress(&other.parent, is_old, &mut pass.run, notices);
+        removed.retain(|client| !other.has_removed(client));
+        bases.push(Base { pass: &other.parent, pairing: theirs });
     }
     name_new_environments(pairs, &pass.subjects, &mut pass.run.report.findings);
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
-    changed.retain(|ChangedClient { now, .. }| {
-        now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
-    });
-    let compared = compared_lines(pairs);
-    let weak_values = std::mem::take(&mut pass.weak_values);
-    let files: Vec<_> = bases
-        .iter()
-        .map(|base| OldFiles::new(base.pass, base.pairing.splits.clone(), history.git.top().into()))
-        .collect();
-    let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
-    let mut newly_listed = newly_listed_clients(pairs, [&old.pass.clients, &pass.clients], &lines);
-    defer_to_observed_peers(&mut changed, pairs);
-    defer_to_observed_peers(&mut newly_listed, pairs);
-    let weaker = weaker_since_all(&bases, &files, request, pass);
-    let windows: Vec<_> = binding
-        .iter()
-        .filter_map(|pair| UncheckedWindow::between(*pair, [&old.pass.fits, &pass.fits]))
-        .collect();
-    let resets: BTreeSet<_> = binding.iter().filter_map(|pair| OffsetReset::between(*pair, &lines)).collect();
-    uncompared.report(request, pass, notices);
-    let mut report = LossReport::new(pass);
-    let gained = LazyCell::new(|| gained_settings(&changed_files(&old, lines.base(), request)));
-    report_changes(
-        changed.iter().chain(&removed).chain(&newly_listed),
-        &lines,
-        &|setting| gained.get(setting).cloned(),
-        &mut report,
-    );
-    drop(gained);
-    report_added_values(&weak_values, &old, &compared, &files, &mut report);
-    for window in windows {
-        window.report(&mut report);
-    }
-    for reset in resets {
-        reset.report(&mut report);
-    }
-    // These come last, because a weaker line gets a notice only if nothing else has reported it.
-    report.add_weaker_lines(weaker);
-    let notices = report.finish(lines.base());
-    let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
-    Ok(Comparison { changed, notices, uncovered: old_findings.uncovered, bases })
-}
 
-/// A commit that the change is compared with, and how its clients correspond to the current ones.
-struct Base<'base, 'rows> {
-    pass: &'base BasePass,
-    pairing: &'rows Pairing<'rows>,
+    let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
+    let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
+    let inherited = merged.as_ref().map(OtherParent::pairs_since_fork).unwrap_or_default();
+    let changes = Changes::find(&bases, &inherited, &uncompared, &lines, request, pass);
+
+    uncompared.report(request, pass, notices);
+    let comparison = changes.report(&removed, &old, &lines, request, pass);
+    let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
+    Ok(Comparison { uncovered: old_findings.uncovered, bases, ..comparison })
 }
 
 /// The commit that is being merged into `HEAD`.
@@ -155,13 +90,36 @@ struct OtherParent {
 }
 
 impl OtherParent {
-    /// Checks the other parent and the merge base. Returns `None` if no merge is in progress.
+    /// Checks the other parent and the merge base, and suppresses the findings that the parent inherited from it.
+    /// Returns `None` if no merge is in progress.
     fn check(history: &History<'_>, run: &Run, notices: &mut dyn Notices) -> Result<Option<Self>, Error> {
         let Some(commit) = history.git.merge_head() else { return Ok(None) };
-        let parent = history.check(&commit, run, notices)?;
+        let mut parent = history.check(&commit, run, notices)?;
         let fork =
             history.git.base(&commit).ok().map(|fork| history.check(&fork, run, notices)).transpose()?;
+
+        if let Some(fork) = &fork {
+            let since_fork = pair_revisions(&fork.pass.clients, &parent.pass.clients, &fork.renames);
+            let is_inherited = find_old(fork, &parent.pass, &parent.renames, &since_fork);
+            Baseline::suppress(&mut parent.pass.run.report, &is_inherited);
+        }
         Ok(Some(Self { parent, fork }))
+    }
+
+    fn pair_with<'a>(&'a self, current: &'a [ListedClient]) -> Pairing<'a> {
+        pair_revisions(&self.parent.pass.clients, current, &self.parent.renames)
+    }
+
+    /// Pairs the rows of the merge base with those of this parent.
+    fn pairs_since_fork(&self) -> Vec<[&ListedClient; 2]> {
+        let Some(fork) = &self.fork else { return Vec::new() };
+        pair_revisions(&fork.pass.clients, &self.parent.pass.clients, &fork.renames).pairs
+    }
+
+    /// Whether this parent removed an application. That loss is not the merge commit's.
+    fn has_removed(&self, client: &ChangedClient) -> bool {
+        let is_in = |base: &BasePass| base.pass.clients.iter().any(|row| row.id() == client.before.id());
+        !is_in(&self.parent) && self.fork.as_ref().is_some_and(is_in)
     }
 }
 
@@ -180,25 +138,6 @@ impl OldFindings<'_> {
         let known = is_old.iter().filter(|is_old| **is_old).count();
         note_comparison(&base.commit, base.uses_current_config, known, notices);
     }
-}
-
-/// Returns the lines that are weaker than in each of `bases`. `old_files` has the files of each base.
-fn weaker_since_all(
-    bases: &[Base<'_, '_>],
-    old_files: &[OldFiles<'_>],
-    request: &FileRequest,
-    now: &Pass,
-) -> BTreeSet<WeakerLine> {
-    let each = bases.iter().zip(old_files).map(|(Base { pass: base, pairing }, old)| {
-        let files = changed_files(base, old, request);
-        let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
-        let mut lines = weaker_lines(&files, users);
-        lines.extend(lowered_replicas(&files));
-        lines.extend(deleted_logins(&files, &base.pass, now, &pairing.pairs));
-        lines
-    });
-    each.reduce(|all, lines| all.into_iter().filter(|line| lines.contains(line)).collect())
-        .unwrap_or_default()
 }
 
 /// Warns about each application whose files were removed from a config repository.

@@ -42,6 +42,7 @@
 //!
 //! # The other modules
 //!
+//! - `changes` runs steps 4 to 7, together with the checks that need no pair of rows.
 //! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
 //! - `observed_peers` lets a service's observed clients speak for its inferred ones.
 //! - `base_renders` sets aside the charts that do not render at the base.
@@ -57,6 +58,7 @@ pub(super) mod baseline;
 mod blame;
 mod changed_files;
 mod changed_lines;
+mod changes;
 mod client_pairs;
 mod deleted_logins;
 pub(super) mod diff_base;

@@ -1,0 +1,141 @@
+//! Collects every kind of change since the base revisions, and reports them in order of precedence.
+
+use std::{
+    cell::LazyCell,
+    collections::{BTreeSet, HashSet},
+};
+
+use super::{
+    added_values::{compared_lines, report_added_values},
+    base_pass::{BasePass, History},
+    base_renders::UncomparedRenders,
+    blame::report_changes,
+    changed_files::{changed_files, gained_settings},
+    changed_lines::ChangedLines,
+    client_pairs::Pairing,
+    deleted_logins::deleted_logins,
+    guarantee_changes::{ChangedClient, compare, newly_listed_clients},
+    line_users::LineUsers,
+    loss_report::LossReport,
+    observed_peers::defer_to_observed_peers,
+    offset_reset::OffsetReset,
+    old_files::OldFiles,
+    replica_changes::lowered_replicas,
+    review::Comparison,
+    weaker_lines::{WeakerLine, weaker_lines},
+    window_changes::UncheckedWindow,
+};
+use crate::{
+    analysis::rows::ListedClient,
+    engine::lint::{pass::run::Pass, request::file_request::FileRequest},
+};
+
+/// A commit that the change is compared with, and how its clients correspond to the current ones.
+pub(super) struct Base<'base, 'rows> {
+    pub(super) pass: &'base BasePass,
+    pub(super) pairing: &'rows Pairing<'rows>,
+}
+
+impl<'base> Base<'base, '_> {
+    pub(super) fn files(&self, history: &History<'_>) -> OldFiles<'base> {
+        OldFiles::new(self.pass, self.pairing.splits.clone(), history.git.top().into())
+    }
+}
+
+/// What differs between the bases and the current revision, before any verdict.
+pub(super) struct Changes {
+    clients: Vec<ChangedClient>,
+    newly_listed: Vec<ChangedClient>,
+    /// The path and line of each weak value that a pair of rows accounts for.
+    compared_lines: HashSet<(String, usize)>,
+    windows: Vec<UncheckedWindow>,
+    resets: BTreeSet<OffsetReset>,
+    weaker_lines: BTreeSet<WeakerLine>,
+}
+
+impl Changes {
+    /// `bases` has the base revision and, in a merge, the other parent. `inherited` pairs the rows of their merge base
+    /// with those of the other parent.
+    pub(super) fn find(
+        bases: &[Base<'_, '_>],
+        inherited: &[[&ListedClient; 2]],
+        uncompared: &UncomparedRenders,
+        lines: &ChangedLines<'_>,
+        request: &FileRequest,
+        pass: &Pass,
+    ) -> Self {
+        let Base { pass: old, pairing } = bases[0];
+        let binding = pairing.binding_pairs();
+        let theirs = bases.get(1).map_or(&[][..], |other| &other.pairing.pairs);
+
+        let mut clients = compare(&binding, theirs, inherited);
+        clients.retain(|ChangedClient { now, .. }| {
+            now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
+        });
+        defer_to_observed_peers(&mut clients, &pairing.pairs);
+
+        let mut newly_listed =
+            newly_listed_clients(&pairing.pairs, [&old.pass.clients, &pass.clients], lines);
+        defer_to_observed_peers(&mut newly_listed, &pairing.pairs);
+
+        let fits = [&old.pass.fits, &pass.fits];
+        Self {
+            clients,
+            newly_listed,
+            compared_lines: compared_lines(&pairing.pairs),
+            windows: binding.iter().filter_map(|pair| UncheckedWindow::between(*pair, fits)).collect(),
+            resets: binding.iter().filter_map(|pair| OffsetReset::between(*pair, lines)).collect(),
+            weaker_lines: weaker_since_all(bases, lines.bases, request, pass),
+        }
+    }
+
+    /// Adds the losses to the report of `pass`. `removed` has the clients of the applications that left a config
+    /// repository.
+    pub(super) fn report(
+        self,
+        removed: &[ChangedClient],
+        old: &BasePass,
+        lines: &ChangedLines<'_>,
+        request: &FileRequest,
+        pass: &mut Pass,
+    ) -> Comparison {
+        let weak_values = std::mem::take(&mut pass.weak_values);
+        let mut report = LossReport::new(pass);
+
+        let gained = LazyCell::new(|| gained_settings(&changed_files(old, lines.base(), request)));
+        let clients = self.clients.iter().chain(removed).chain(&self.newly_listed);
+        report_changes(clients, lines, &|setting| gained.get(setting).cloned(), &mut report);
+        drop(gained);
+
+        report_added_values(&weak_values, old, &self.compared_lines, lines.bases, &mut report);
+        for window in self.windows {
+            window.report(&mut report);
+        }
+        for reset in self.resets {
+            reset.report(&mut report);
+        }
+
+        // These come last, because a weaker line gets a notice only if nothing else has reported it.
+        report.add_weaker_lines(self.weaker_lines);
+        Comparison { changed: self.clients, notices: report.finish(lines.base()), ..Comparison::default() }
+    }
+}
+
+/// Returns the lines that are weaker than in each of `bases`. `old_files` has the files of each base.
+fn weaker_since_all(
+    bases: &[Base<'_, '_>],
+    old_files: &[OldFiles<'_>],
+    request: &FileRequest,
+    now: &Pass,
+) -> BTreeSet<WeakerLine> {
+    let each = bases.iter().zip(old_files).map(|(Base { pass: base, pairing }, old)| {
+        let files = changed_files(base, old, request);
+        let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
+        let mut lines = weaker_lines(&files, users);
+        lines.extend(lowered_replicas(&files));
+        lines.extend(deleted_logins(&files, &base.pass, now, &pairing.pairs));
+        lines
+    });
+    each.reduce(|all, lines| all.into_iter().filter(|line| lines.contains(line)).collect())
+        .unwrap_or_default()
+}
