@@ -3,6 +3,7 @@
 mod args;
 mod gate;
 mod hints;
+mod mode;
 mod output;
 mod prompt;
 mod save;
@@ -10,10 +11,9 @@ mod session;
 mod solve;
 mod terminal_input;
 
-use std::io::{self, IsTerminal};
-
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
+use mode::{Mode, is_interactive, should_offer_prompt};
 use session::Session;
 use solve::{query_error, solve, solve_by_release, solve_without_interval};
 use terminal_input::Prompter;
@@ -21,12 +21,10 @@ use terminal_input::Prompter;
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     analysis::rows::ListedClient,
-    base::source::file_name,
     engine::{
-        lint::{NoNotices, Notices},
+        lint::Notices,
         sizing::{Overview, Query, SizedClient, Sizing, Survey, ToSave},
     },
-    kafka::Role,
     render::{
         escaped,
         txn_window::{exactly_once, overview},
@@ -38,66 +36,31 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     if let Some(path) = args.output_file() {
         refuse_input(path, args.files.named_files().chain(&args.broker.broker))?;
     }
+
     let mut sizing = build_sizing(args)?;
-    let profiles = &args.files.profile;
     if args.save {
         if sizing.repair_pipelines(terminal)? && sizing.is_empty() && !args.fix {
             return Ok(Status::Clean);
         }
         save::prepare(args, &mut sizing)?;
     }
-    let has_directory = sizing.paths.iter().any(|path| path.is_dir());
-    if has_directory || lacks_measured_inputs(args, &sizing) {
-        if let Some(flag) = args.files.role_flag() {
-            return Err(CliError::Unread(format!("--{flag} cannot be combined with a directory")));
+
+    match Mode::choose(args, &sizing, terminal)? {
+        Mode::Discovered(survey) => solve_discovered_clients(args, &sizing, survey, terminal),
+        Mode::WorkingDirectory(project, survey) => solve_discovered_clients(args, &project, survey, terminal),
+        Mode::ProjectGate(mut pipelines) => {
+            let fails = gate::cover_project(args, &sizing, &mut pipelines, terminal)?;
+            let status = solve_all(args, &sizing, pipelines, terminal)?;
+            Ok(if fails { Status::Failed } else { status })
         }
-        let mut survey = sizing.survey(profiles, terminal)?;
-        // A gate does not pass or fail on a client that may have no transactions.
-        if has_directory && survey.clients.is_empty() && !args.check {
-            survey.clients.append(&mut survey.possible);
+        Mode::GateWithoutClient(pipelines) => {
+            solve_all(args, &sizing, pipelines, terminal)?;
+            terminal.flush()?;
+            terminal.warning(gate::NO_CLIENT);
+            Ok(Status::Findings)
         }
-        if has_directory || !survey.clients.is_empty() {
-            return solve_discovered_clients(args, &sizing, survey, terminal);
-        }
+        Mode::Requested(pipelines) => solve_all(args, &sizing, pipelines, terminal),
     }
-    if stands_for_other_clients(args, &sizing) {
-        let mut survey = sizing.survey(profiles, terminal)?;
-        if matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix {
-            // These formats have one result for a file, so it is that of a client which does not fit.
-            survey.clients.sort_by_cached_key(|client| Overview::of(client).is_ok_and(|one| one.passes()));
-            survey.clients.truncate(1);
-        }
-        return solve_discovered_clients(args, &sizing, survey, terminal);
-    }
-    let mut pipelines = sizing.queries(profiles, terminal)?;
-    if args.check && sizing.is_empty() && sizing.pipeline.is_none() {
-        let fails = gate::cover_project(args, &sizing, &mut pipelines, terminal)?;
-        let status = solve_all(args, &sizing, pipelines, terminal)?;
-        return Ok(if fails { Status::Failed } else { status });
-    }
-    let has_pipeline = pipelines.iter().flatten().any(|query| query.request.pipeline.is_some());
-    if sizing.is_empty()
-        && !has_pipeline
-        && should_offer_prompt(args)
-        && gate::may_search_working_dir(&sizing)
-    {
-        let project = sizing.with_paths(vec![".".into()]);
-        let survey = project.survey(profiles, terminal)?;
-        if !survey.clients.is_empty() {
-            return solve_discovered_clients(args, &project, survey, terminal);
-        }
-    }
-    let lacks_client = args.check
-        && !sizing.paths.is_empty()
-        && args.inputs.timeout.is_none()
-        && !pipelines.iter().flatten().any(Query::may_have_transactions);
-    let status = solve_all(args, &sizing, pipelines, terminal)?;
-    if lacks_client {
-        terminal.flush()?;
-        terminal.warning(gate::NO_CLIENT);
-        return Ok(Status::Findings);
-    }
-    Ok(status)
 }
 
 fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
@@ -120,43 +83,6 @@ fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
         config: files.project.config.clone(),
         isolated: files.project.isolated,
     })
-}
-
-/// Whether the command line has paths but no measurements or pipeline, so that no window can be computed.
-fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
-    let inputs = &args.inputs;
-    let files = &args.files;
-    let has_inputs = inputs.commit_latency.or(inputs.restart).is_some() || files.latencies.is_some();
-    let has_pipeline = sizing.pipeline.is_some() || sizing.config.is_some() || files.role_flag().is_some();
-    !(has_inputs || has_pipeline || sizing.paths.is_empty() || sizing.given.is_some()) && args.vary.is_empty()
-}
-
-/// Whether the one named file has several transactional clients without saved inputs, or code creates its client.
-fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
-    let [path] = &sizing.paths[..] else { return false };
-    if sizing.pipeline.is_some()
-        || sizing.config.is_some()
-        || sizing.given.is_some()
-        || args.files.role_flag().is_some()
-        || !path.is_file()
-    {
-        return false;
-    }
-    let Ok(Survey { clients, failures, .. }) = sizing.survey(&args.files.profile, &mut NoNotices) else {
-        return false;
-    };
-    let is_sized_separately = |query: &Query| {
-        let Some(writer) = query.writer() else { return false };
-        // One environment's saved window must not hide the others of a declared client.
-        if writer.document.declared().is_some() {
-            return clients.iter().any(|client| client.newest().pipeline.is_none());
-        }
-        query.pipeline.is_none() && writer.role == Role::Producer && !args.save
-    };
-    if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
-        return false;
-    }
-    clients.len() > 1 || clients.iter().any(|client| !path.ends_with(file_name(client.listed.path.as_ref())))
 }
 
 /// Computes the valid timeout range for each client that has all required inputs, and prints a settings
@@ -337,16 +263,6 @@ fn solve_all(
         return Ok(Status::Findings);
     }
     gate::require_certainty(args, solutions.iter())
-}
-
-/// Whether the user can be prompted: the session is on a terminal and `--check` is off.
-fn is_interactive(args: &WindowArgs) -> bool {
-    !args.check && io::stdin().is_terminal() && io::stderr().is_terminal()
-}
-
-/// Whether to offer the interactive prompt, which requires that no other output was requested.
-fn should_offer_prompt(args: &WindowArgs) -> bool {
-    is_interactive(args) && args.prints_text() && !args.diff && args.vary.is_empty()
 }
 
 /// The name of the `explain` page on exactly-once delivery.

@@ -1,0 +1,150 @@
+//! Decides what a command line of `txn-window` is about: the clients that a search finds, or the requested windows.
+
+use std::io::{self, IsTerminal};
+
+use super::{
+    args::{WindowArgs, WindowFormat},
+    gate,
+};
+use crate::{
+    base::source::file_name,
+    cli::{CliError, Terminal},
+    engine::{
+        lint::NoNotices,
+        sizing::{Overview, Query, Sizing, Survey},
+    },
+    kafka::Role,
+};
+
+/// The subject of one run. A list of queries has one entry for each window, with a query for each release.
+pub(super) enum Mode {
+    /// The transactional clients under the named paths.
+    Discovered(Survey),
+    /// The transactional clients in the working directory, for an interactive run without a path or a pipeline.
+    WorkingDirectory(Box<Sizing>, Survey),
+    /// `--check` without a path, which covers every saved window and every client of the project.
+    ProjectGate(Vec<Vec<Query>>),
+    /// `--check` on paths without a transactional client, which must not pass.
+    GateWithoutClient(Vec<Vec<Query>>),
+    /// The windows that the flags, files and pipelines describe.
+    Requested(Vec<Vec<Query>>),
+}
+
+impl Mode {
+    pub(super) fn choose(
+        args: &WindowArgs,
+        sizing: &Sizing,
+        terminal: &mut Terminal,
+    ) -> Result<Self, CliError> {
+        if let Some(survey) = discover_clients(args, sizing, terminal)? {
+            return Ok(Self::Discovered(survey));
+        }
+
+        let profiles = &args.files.profile;
+        let pipelines = sizing.queries(profiles, terminal)?;
+        if args.check && sizing.is_empty() && sizing.pipeline.is_none() {
+            return Ok(Self::ProjectGate(pipelines));
+        }
+
+        let has_pipeline = pipelines.iter().flatten().any(|query| query.request.pipeline.is_some());
+        if sizing.is_empty()
+            && !has_pipeline
+            && should_offer_prompt(args)
+            && gate::may_search_working_dir(sizing)
+        {
+            let project = sizing.with_paths(vec![".".into()]);
+            let survey = project.survey(profiles, terminal)?;
+            if !survey.clients.is_empty() {
+                return Ok(Self::WorkingDirectory(Box::new(project), survey));
+            }
+        }
+
+        let lacks_client = args.check
+            && !sizing.paths.is_empty()
+            && args.inputs.timeout.is_none()
+            && !pipelines.iter().flatten().any(Query::may_have_transactions);
+        Ok(if lacks_client { Self::GateWithoutClient(pipelines) } else { Self::Requested(pipelines) })
+    }
+}
+
+/// Searches the named paths for clients. Returns `None` if the command line describes its windows itself.
+fn discover_clients(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    terminal: &mut Terminal,
+) -> Result<Option<Survey>, CliError> {
+    let profiles = &args.files.profile;
+    let has_directory = sizing.paths.iter().any(|path| path.is_dir());
+    if has_directory || lacks_measured_inputs(args, sizing) {
+        if let Some(flag) = args.files.role_flag() {
+            return Err(CliError::Unread(format!("--{flag} cannot be combined with a directory")));
+        }
+
+        let mut survey = sizing.survey(profiles, terminal)?;
+        // A gate does not pass or fail on a client that may have no transactions.
+        if has_directory && survey.clients.is_empty() && !args.check {
+            survey.clients.append(&mut survey.possible);
+        }
+        if has_directory || !survey.clients.is_empty() {
+            return Ok(Some(survey));
+        }
+    }
+    if !stands_for_other_clients(args, sizing) {
+        return Ok(None);
+    }
+
+    let mut survey = sizing.survey(profiles, terminal)?;
+    if matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix {
+        // These formats have one result for a file, so it is that of a client which does not fit.
+        survey.clients.sort_by_cached_key(|client| Overview::of(client).is_ok_and(|one| one.passes()));
+        survey.clients.truncate(1);
+    }
+    Ok(Some(survey))
+}
+
+/// Whether the command line has paths but no measurements or pipeline, so that no window can be computed.
+fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
+    let inputs = &args.inputs;
+    let files = &args.files;
+    let has_inputs = inputs.commit_latency.or(inputs.restart).is_some() || files.latencies.is_some();
+    let has_pipeline = sizing.pipeline.is_some() || sizing.config.is_some() || files.role_flag().is_some();
+    !(has_inputs || has_pipeline || sizing.paths.is_empty() || sizing.given.is_some()) && args.vary.is_empty()
+}
+
+/// Whether the one named file has several transactional clients without saved inputs, or code creates its client.
+fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
+    let [path] = &sizing.paths[..] else { return false };
+    if sizing.pipeline.is_some()
+        || sizing.config.is_some()
+        || sizing.given.is_some()
+        || args.files.role_flag().is_some()
+        || !path.is_file()
+    {
+        return false;
+    }
+    let Ok(Survey { clients, failures, .. }) = sizing.survey(&args.files.profile, &mut NoNotices) else {
+        return false;
+    };
+    let is_sized_separately = |query: &Query| {
+        let Some(writer) = query.writer() else { return false };
+        // One environment's saved window must not hide the others of a declared client.
+        if writer.document.declared().is_some() {
+            return clients.iter().any(|client| client.newest().pipeline.is_none());
+        }
+        query.pipeline.is_none() && writer.role == Role::Producer && !args.save
+    };
+    if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
+        return false;
+    }
+    clients.len() > 1 || clients.iter().any(|client| !path.ends_with(file_name(client.listed.path.as_ref())))
+}
+
+/// Whether the user can be prompted: the session is on a terminal and `--check` is off.
+pub(super) fn is_interactive(args: &WindowArgs) -> bool {
+    !args.check && io::stdin().is_terminal() && io::stderr().is_terminal()
+}
+
+/// Whether to offer the interactive prompt, which requires that no other output was requested.
+pub(super) fn should_offer_prompt(args: &WindowArgs) -> bool {
+    is_interactive(args) && args.prints_text() && !args.diff && args.vary.is_empty()
+}
