@@ -32,15 +32,16 @@ impl RiskStatement {
         let readers = list_names(found.readers.iter().map(|reader| &reader.service), limit);
         let topics = if has_one_writer { "its topics" } else { "those topics" };
 
-        let named = || found.readers.iter().take(limit);
+        // The advice is also for the readers that are only counted.
+        let all = || found.readers.iter();
         let prefixes =
-            sorted_unique(named().filter_map(|reader| Some(format!("`{}`", reader.connect_prefix?))));
+            sorted_unique(all().filter_map(|reader| Some(format!("`{}`", reader.connect_prefix?))));
         let prefix = if prefixes.is_empty() {
             String::new()
         } else {
             format!(" (in Connect, under {})", join_or(&prefixes))
         };
-        let commits = named().any(|reader| reader.commits_automatically);
+        let commits = all().take(limit).any(|reader| reader.commits_automatically);
         let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
         let preset = if found.can_be_paired { "" } else { " under preset 2027.4" };
         Self {
@@ -50,7 +51,9 @@ impl RiskStatement {
             steps: format!(
                 "they read {topics}, set isolation.level=read_committed{prefix}{auto_commit}, or pair them in a [[pipeline]]{preset}"
             ),
-            remaining: sorted_unique(named().flat_map(|reader| reader.steps.iter().copied())),
+            remaining: sorted_unique(
+                all().filter(|_| commits).flat_map(|reader| reader.steps.iter().copied()),
+            ),
         }
     }
 

@@ -38,6 +38,21 @@ fn the_summary_and_a_pipeline_name_the_step_unless_the_framework_commits() {
 }
 
 #[test]
+fn the_summary_has_the_step_of_a_reader_that_it_only_counts() {
+    let spring = "spring.kafka.consumer.group-id=a\nspring.kafka.consumer.enable-auto-commit=true\n";
+    let project = Project::with(&[
+        WRITER,
+        ("a/application.properties", spring),
+        ("b/application.properties", spring),
+        ("c/application.properties", spring),
+        ("z/consumer.properties", "bootstrap.servers=k:9092\ngroup.id=z\n"),
+    ]);
+
+    let out = unwrapped(&project.run_line("").out);
+    assert!(out.contains("a, b, c and 1 more") && out.contains(COMMIT), "{out}");
+}
+
+#[test]
 fn the_fix_for_streams_reaches_its_global_and_restore_consumers() {
     for lines in [
         "",
