@@ -5,7 +5,7 @@ use std::{borrow::Cow, fmt::Display};
 use super::{
     client_context::ClientContext,
     collector::{Collector, FindingSite, Grade},
-    definition::{Argument, KeyRef, Rule, Variant},
+    definition::{Argument, KeyRef, MessageTemplate, Rule, Variant},
     fixes,
     message::{Details, Rendered, display_value, render},
     spelling,
@@ -92,7 +92,8 @@ pub(super) fn report(
     let roles = vec![if cx.inner.is_some() { cx.own.file.role } else { cx.own.effective.role }];
     let site = FindingSite { file, span, keys: names, roles, inner: cx.inner.map(inner_client) };
     findings.add(rule, grade, site, VersionSet::one(cx.own.effective.version), || {
-        let details = details();
+        let mut details = details();
+        details.variant = details.variant.or_else(|| variant_for_framework(rule, cx));
         let mut rendered = Rendered::of(rule, &details, Some(cx));
         rendered.related = keys
             .iter()
@@ -109,6 +110,18 @@ pub(super) fn report(
         rendered.help = join_clauses(rendered.help, describe_framework_settings(&keys, cx));
         rendered
     });
+}
+
+/// Returns the variant of a rule's help for the client's framework, if it has one. Neither Flink nor a channel lets
+/// code call the consumer, so each has its own way to commit.
+fn variant_for_framework(rule: &Rule, cx: &ClientContext<'_>) -> Option<Variant> {
+    let variant = match Host::of(cx.own.file.document)? {
+        Host::Flink => Variant::Flink,
+        Host::Quarkus => Variant::Channel,
+        _ => return None,
+    };
+    let Some(MessageTemplate::Variants(helps)) = rule.definition().texts.help else { return None };
+    helps.iter().any(|(other, _)| *other == variant).then_some(variant)
 }
 
 fn inner_client(inner: &FrameworkClient<'_>) -> InnerClient {

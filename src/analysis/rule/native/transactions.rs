@@ -36,20 +36,13 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     // If the application stores offsets itself, librdkafka only commits processed records.
     let stores =
         client.value(property::ENABLE_AUTO_OFFSET_STORE).is_none_or(|stores| *stores == Value::Boolean(true));
-    let variant = match Host::of(cx.own.file.document) {
-        _ if !commits => Variant::NoGroup,
-        // Neither framework lets code call the consumer.
-        Some(Host::Flink) => Variant::Flink,
-        Some(Host::Quarkus) => Variant::Channel,
-        _ => Variant::Default,
-    };
     ((commits || awaits_group) && stores).then(|| {
+        let problem = ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]);
+        if commits {
+            return problem;
+        }
         // An application with a prefix of its own, such as Druid, may manage offsets without a group.
-        ClientProblem::new([key::ENABLE_AUTO_COMMIT, key::ISOLATION_LEVEL]).variant(variant).grade_if(
-            is_prefixed && !commits,
-            Severity::Info,
-            Outcome::WeakerGuarantee,
-        )
+        problem.variant(Variant::NoGroup).grade_if(is_prefixed, Severity::Info, Outcome::WeakerGuarantee)
     })
 }
 
