@@ -4,6 +4,8 @@ use serde::Deserialize;
 
 use crate::input::document::UNKNOWN;
 
+const CONNECTOR_NAME: &str = "name";
+
 /// A change after which an application loses or repeats records, or stops, unless its user takes a further step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -75,6 +77,18 @@ impl Correction {
     pub(crate) fn suggests_manual_commits() -> Option<Self> {
         Some(Self { is_in_fix: false, ..Self::sets("enable.auto.commit", Some("false"))? })
     }
+
+    /// Whether the key is a connector's name, after which Connect names the group of a sink.
+    pub(crate) fn renames_connector(&self) -> bool {
+        self.key == CONNECTOR_NAME
+    }
+
+    /// Returns the group that the client will join, if the correction changes it and the new name is known.
+    pub(crate) fn new_group(&self) -> Option<String> {
+        let is_rename = matches!(self.effect, Effect::NewGroupId | Effect::NewApplicationId);
+        let name = self.value.as_deref().filter(|_| is_rename)?;
+        Some(if self.renames_connector() { format!("connect-{name}") } else { name.into() })
+    }
 }
 
 /// Returns the effect that a setting has on a client without it. Libraries and frameworks spell a key in different
@@ -104,8 +118,8 @@ fn possible_effect(key: &str, value: Option<&str>) -> Option<Effect> {
     if is_named(&["processingguarantee"]) {
         return may_be(&["exactlyonce", "exactlyoncebeta", "exactlyoncev2"]).then_some(Effect::ExactlyOnce);
     }
-    // A binding calls its group `group`, and Connect names the group of a sink after its connector.
-    if is_named(&["groupid"]) || key.rsplit('.').next() == Some("group") || key == "name" {
+    // A binding calls its group `group`.
+    if is_named(&["groupid"]) || key.rsplit('.').next() == Some("group") || key == CONNECTOR_NAME {
         return Some(Effect::NewGroupId);
     }
     is_named(&["applicationid"]).then_some(Effect::NewApplicationId)

@@ -107,9 +107,9 @@ fn names_group(correction: &Correction, config: &ClientConfig<'_>, client: &Reso
     if !is_consumer || !client.handles_application_records() {
         return false;
     }
-    if correction.key == "name" {
-        let is_named_connector = config.role == Role::Connector && config.document.last("name").is_some();
-        return is_named_connector && client.entry(key::GROUP_ID).is_none();
+    if correction.renames_connector() {
+        let decides_group = client.entry(key::GROUP_ID).is_some_and(|entry| entry.key == correction.key);
+        return config.role == Role::Connector && decides_group;
     }
     if client.inner.is_none() || config.role == Role::Streams {
         return true;
@@ -126,7 +126,7 @@ fn loses_name(correction: &Correction, ResolvedClient { effective, .. }: &Resolv
     }
     let Some(present) = effective.value(key::GROUP_ID).filter(|name| is_given(name)) else { return false };
 
-    correction.value.as_deref().is_none_or(|name| present.as_text() != Some(name))
+    correction.new_group().is_none_or(|name| present.as_text() != Some(&name))
 }
 
 fn is_given(id: &Value<'_>) -> bool {

@@ -12,7 +12,7 @@ use crate::{
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::{ClientId, LoadedFile},
-    input::client::{Correction, Effect, split_own_name},
+    input::client::{Correction, split_own_name},
     input::document::{ClientIdentity, Document, Entry},
     kafka::KeyId,
 };
@@ -140,9 +140,7 @@ impl Subjects {
         }
         let Some(subject) = self.by_finding.get_mut(&FindingKey::of(finding)) else { return };
 
-        let is_rename =
-            |one: &&Correction| matches!(one.effect, Effect::NewGroupId | Effect::NewApplicationId);
-        subject.corrected_group = corrections.iter().find(is_rename).and_then(|one| one.value.clone());
+        subject.corrected_group = corrections.iter().find_map(Correction::new_group);
         subject.steps = steps;
     }
 

@@ -58,8 +58,12 @@ impl State {
 
     /// Returns the effects of the edit that led to `after`, apart from those with which the code complies.
     pub(super) fn effects_of_edit(&self, after: &Self) -> BTreeSet<Effect> {
-        // A client that the edit adds had none of the settings.
-        let pairs = after.clients.iter().map(|(id, now)| (self.clients.get(id).unwrap_or(&Value::Null), now));
+        // The id of a sink's consumer changes with its name. A client that the edit adds had none of the settings.
+        let sink = self.clients.values().find(|client| client["client_name"] == "task-consumer");
+        let pairs = after.clients.iter().map(|(id, now)| {
+            let renamed = sink.filter(|_| now["client_name"] == "task-consumer");
+            (self.clients.get(id).or(renamed).unwrap_or(&Value::Null), now)
+        });
         let mut effects: BTreeSet<Effect> =
             pairs.flat_map(|(before, now)| after.effects_on_client(before, now)).collect();
 
@@ -86,7 +90,10 @@ impl State {
             effects.extend((is_plain && now["source"] != "flink").then_some(Effect::TransactionalId));
         }
 
-        let started = before["clients"][0]["construction"]["outcome"] != "refuses";
+        // Connect rejects a connector without a name, and `effective` then has no name to derive the group from.
+        let is_nameless =
+            before["client_name"] == "task-consumer" && id(before, "group.id") == Some(&Value::Null);
+        let started = before["clients"][0]["construction"]["outcome"] != "refuses" && !is_nameless;
         let is_for_records =
             is_plain || ["main-consumer", "task-consumer"].iter().any(|name| now["client_name"] == *name);
         if started

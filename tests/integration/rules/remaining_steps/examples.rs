@@ -48,6 +48,11 @@ fn follow(rule: &Rule, example: &Example) -> Option<Trial> {
         effects.extend(before.effects_of_edit(&State::of(&corrected.project(), &corrected.args())));
     }
 
+    // The worker rejects this sink, so it has no offsets to lose. `effective` shows only that its consumer would start.
+    if rule.id == "sink-in-group-of-worker" {
+        effects.remove(&Effect::NewGroup);
+    }
+
     // An example with only a fix does not show what the rest of its help asks for.
     let of_help = if ways.is_empty() && effects.is_empty() { Ok(()) } else { judge_help(&finding, &effects) };
     Some(Trial { verdict: of_help.and(judge_title(&finding, &of_fix)), effects })

@@ -10,7 +10,6 @@ use crate::{
         text::split_list,
     },
     base::version::releases,
-    input::client::Correction,
     input::document::Entry,
     kafka::prefix::PrefixKind,
 };
@@ -91,9 +90,7 @@ pub(in crate::analysis::rule) fn check_sink_group(cx: &mut FileContext<'_>, work
         }
     };
     if let Some(entry) = clashing.filter(|_| file.has("topics") || file.has("topics.regex")) {
-        cx.report_at(FileRule::SinkInGroupOfWorker, entry)
-            .corrects(Correction::sets(entry.key, None))
-            .arg(Argument::Worker, group);
+        cx.report_at(FileRule::SinkInGroupOfWorker, entry).arg(Argument::Worker, group);
     }
 }
 
