@@ -87,7 +87,13 @@ impl RemainingStep {
     }
 
     pub(super) fn add_to_title(self, fix: &mut Fix) {
-        fix.title = format!("{}{THEN}{}", fix.title, self.action()).into();
+        fix.title = format!("{}{}", fix.title, self.title_ending()).into();
+    }
+
+    /// Returns the step as the end of a fix's title. The fix meets the condition, unless that is about the past.
+    fn title_ending(self) -> String {
+        let step = if self.follows_new_name() { self.clause() } else { self.action().into() };
+        format!("{THEN}{step}")
     }
 
     /// Removes the step from the help and the fix of a finding.
@@ -96,7 +102,7 @@ impl RemainingStep {
             *help = help.replace(&format!("; {}", self.clause()), "").into();
         }
         if let Some(fix) = &mut finding.fix {
-            fix.title = fix.title.replace(&format!("{THEN}{}", self.action()), "").into();
+            fix.title = fix.title.replace(&self.title_ending(), "").into();
         }
     }
 }
