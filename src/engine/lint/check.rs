@@ -102,21 +102,21 @@ impl Check {
         mut request: FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<Run, Error> {
-        let (mut pass, _) = self.check_and_fix(&mut request, notices)?;
+        let (pass, context) = self.first_pass(&request, notices)?;
+        let mut pass = self.fix(pass, &mut request, &context, notices)?;
         pass.emit_final_notices(&request, notices);
         Ok(self.finish(pass, &request, notices).0)
     }
 
-    /// Runs the first pass, and applies the fixes that were asked for.
-    pub(super) fn check_and_fix(
+    /// Checks the files as they are, before any fix.
+    pub(super) fn first_pass(
         &self,
-        request: &mut FileRequest,
+        request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<(Pass, Context), Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
         verify_pipeline_files(request, notices)?;
-        let pass = Pass::new(request, &context, notices)?;
-        Ok((self.fix(pass, request, &context, notices)?, context))
+        Ok((Pass::new(request, &context, notices)?, context))
     }
 
     /// Emits the notes about releases, and returns the result and the clients of the last pass.
@@ -144,7 +144,7 @@ impl Check {
     }
 
     /// Applies fixes. If they are written, the result describes the fixed files.
-    fn fix(
+    pub(super) fn fix(
         &self,
         mut pass: Pass,
         request: &mut FileRequest,

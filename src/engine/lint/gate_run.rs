@@ -86,7 +86,13 @@ impl Check {
     ) -> Result<(Run, GateResult), Error> {
         request.lookup.gate.has_base = self.diff_base.is_some();
         request.lookup.gate.lists_clients |= self.diff_base.is_some();
-        let (mut pass, context) = self.check_and_fix(&mut request, notices)?;
+
+        let (mut pass, context) = self.first_pass(&request, notices)?;
+        if let Some(revision) = self.diff_base.as_ref().filter(|_| self.mending.which.is_some()) {
+            diff_base::prepare_fixes(revision, &self.scope, &self.brokers, &request, &mut pass)?;
+        }
+        let mut pass = self.fix(pass, &mut request, &context, notices)?;
+
         // A missing path may be the reason, written after a space instead of `=`.
         if let Some(reason) = self.add_suppressions.as_ref().filter(|_| !request.failed) {
             let check = |request: &FileRequest| {

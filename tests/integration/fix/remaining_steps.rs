@@ -159,17 +159,24 @@ fn a_misplaced_setting_of_a_binding_has_its_step() {
 
 #[test]
 fn the_hook_leaves_out_the_step_if_the_correction_restores_the_name() {
-    for (file, key, rule, step) in [
-        ("consumer.properties", "group.id", "quoted-value", "no offsets"),
-        ("streams.properties", "application.id", "application-id-no-topic-name", "empty state"),
+    let address = "bootstrap.servers=k:9092";
+    for (file, others, key, rule, step) in [
+        ("consumer.properties", address, "group.id", "quoted-value", "no offsets"),
+        ("streams.properties", address, "application.id", "application-id-no-topic-name", "empty state"),
+        ("sink.properties", "connector.class=FileStreamSink\ntopics=t", "name", "quoted-value", "no offsets"),
     ] {
         for (name, has_step) in [("dues", false), ("fees", true)] {
-            let before = format!("bootstrap.servers=k:9092\n{key}=dues\n");
-            let after = format!("bootstrap.servers=k:9092\n{key}=\"{name}\"\n");
-            let found = finding(&staged(&[CLIENT, (file, &before)], &[(file, &after)]), HOOK, rule);
+            let before = format!("{others}\n{key}=dues\n");
+            let after = format!("{others}\n{key}=\"{name}\"\n");
+            let project = staged(&[CLIENT, (file, &before)], &[(file, &after)]);
+            let found = finding(&project, HOOK, rule);
 
             let texts = [&found["help"], &found["fix"]["title"]];
             assert_eq!(texts.map(|text| text.as_str().unwrap().contains(step)), [has_step; 2], "{found}");
+
+            let notices = unwrapped(&project.run_line(&format!("{HOOK} --fix --unsafe-fixes")).err);
+            assert_eq!(project.read(file), format!("{others}\n{key}={name}\n"));
+            assert_eq!(notices.contains(step), has_step, "{notices}");
         }
     }
 }

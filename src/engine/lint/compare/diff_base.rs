@@ -25,8 +25,11 @@ use crate::{
     analysis::rows::ListedClient,
     base::text::{join_and, pluralize_with_verb},
     engine::lint::{
-        Error, Notices,
-        pass::run::{Pass, Run},
+        Error, NoNotices, Notices,
+        pass::{
+            run::{Pass, Run},
+            subjects::Subjects,
+        },
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
     },
 };
@@ -80,6 +83,29 @@ pub(crate) fn apply(
     let comparison = changes.report(&removed, &old, &lines, request, pass);
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
     Ok(Comparison { uncovered: old_findings.uncovered, bases, ..comparison })
+}
+
+/// Removes the step about a new group from the fixes that restore a name of the base. `apply` comes too late for that,
+/// because it runs on the fixed files.
+pub(crate) fn prepare_fixes(
+    revision: &str,
+    scope: &Scope,
+    brokers: &Brokers,
+    request: &FileRequest,
+    pass: &mut Pass,
+) -> Result<(), Error> {
+    // Almost no run has such a fix, so almost none checks its base twice.
+    if !pass.subjects.values().any(Subjects::has_corrected_group) {
+        return Ok(());
+    }
+
+    let history = History::open(scope, brokers, request)?;
+    let commit = history.git.base(revision)?;
+    let Some(old) = history.check_if_changed(&commit, &pass.run, &mut NoNotices)? else { return Ok(()) };
+
+    let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames).pairs;
+    remove_steps_for_restored_names(&pairs, &pass.subjects, &mut pass.run.report.findings);
+    Ok(())
 }
 
 /// The commit that is being merged into `HEAD`.

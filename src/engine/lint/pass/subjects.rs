@@ -144,6 +144,11 @@ impl Subjects {
         subject.steps = steps;
     }
 
+    /// Whether the advice of any finding leads to a known new group.
+    pub(crate) fn has_corrected_group(&self) -> bool {
+        self.by_finding.values().any(|subject| subject.corrected_group.is_some())
+    }
+
     pub(crate) fn get(&self, finding: &Finding) -> Option<&Subject> {
         self.by_finding.get(&FindingKey::of(finding))
     }
