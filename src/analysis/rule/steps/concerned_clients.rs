@@ -94,9 +94,13 @@ impl Violation {
         let of_help = if PolicyFlag::NamesStep.applies_to(&self.finding) { Vec::new() } else { steps(false) };
 
         if let Some(fix) = &mut self.finding.fix {
-            of_fix.iter().for_each(|step| step.add_to_title(fix));
+            for step in of_fix {
+                step.add_to_title(fix);
+            }
         }
-        of_help.iter().for_each(|step| self.finding.add_help(&step.clause()));
+        for step in &of_help {
+            self.finding.add_help(&step.clause());
+        }
         of_help
     }
 }
