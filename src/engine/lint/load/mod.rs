@@ -14,6 +14,7 @@ mod outside_sources;
 pub(super) mod overridden;
 mod overrides;
 mod oversized;
+pub(super) mod pipeline_members;
 mod prefix_gaps;
 pub(super) mod reading;
 pub(super) mod real_clients;
