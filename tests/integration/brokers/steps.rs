@@ -8,7 +8,8 @@ use crate::project::Project;
 /// A line of `steps.jsonl`.
 #[derive(Deserialize)]
 struct Case {
-    case: String,
+    #[serde(rename = "case")]
+    name: String,
     file: String,
     before: String,
     after: String,
@@ -29,7 +30,7 @@ impl Case {
     }
 
     fn named(name: &str) -> Self {
-        Self::all().find(|one| one.case == name).unwrap()
+        Self::all().find(|one| one.name == name).unwrap()
     }
 
     fn is_right(&self, variant: &str) -> bool {

@@ -245,11 +245,11 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
     for release in one_in(releases.len() - 1, releases) {
         let commit = release.commit;
         let project = release.unpack("project.json");
-        let released = |name| {
+        let recorded = |name| {
             release.fixture(name).replace(REWORDED[0], REWORDED[1]).replace(OVERRIDDEN[0], OVERRIDDEN[1])
         };
-        let (config, csv) = (project.read("ackward.toml"), released("guarantees.csv"));
-        let mut json: Value = serde_json::from_str(&released("guarantees.json")).unwrap();
+        let (config, csv) = (project.read("ackward.toml"), recorded("guarantees.csv"));
+        let mut json: Value = serde_json::from_str(&recorded("guarantees.json")).unwrap();
         let rows = json["clients"].as_array_mut().unwrap().iter_mut();
         for row in rows.filter(|row| row["service"] == "vault") {
             row.as_object_mut()

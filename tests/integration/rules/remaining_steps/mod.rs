@@ -77,7 +77,6 @@ fn assert_law(trials: &[Trial], expected: &[Effect]) {
     let with_effect = trials.iter().filter(|trial| !trial.effects.is_empty()).count();
     let failures: Vec<&str> =
         trials.iter().filter_map(|trial| trial.verdict.as_ref().err()).map(String::as_str).collect();
-    println!("{} trials, {with_effect} with an effect", trials.len());
     assert!(failures.is_empty(), "{} of {} trials:\n{}", failures.len(), trials.len(), failures.join("\n"));
 
     let seen: BTreeSet<&Effect> = trials.iter().flat_map(|trial| &trial.effects).collect();
