@@ -1,6 +1,7 @@
 //! Loads an `ackward.toml` and the files that it extends.
 
 use std::{
+    collections::HashMap,
     io,
     panic::AssertUnwindSafe,
     path::{Path, PathBuf},
@@ -85,6 +86,8 @@ pub struct Layer {
     fail_on_unchecked: Option<bool>,
     /// The `id` of each `[[pipeline]]`, in order.
     pipeline_ids: Vec<Option<String>>,
+    /// The indexes of the pipelines that list each file, by its absolute path.
+    pipeline_index: HashMap<PathBuf, Vec<usize>>,
     baseline: Option<PathBuf>,
     pub(super) source: Source,
 }
@@ -214,6 +217,17 @@ impl Project {
     }
 }
 
+fn index_pipelines(pipelines: &[Spanned<Pipeline>], directory: &Path) -> HashMap<PathBuf, Vec<usize>> {
+    let mut by_file = HashMap::<_, Vec<_>>::new();
+    for (index, pipeline) in pipelines.iter().enumerate() {
+        for (_, path) in pipeline.value.files() {
+            let indexes = by_file.entry(normalize_path(directory.join(path))).or_default();
+            indexes.extend((indexes.last() != Some(&index)).then_some(index));
+        }
+    }
+    by_file
+}
+
 impl Layer {
     fn read(file_system: &dyn FileSystem, path: &Path, working_dir: &Path) -> Result<Self, ProjectError> {
         let name = display_path_in(file_system, path, working_dir);
@@ -268,6 +282,7 @@ impl Layer {
                 .map(|table| table.validate(file_system, path, &source))
                 .transpose()?,
             fail_on_unchecked: gate.fail_on_unchecked,
+            pipeline_index: index_pipelines(&config.pipelines, &directory),
             pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
             exclude,
@@ -288,6 +303,15 @@ impl Layer {
     /// Returns each pipeline, with the id of the one client that it names.
     pub(crate) fn pipelines(&self) -> impl Iterator<Item = (&Spanned<Pipeline>, Option<&str>)> {
         self.config.pipelines.iter().zip(self.pipeline_ids.iter().map(Option::as_deref))
+    }
+
+    /// Like [`Self::pipelines`], but only those that list the file at an absolute path.
+    pub(super) fn pipelines_with(
+        &self,
+        file: &Path,
+    ) -> impl Iterator<Item = (&Spanned<Pipeline>, Option<&str>)> + use<'_> {
+        let indexes = self.pipeline_index.get(file).into_iter().flatten();
+        indexes.map(|index| (&self.config.pipelines[*index], self.pipeline_ids[*index].as_deref()))
     }
 
     /// Returns the indexes of the `[[override]]` blocks that match `file`, in order.

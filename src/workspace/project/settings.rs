@@ -125,7 +125,7 @@ impl Project {
         let file = normalize_path(self.here.join(file));
         for layer in self.layers.iter().rev() {
             settings.apply_layer(layer);
-            for (pipeline, id) in layer.pipelines() {
+            for (pipeline, id) in layer.pipelines_with(&file) {
                 settings.apply_pipeline(pipeline, id.is_none(), &file, layer);
             }
             for block in layer.overrides_for(&file, &self.here) {

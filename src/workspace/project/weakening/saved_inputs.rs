@@ -52,7 +52,7 @@ pub(super) fn weakenings(before: (&Project, &Path), now: (&Project, &Path)) -> V
 
 fn saved_for<'a>((project, file): (&'a Project, &Path)) -> Vec<Saved<'a>> {
     let all = project.enclosing_layers().flat_map(|(_, layer)| {
-        layer.pipelines().filter_map(|(pipeline, id)| {
+        layer.pipelines_with(file).filter_map(|(pipeline, id)| {
             let Pipeline { name, transaction, .. } = &pipeline.value;
             let is_own =
                 pipeline.value.writers().any(|(_, path)| normalize_path(layer.folder.join(path)) == file);
