@@ -82,13 +82,20 @@ impl RequestedClients {
 }
 
 impl FunctionBean {
-    /// Returns the role and the name of the function's first input and first output.
+    /// Returns the role and the name of the function's first input and first output, and of each further one that is
+    /// renamed. Only the conventional names show what the others are.
     pub(super) fn bindings(&self, environment: &Environment) -> Vec<(ClientKind, String)> {
+        /// Reactor's longest tuple is `Tuple8`.
+        const MAX_ARGUMENTS: usize = 8;
+
         let sides =
             [(self.has_input, ClientKind::Consumer, "in"), (self.has_output, ClientKind::Producer, "out")];
-        let bindings = sides.into_iter().filter(|(exists, ..)| *exists).map(|(_, role, side)| {
-            let name = format!("{}-{side}-0", self.name);
-            (role, environment.text(&format!("spring.cloud.stream.function.bindings.{name}")).unwrap_or(name))
+        let bindings = sides.into_iter().filter(|(exists, ..)| *exists).flat_map(|(_, role, side)| {
+            (0..MAX_ARGUMENTS).filter_map(move |index| {
+                let name = format!("{}-{side}-{index}", self.name);
+                let renamed = environment.text(&format!("spring.cloud.stream.function.bindings.{name}"));
+                Some((role, renamed.or_else(|| (index == 0).then_some(name))?))
+            })
         });
         bindings.collect()
     }
