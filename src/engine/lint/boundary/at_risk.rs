@@ -13,12 +13,15 @@ use super::{
 use crate::{
     analysis::rows::{ListedClient, ListedGuarantee, Requirement, rows_to_show},
     analysis::rule::{ConcernedClients, RemainingStep},
-    base::sort::group_by_key,
+    base::{sort::group_by_key, stage::Stage},
     engine::lint::{
         load::{inventory::Inventory, loaded::ClientId},
         request::lookup::Lookup,
     },
-    input::client::{Effect, EvidenceLevel},
+    input::{
+        client::{Effect, EvidenceLevel},
+        layout::is_source_code,
+    },
     kafka::{
         DeliveryGuarantee::{ManualCommit, ReadCommitted, Transactional},
         Role, key,
@@ -69,7 +72,9 @@ impl ReadersAtRisk {
         let with_role = |role| rows.iter().filter(|row| row.role == Some(role)).collect::<Vec<_>>();
         let environments = Environments::of(&with_role(Role::Producer), &with_role(Role::Consumer));
         let may_read = |reader: &ListedClient, writer: &Writer<'_>| {
-            !writer.shares_framework_with(reader, inventory) && environments.meet(writer.row, reader)
+            !writer.shares_framework_with(reader, inventory)
+                && environments.meet(writer.row, reader)
+                && !are_for_other_stages(writer.row, reader)
         };
         readers.retain(|reader| writers.iter().any(|writer| may_read(reader, writer)));
         writers.retain(|writer| readers.iter().any(|reader| may_read(reader, writer)));
@@ -117,6 +122,16 @@ impl ReaderAtRisk {
             connect_prefix,
         }
     }
+}
+
+/// Whether one client's settings file is for production, and the other's for an earlier stage with its own cluster.
+fn are_for_other_stages(one: &ListedClient, other: &ListedClient) -> bool {
+    // A package may be called `dev`.
+    let stage = |row: &ListedClient| {
+        if is_source_code(&row.path) { Stage::Unnamed } else { Stage::preferring_production(&row.path) }
+    };
+    let stages = [stage(one), stage(other)];
+    stages.contains(&Stage::Production) && stages.contains(&Stage::BeforeProduction)
 }
 
 /// Returns the readers at risk that no rule compared with a writer, in any of their environments.
