@@ -14,8 +14,9 @@ use super::{
 #[cfg(feature = "tree-sitter")]
 use crate::engine::lint::load::settings_files;
 use crate::{
+    analysis::finding::{Finding, Related},
     analysis::rule::{Evaluation, Rule, Violation, rule},
-    base::rule_id,
+    base::{rule_id, source::Span},
     engine::lint::{
         boundary::{BoundaryResults, compare_pipelines},
         load::{
@@ -189,11 +190,33 @@ fn add_pipeline_results(all: &mut Vec<ClientViolation>, boundary: &mut BoundaryR
             return false;
         }
         found.is_affected |= other.is_affected;
+        add_reader_details(&mut found.violation, &other.violation);
         from_pipelines.remove(&found.client);
         true
     });
     let remaining = from_pipelines.into_iter();
     all.extend(remaining.map(|(client, own)| ClientViolation::new(own.violation, client, own.is_affected)));
+}
+
+/// Adds the reader's line and the fix from a pipeline's finding. The `older` finding keeps its place, which may be the
+/// producer's line, because comments and baselines refer to it.
+fn add_reader_details(older: &mut Violation, of_pipeline: &Violation) {
+    let finding = &mut older.finding;
+    let Finding { file, span, fix, help, .. } = &of_pipeline.finding;
+
+    let is_shown = |span: &Span| {
+        (finding.file, finding.span) == (*file, Some(*span))
+            || finding.related.iter().any(|one| (one.file, one.span) == (*file, *span))
+    };
+    if let Some(span) = span.filter(|span| !is_shown(span)) {
+        finding.related.push(Related { file: *file, span, message: "reads aborted records".into() });
+    }
+
+    if finding.fix.is_none() && fix.is_some() {
+        finding.fix.clone_from(fix);
+        finding.help.clone_from(help);
+        older.corrections.clone_from(&of_pipeline.corrections);
+    }
 }
 
 /// Adds the findings of the saved windows, and drops those that assume a broker maximum although it is known.
