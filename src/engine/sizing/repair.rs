@@ -12,6 +12,7 @@ use crate::{
         MissingFile, Notices,
         window::{LocatedPipeline, SizingError},
     },
+    kafka::Role,
     workspace::project::pipeline::{
         repair::{comment_out, replace_path},
         role_key,
@@ -21,21 +22,27 @@ use crate::{
 impl Sizing {
     /// Points pipelines to the new paths of their files. Returns whether anything was changed.
     ///
-    /// A deleted file is dropped only from the pipeline that `--pipeline` names.
-    pub(crate) fn repair_pipelines(&self, notices: &mut dyn Notices) -> Result<bool, SizingError> {
+    /// A deleted file is dropped only from the pipeline that `--pipeline` names. A path that only served to repair that
+    /// pipeline is removed from the options, because it is not a client to size.
+    pub(crate) fn repair_pipelines(&mut self, notices: &mut dyn Notices) -> Result<bool, SizingError> {
         let named = self.paths.iter().map(PathBuf::as_path).chain(self.said.files().map(|(_, path)| path));
         let named: Vec<_> = named.map(|path| normalize_path(self.here.join(path))).collect();
         let directory = named.iter().flat_map(|path| path.ancestors()).find(|path| path.is_dir());
         let project = self.sizer(&[])?.lookup.project(directory.unwrap_or(&self.here))?;
         let pipelines = project.enclosing_layers().flat_map(|(_, layer)| LocatedPipeline::all_in(layer));
+
         let mut is_changed = false;
+        let mut used = Vec::new();
         for located in
             pipelines.filter(|located| self.pipeline.as_ref().is_none_or(|name| *name == located.name))
         {
             // A new lookup sees the earlier repairs, so that two pipelines do not take the same file.
             for missing in MissingFile::all(&located.pipeline, &located.directory, &self.sizer(&[])?.lookup) {
-                let new =
-                    self.successor(&missing, &named).map(|path| relative_path(path, &located.directory));
+                let successor = self.successor(&missing, &named);
+                let is_sized = located.pipeline.transaction.is_some() && missing.role != Role::Consumer;
+                used.extend(successor.filter(|_| self.pipeline.is_some() && !is_sized).cloned());
+
+                let new = successor.map(|path| relative_path(path, &located.directory));
                 if new.is_some()
                     || self.pipeline.is_some() && named.is_empty() && missing.candidates.is_empty()
                 {
@@ -44,6 +51,8 @@ impl Sizing {
                 }
             }
         }
+
+        self.paths.retain(|path| !used.contains(&normalize_path(self.here.join(path))));
         Ok(is_changed)
     }
 
