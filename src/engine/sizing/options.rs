@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use crate::{
     base::source::Source,
     engine::lint::{
-        Lookup, Overrides,
+        Lookup, Overrides, Scope,
         files::Input,
         window::{Sizer, SizingError, input_for},
     },
-    workspace::project::pipeline::Pipeline,
+    workspace::{git::display_path, project::pipeline::Pipeline},
 };
 
 /// The files and values that a transaction window is computed from.
@@ -64,6 +64,25 @@ impl Sizing {
 
     pub(super) fn overrides(&self, profiles: &[String]) -> Overrides {
         Overrides { client: self.said.client.clone(), ..Overrides::default() }.with_profiles(profiles)
+    }
+
+    /// Returns the directory of the nearest `ackward.toml`, unless `--config` replaces it.
+    pub(crate) fn project_directory(&self) -> Result<Option<PathBuf>, SizingError> {
+        let project = self.sizer(&[])?.lookup.project(&self.here)?;
+        let nearest = project.layers.first().filter(|_| self.config.is_none());
+        Ok(nearest.map(|layer| Path::new(".").join(display_path(&layer.folder, &self.here))))
+    }
+
+    /// Returns the scope of a search for clients under `paths`.
+    pub(super) fn scope(&self, paths: Vec<PathBuf>, profiles: &[String]) -> Scope {
+        Scope {
+            here: self.here.clone(),
+            paths,
+            given: Vec::new(),
+            config: self.config.clone(),
+            isolated: self.isolated,
+            overrides: self.overrides(profiles),
+        }
     }
 
     pub(super) fn sizer(&self, profiles: &[String]) -> Result<Sizer<'_>, SizingError> {

@@ -1,18 +1,22 @@
 //! Builds the requests for each pipeline and release.
 
 use std::{
+    collections::HashSet,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use super::options::Sizing;
 use crate::{
-    base::{source::normalize_path, version::VersionSet},
+    base::{sort::sorted_unique, source::normalize_path, text::join_and, version::VersionSet},
     engine::lint::{
         Listing, NoNotices, Notices, ReleaseSpec,
         files::InputSource,
         note_releases,
-        window::{self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, is_same_client},
+        window::{
+            self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, covered_clients, is_same_client,
+            writers_of,
+        },
     },
     kafka::Role,
     txn_window::request::Request,
@@ -42,14 +46,13 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let mut sizer = self.sizer(profiles)?;
-        let mut all = self.saved_for_named_files(&mut sizer, notices)?;
+        let mut all = self.windows_of_named_files(&mut sizer, notices)?;
         let mut pipelines = if all.is_empty() { self.pipelines(&sizer.lookup)? } else { Vec::new() };
         if all.is_empty() && pipelines.is_empty() {
             pipelines.push(LocatedPipeline::empty(&self.here));
         }
-        for located in pipelines {
-            all.extend(self.pipeline_queries(&Arc::new(located), &mut sizer, notices)?);
-        }
+        all.extend(self.size_pipelines(&pipelines, profiles, &mut sizer, notices)?);
+
         let clients = all
             .iter()
             .filter_map(|queries| queries.first()?.participants.iter().find(|one| one.role != Role::Broker));
@@ -57,8 +60,8 @@ impl Sizing {
         Ok(all)
     }
 
-    /// Sizes the clients of the files on the command line with their saved inputs, if they have any.
-    fn saved_for_named_files(
+    /// Sizes the clients of the files on the command line that a saved window or the selected pipeline covers.
+    fn windows_of_named_files(
         &self,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
@@ -68,41 +71,63 @@ impl Sizing {
         if named.is_empty() {
             return Ok(Vec::new());
         }
-        let Some(listing) = Listing::with_saved_windows(&named, &sizer.lookup, notices)? else {
+        let Some(listing) = Listing::with_windows(&named, self.pipeline.as_deref(), &sizer.lookup, notices)?
+        else {
             return Ok(Vec::new());
         };
         let named: Vec<PathBuf> = named.iter().map(|path| normalize_path(self.here.join(path))).collect();
-        let is_named = |(_, writer): (Role, PathBuf)| {
-            let mut clients = listing.producers.reading(&writer);
+        let is_named = |located: &LocatedPipeline| {
+            let Some((_, writer)) = located.writer() else { return false };
+            let mut clients =
+                listing.producers.reading(&writer).chain(covered_clients(located, &listing.producers));
             named.contains(&writer) || clients.any(|client| named.iter().any(|path| client.reads(path)))
         };
         let is_selected =
             |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
-        self.size_saved(&listing, sizer, notices, |located| {
-            is_selected(located) && located.writer().is_some_and(is_named)
-        })
+        self.size_windows(&listing, sizer, notices, |located| is_selected(located) && is_named(located))
     }
 
-    fn names_writer(&self) -> bool {
+    pub(super) fn names_writer(&self) -> bool {
         !self.paths.is_empty() || self.said.writers().next().is_some()
     }
 
-    /// Sizes each client of a pipeline. Files on the command line replace the pipeline's files of the same role.
-    fn pipeline_queries(
+    /// Sizes the clients that each pipeline covers, unless the command line names a writer in their place.
+    fn size_pipelines(
+        &self,
+        pipelines: &[LocatedPipeline],
+        profiles: &[String],
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let has_members = |located: &LocatedPipeline| located.writer().is_some() && !self.names_writer();
+        let listing = if pipelines.iter().any(has_members) {
+            let directory = self.project_directory()?.unwrap_or_else(|| ".".into());
+            Some(Listing::of_pipelines(pipelines, &self.scope(vec![directory], profiles), notices)?)
+        } else {
+            None
+        };
+
+        let mut all = Vec::new();
+        for parts in pipelines.chunk_by(LocatedPipeline::is_same_as) {
+            let located = &parts[0];
+            all.extend(match listing.as_ref().filter(|_| has_members(located)) {
+                Some(listing) => {
+                    self.size_windows(listing, sizer, notices, |other| other.is_same_as(located))?
+                }
+                None => self.size_named_files(&Arc::new(located.clone()), sizer, notices)?,
+            });
+        }
+        Ok(all)
+    }
+
+    /// Sizes the files on the command line, or only the flags. `located` supplies the other inputs.
+    fn size_named_files(
         &self,
         located: &Arc<LocatedPipeline>,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        if let Some((_, writer)) =
-            located.writer().filter(|_| located.pipeline.transaction.is_some() && !self.names_writer())
-            && let Some(listing) = Listing::with_saved_windows(&[writer], &sizer.lookup, notices)?
-        {
-            return self.size_saved(&listing, sizer, notices, |other| {
-                (&other.config_path, &other.pipeline.name) == (&located.config_path, &located.pipeline.name)
-            });
-        }
-        let mut participants = sizer.participants(located, &self.paths, None, notices)?;
+        let mut participants = sizer.participants(located, &self.paths, None, None, notices)?;
         if let Some(writer) = participants.iter().find(|one| one.is_declared_writer()) {
             let all = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
             if !all.is_empty() {
@@ -148,7 +173,8 @@ impl Sizing {
         let clients = if known.is_empty() { others } else { known };
         let mut all = Vec::new();
         for &client in &clients {
-            let participants = sizer.participants(located, &self.paths, Some(client), &mut NoNotices)?;
+            let participants =
+                sizer.participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
             let mut queries = sizer.queries(located, participants, client.listed.releases, Some(client))?;
             for query in queries.iter_mut().filter(|_| clients.len() > 1) {
                 query.request.pipeline = client.listed.title_with_environments();
@@ -159,15 +185,21 @@ impl Sizing {
     }
 
     /// Sizes the clients of the wanted windows. Several clients of one window are told apart by their titles.
-    fn size_saved(
+    fn size_windows(
         &self,
         listing: &Listing,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
         is_wanted: impl Fn(&LocatedPipeline) -> bool,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let windows = listing.saved.size(sizer, &listing.producers, &self.paths, is_wanted);
+        let pipelines: Vec<_> = windows.iter().map(|(located, _)| &**located).collect();
+        for parts in pipelines.chunk_by(|one, other| one.is_same_as(other)) {
+            note_writers_left_out(parts, listing, notices);
+        }
+
         let mut all = Vec::new();
-        for (located, clients) in listing.saved.size(sizer, &listing.producers, &self.paths, is_wanted) {
+        for (located, clients) in windows {
             let clients = clients?;
             if let Some((_, writer)) = located.writer()
                 && listing.producers.is_outside_profiles(&writer, &sizer.lookup)
@@ -201,4 +233,24 @@ impl Sizing {
         clients.notes.iter().for_each(|note| notices.note(note));
         Ok(clients.set)
     }
+}
+
+/// Names the writers that the files of one pipeline stand for, and that its window does not cover.
+fn note_writers_left_out(parts: &[&LocatedPipeline], listing: &Listing, notices: &mut dyn Notices) {
+    let covered = parts.iter().flat_map(|part| covered_clients(part, &listing.producers));
+    let covered: HashSet<_> = covered.map(|client| client.listed.id()).collect();
+    let writers = parts.iter().flat_map(|part| writers_of(part, &listing.producers));
+    let left_out = writers.filter(|client| !covered.contains(&client.listed.id()));
+
+    let places = sorted_unique(left_out.map(|client| client.listed.location()));
+    let (noun, pronoun) = match places.len() {
+        0 => return,
+        1 => ("writer", "it"),
+        _ => ("writers", "them"),
+    };
+    notices.note(&format!(
+        "pipeline {}: its window leaves out the {noun} at {}; `ackward txn-window .` sizes {pronoun}",
+        parts[0].name,
+        join_and(&places)
+    ));
 }

@@ -113,7 +113,8 @@ impl Sizing {
     /// Returns the file of a client that was sized with the inputs of a pipeline that is for other files.
     pub(crate) fn file_outside_pipeline<'q>(&self, query: &'q Query) -> Option<&'q str> {
         let located = query.pipeline.as_ref()?;
-        let writer = query.writer()?;
+        // Without a named file, the writer is one that the pipeline's file stands for, even if it does not read it.
+        let writer = query.writer().filter(|_| self.names_writer())?;
         let files = self.files_of(writer);
         let declared = self.pipelines(&self.sizer(&[]).ok()?.lookup).ok()?;
         let same = declared.iter().filter(|one| one.name == located.name);
@@ -208,9 +209,14 @@ impl Sizing {
             let is_found_with_writer = participant.role == Role::Consumer
                 && self.said.consumer.is_none()
                 && query.reads(&participant.input.shown);
+            let is_listed = existing.is_some_and(|located| {
+                let mut readers =
+                    located.pipeline.consumers.iter().filter(|_| participant.role == Role::Consumer);
+                readers.any(|own| located.absolute(own) == self.absolute(path))
+            });
             if is_writer && existing.is_none_or(|existing| existing.writer().is_none()) {
                 edit.keys.insert(0, (role_key(participant.role), relative(&file)));
-            } else if is_named && !is_writer && !is_found_with_writer {
+            } else if is_named && !is_writer && !is_found_with_writer && !is_listed {
                 edit.keys.push((role_key(participant.role), relative(path)));
             }
         }

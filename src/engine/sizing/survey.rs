@@ -1,10 +1,6 @@
 //! Finds every transactional client under the requested paths.
 
-use std::{
-    collections::HashSet,
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::{collections::HashSet, path::Path, sync::Arc};
 
 use super::options::Sizing;
 use crate::{
@@ -21,7 +17,7 @@ use crate::{
     input::client::EvidenceLevel,
     kafka::Role,
     txn_window::inputs::InputName,
-    workspace::{git::display_path, project::preset::Edition},
+    workspace::project::preset::Edition,
 };
 
 /// The transactional clients found under the requested paths.
@@ -48,13 +44,6 @@ impl Sizing {
         Ok((project.fails_on_unchecked(), project.settings(&path).preset.value.edition))
     }
 
-    /// Returns the directory of the nearest `ackward.toml`, unless `--config` replaces it.
-    pub(crate) fn project_directory(&self) -> Result<Option<PathBuf>, SizingError> {
-        let project = self.sizer(&[])?.lookup.project(&self.here)?;
-        let nearest = project.layers.first().filter(|_| self.config.is_none());
-        Ok(nearest.map(|layer| Path::new(".").join(display_path(&layer.folder, &self.here))))
-    }
-
     /// Whether the user supplied the inputs that client files cannot provide: the commit latency and the
     /// restart time.
     pub(crate) fn has_measured_inputs(&self) -> Result<bool, SizingError> {
@@ -69,15 +58,8 @@ impl Sizing {
         profiles: &[String],
         notices: &mut dyn Notices,
     ) -> Result<Survey, SizingError> {
-        let Self { here, paths, said: flags, config, isolated, .. } = self;
-        let scope = Scope {
-            here: here.clone(),
-            paths: paths.clone(),
-            given: Vec::new(),
-            config: config.clone(),
-            isolated: *isolated,
-            overrides: self.overrides(profiles),
-        };
+        let flags = &self.said;
+        let scope = self.scope(self.paths.clone(), profiles);
         let brokers = Brokers {
             given: None,
             file: flags.broker.clone(),

@@ -13,9 +13,8 @@ use crate::{
             inventory::Inventory,
             loaded::{ClientId, LoadedFile},
         },
-        window::{Participant, is_configured_for_transactions, mentions_transactional_id, participants_of},
+        window::{Participant, is_writer, participants_of},
     },
-    kafka::{DeliveryGuarantee::Transactional, Role},
 };
 
 /// Returns the clients that a row stands for. It has several if it merges the branches or callers of a construction.
@@ -70,16 +69,7 @@ impl<'a> WriterTest<'a> {
     }
 
     fn is_writer(&self, id: ClientId, row: &ListedClient) -> bool {
-        if row.role != Some(Role::Producer) {
-            return false;
-        }
-        let document = &self.inventory.files[id.file].parts()[id.part];
-        // Spring may also send outside transactions, which makes the answer no although it has an id.
-        if row.has_guarantee_as_written(Transactional) == Some(false) && !document.has_transactional_id() {
-            return false;
-        }
-        is_configured_for_transactions(row, &self.participants(id))
-            .unwrap_or_else(|| mentions_transactional_id(row, document))
+        is_writer(row, &self.inventory.files[id.file].parts()[id.part], || self.participants(id))
     }
 
     /// Returns the producer or its framework, and then the worker of a connector.

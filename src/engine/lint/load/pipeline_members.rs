@@ -131,7 +131,8 @@ impl<'a> ClientIndex<'a> {
         Selection { clients: selection.clients.iter().map(real).collect(), ..selection }
     }
 
-    fn contributed_by(&self, path: &Path) -> impl Iterator<Item = ClientId> + use<'_> {
+    /// Returns the clients that take settings from a file, some of them more than once.
+    pub(crate) fn contributed_by(&self, path: &Path) -> impl Iterator<Item = ClientId> + use<'_> {
         self.by_contributor.get(path).into_iter().flatten().copied()
     }
 

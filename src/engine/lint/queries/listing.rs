@@ -1,16 +1,17 @@
 //! Loads the producers and the saved windows of a scope, for commands that size timeouts.
 
-use std::path::PathBuf;
+use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
 use crate::engine::lint::Scope;
 use crate::{
     analysis::report::NotChecked,
+    base::{sort::sorted_unique, vfs::Disk},
     engine::lint::{
         Brokers, Context, Error, Lookup, NoNotices, Notices,
         load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
         request::{file_request::FileRequest, files},
         rules::{deployed::DeployedClients, siblings::load_siblings},
-        window::SavedWindows,
+        window::{LocatedPipeline, SavedWindows},
     },
 };
 
@@ -28,18 +29,38 @@ impl Listing {
         brokers: &Brokers,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
-        let request = FileRequest::new(std::sync::Arc::new(crate::base::vfs::Disk), scope, notices)?;
-        Self::load(&request, SavedWindows::of(&request), brokers, notices)
+        let request = FileRequest::new(Arc::new(Disk), scope, notices)?;
+        Self::load(&request, SavedWindows::of(&request, None), brokers, notices)
     }
 
-    /// Lists the producers of these files, or returns `None` if their projects have no saved window.
-    pub(crate) fn with_saved_windows(
+    /// Lists the producers for the windows of `pipelines`. As in `check`, the whole scope is read, because a start script
+    /// or a manifest may override a timeout. Other pipelines and unreadable files are left to `check` to report.
+    pub(crate) fn of_pipelines(
+        pipelines: &[LocatedPipeline],
+        scope: &Scope,
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
+        let saved = SavedWindows::requested(pipelines, &request.lookup);
+        let writers = request_for(&saved.requested_writers(), &request.lookup);
+        let context = Context::new(writers.inputs.iter(), &request.lookup, &Brokers::default())?;
+
+        let inventory = read(&request, &saved, &context, notices)?;
+        let producers =
+            DeployedClients::of(&inventory, &context, &[], &saved.files().iter().collect(), |_| true);
+        Ok(Self { producers, saved, is_complete: inventory.errors.is_empty() })
+    }
+
+    /// Lists the producers of these files, or returns `None` if their projects have neither a saved window nor the
+    /// `selected` pipeline.
+    pub(crate) fn with_windows(
         paths: &[PathBuf],
+        selected: Option<&str>,
         lookup: &Lookup,
         notices: &mut dyn Notices,
     ) -> Result<Option<Self>, Error> {
         let request = request_for(paths, lookup);
-        let saved = SavedWindows::of(&request);
+        let saved = SavedWindows::of(&request, selected);
         (!saved.is_empty()).then(|| Self::load(&request, saved, &Brokers::default(), notices)).transpose()
     }
 
@@ -56,10 +77,8 @@ impl Listing {
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, brokers)?;
-        let inventory =
-            Inventory::load(request, &saved.requested_writers(), notices, |inventory, notices| {
-                load_siblings(inventory, request, notices)
-            })?;
+        let inventory = read(request, &saved, &context, notices)?;
+
         let mut failed = request.failed;
         let mut gaps: Vec<NotChecked> = inventory
             .errors
@@ -74,9 +93,26 @@ impl Listing {
         failed |= report_limits(&gaps, notices);
         let named: Vec<_> =
             (0..inventory.files.len()).filter(|index| inventory.files[*index].task.input.named).collect();
-        let producers = DeployedClients::of(&inventory, &context, &named, |_| true);
+        let producers =
+            DeployedClients::of(&inventory, &context, &named, &saved.writers().collect(), |_| true);
         Ok(Self { producers, saved, is_complete: !failed })
     }
+}
+
+/// Loads the requested files, and the writer's file of each window that they may concern.
+fn read(
+    request: &FileRequest,
+    saved: &SavedWindows,
+    context: &Context,
+    notices: &mut dyn Notices,
+) -> Result<Inventory, Error> {
+    let members: HashSet<PathBuf> = context.pipelines.members().into_iter().collect();
+    let mut writers = saved.requested_writers();
+    writers.extend(saved.writers().filter(|path| members.contains(*path)).cloned());
+
+    Inventory::load(request, &sorted_unique(writers), notices, |inventory, notices| {
+        load_siblings(inventory, request, notices)
+    })
 }
 
 fn request_for(paths: &[PathBuf], lookup: &Lookup) -> FileRequest {

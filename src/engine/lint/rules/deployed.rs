@@ -1,12 +1,14 @@
 //! Lists the producers of an inventory with their workers, brokers and files, without running the rules.
 
 use std::{
-    collections::{HashMap, HashSet},
+    cell::LazyCell,
+    collections::{BTreeSet, HashMap, HashSet},
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use super::{
+    code_signs::sends_in_transactions,
     gate::list_every_client,
     groups::ClientGroup,
     offset_pairs::{Pairing, ServiceClients},
@@ -14,12 +16,13 @@ use super::{
 use crate::{
     analysis::rows::ListedClient,
     analysis::rule::BrokerFacts,
-    base::sort::sorted_unique,
+    base::sort::{group_by_key, sorted_unique},
     engine::lint::{
         Context, Lookup, Task,
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest},
+            pipeline_members::ClientIndex,
         },
     },
     input::{
@@ -47,6 +50,8 @@ pub(crate) struct DeployedClient {
     /// The consumers whose offsets the producer may commit.
     pub(crate) consumers: Vec<(Arc<Task>, Arc<Document>)>,
     pub(crate) pairing: Pairing,
+    /// Whether code is seen to send in transactions with this producer. Only known if it reads a pipeline's file.
+    pub(crate) is_seen_in_transactions: bool,
     /// The absolute paths of the files that configure the client.
     files: Vec<PathBuf>,
     worker_files: Vec<PathBuf>,
@@ -59,22 +64,34 @@ impl DeployedClient {
     }
 }
 
+/// The configuration of any client or broker, with its roles.
+pub(crate) struct Configuration {
+    pub(crate) task: Arc<Task>,
+    pub(crate) document: Arc<Document>,
+    pub(crate) roles: Vec<Role>,
+}
+
 /// One producer for each configuration, sorted by path.
 pub(crate) struct DeployedClients {
     pub(crate) all: Vec<DeployedClient>,
     /// The indices of the clients that read each file.
     by_file: HashMap<PathBuf, Vec<usize>>,
+    /// The indices of the clients that each file of a pipeline stands for.
+    by_member: HashMap<PathBuf, Vec<usize>>,
+    /// The configurations that take settings from each file of a pipeline, starting with those listed under it.
+    configurations: HashMap<PathBuf, Vec<Configuration>>,
     /// The declared files that no client of the run loads, such as those of an unselected environment.
     unused_layers: HashSet<PathBuf>,
 }
 
 impl DeployedClients {
-    /// Lists the producers that read a file for which `is_wanted` holds. `named` are the files that the user named
-    /// for all of them, of which a broker's and a consumer's count.
+    /// Lists the producers that read a file for which `is_wanted` holds, or that one of a pipeline's `members` stands
+    /// for. `named` are the files that the user named for all of them, of which a broker's and a consumer's count.
     pub(crate) fn of(
         inventory: &Inventory,
         context: &Context,
         named: &[usize],
+        members: &BTreeSet<&PathBuf>,
         is_wanted: impl Fn(&PathBuf) -> bool,
     ) -> Self {
         let Inventory { files, links, cache, .. } = inventory;
@@ -107,12 +124,23 @@ impl DeployedClients {
                 _ => {}
             }
         }
+
+        let index = LazyCell::new(|| ClientIndex::new(inventory));
+        let selected =
+            members.iter().flat_map(|path| index.select(path).clients.into_iter().map(|id| (id, *path)));
+        let standing_for: HashMap<_, _> = group_by_key(selected).into_iter().collect();
+        let configurations = members
+            .iter()
+            .map(|path| (PathBuf::clone(path), configurations_of(path, &index, inventory)))
+            .collect();
+
         let mut all = Vec::new();
         for (index, file) in files.iter().enumerate().filter(|(_, file)| file.interest != Interest::Excluded)
         {
             let parts = (0..file.parts().len()).map(|part| ClientId { file: index, part });
+            let is_member = parts.clone().any(|id| standing_for.contains_key(&id));
             let with_workers = parts.flat_map(|id| workers.get(&id).copied().into_iter().chain([id]));
-            if !with_workers.flat_map(paths).any(|path| is_wanted(&path)) {
+            if !is_member && !with_workers.flat_map(paths).any(|path| is_wanted(&path)) {
                 continue;
             }
             for listed in producer_rows(list_every_client(file, context)) {
@@ -146,6 +174,8 @@ impl DeployedClients {
                     config: with_task(id),
                     worker: worker.map(with_task),
                     brokers,
+                    is_seen_in_transactions: paths(id).iter().any(|path| members.contains(path))
+                        && sends_in_transactions(document(id), cache),
                     files: paths(id),
                     worker_files: worker.map(paths).unwrap_or_default(),
                 });
@@ -157,12 +187,16 @@ impl DeployedClients {
         let mut all = merge_equal_windows(all);
         all.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
         let mut by_file = HashMap::<_, Vec<_>>::new();
+        let mut by_member = HashMap::<_, Vec<_>>::new();
         for (index, client) in all.iter().enumerate() {
+            for path in standing_for.get(&client.id).into_iter().flatten() {
+                by_member.entry(PathBuf::clone(path)).or_default().push(index);
+            }
             for path in sorted_unique(client.files.iter().chain(&client.worker_files)) {
                 by_file.entry(path.clone()).or_default().push(index);
             }
         }
-        Self { all, by_file, unused_layers: find_unused_layers(inventory) }
+        Self { all, by_file, by_member, configurations, unused_layers: find_unused_layers(inventory) }
     }
 
     /// Whether `--profile` left out every declared client that loads the file at an absolute path.
@@ -174,6 +208,33 @@ impl DeployedClients {
     pub(crate) fn reading(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
         self.by_file.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
+
+    /// Returns the configurations that a pipeline's file contributes to. Empty if the run has not loaded it.
+    pub(crate) fn configurations(&self, path: &Path) -> &[Configuration] {
+        self.configurations.get(path).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the clients that a pipeline's file stands for, whether or not they read it.
+    pub(crate) fn standing_for(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
+        self.by_member.get(path).into_iter().flatten().map(|index| &self.all[*index])
+    }
+}
+
+fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
+    let Some(own) = index.file(path) else { return Vec::new() };
+    let name = |id: &ClientId| &inventory.files[id.file].task.input.shown;
+    let mut clients = sorted_unique(index.contributed_by(path));
+    clients.sort_by_key(|id| (*name(id) != own.task.input.shown, name(id)));
+
+    let configuration = |id: ClientId| {
+        let file = &inventory.files[id.file];
+        Configuration {
+            task: Arc::clone(&file.task),
+            document: file.parts()[id.part].shared_copy(),
+            roles: file.client(id).classification.roles(),
+        }
+    };
+    clients.into_iter().map(configuration).collect()
 }
 
 fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {

@@ -1,6 +1,7 @@
 //! Step 3: checks clients and groups of clients against the rules and the requirements.
 
 pub(super) mod assumptions;
+pub(super) mod code_signs;
 pub(super) mod context;
 pub(super) mod deployed;
 pub(super) mod empty_selections;

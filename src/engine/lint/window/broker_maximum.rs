@@ -52,7 +52,9 @@ pub(super) fn check(
         return Vec::new();
     }
     let mut results = Vec::new();
-    for client in DeployedClients::of(inventory, context, &[], |path| paths.contains(path)).all {
+    for client in
+        DeployedClients::of(inventory, context, &[], &BTreeSet::new(), |path| paths.contains(path)).all
+    {
         if skipped.contains(&client.id) || client.brokers.settings.contains_key(BROKER_MAX_KEY) {
             continue;
         }

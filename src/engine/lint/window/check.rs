@@ -55,7 +55,7 @@ impl SavedWindows {
         }
         let rules = [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit].map(Rule::of);
         let lookup = request.lookup.with_separate_notices();
-        Self::of(request).filter(|writer| {
+        Self::of(request, None).filter(|writer| {
             let input = input_at(writer, request);
             !request.excludes(&input)
                 && lookup
@@ -101,7 +101,10 @@ impl SavedWindows {
                 .push((ClientId { file, part: 0 }, Gap::new("saved-window", "saved windows", reason)));
         }
         let writers: BTreeSet<_> = self.writers().collect();
-        let producers = DeployedClients::of(inventory, context, &[], |path| writers.contains(path));
+        let files = self.files();
+        let producers = DeployedClients::of(inventory, context, &[], &files.iter().collect(), |path| {
+            writers.contains(path)
+        });
         let mut all = Vec::new();
         let mut rejected = Vec::new();
         for (located, clients) in self.size(sizer, &producers, &[], |_| true) {

@@ -7,15 +7,21 @@ use std::{
 
 use super::{
     error::SizingError,
-    participant::{Participant, roles_in_window, select_for_role},
+    participant::{Participant, roles_in_window, select_for_role, timeout_owner},
     pipeline::LocatedPipeline,
     sizer::Sizer,
     transactional,
 };
 use crate::{
-    base::source::normalize_path,
-    engine::lint::{Notices, rules::deployed::DeployedClient},
-    input::reader,
+    base::source::{file_name, normalize_path},
+    engine::lint::{
+        Notices,
+        rules::{
+            code_signs::starts_by_itself,
+            deployed::{DeployedClient, DeployedClients},
+        },
+    },
+    input::{config_source::is_application_file, layout::is_properties, reader},
     kafka::Role,
     model::classify::classify,
     workspace::project::pipeline::Pipeline,
@@ -45,12 +51,14 @@ fn has_only_framework_producers(candidates: &[Participant]) -> bool {
 
 impl Sizer<'_> {
     /// Loads the participants from the files of the flags and `paths`, and from the pipeline's files for the
-    /// remaining roles. `client` supplies the writer, if it is known already.
+    /// remaining roles. `client` supplies the writer, if it is known already. `loaded` may have the other files, whose
+    /// loading would search the project again for each window.
     pub(crate) fn participants(
         &self,
         located: &LocatedPipeline,
         paths: &[PathBuf],
         client: Option<&DeployedClient>,
+        loaded: Option<&DeployedClients>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Participant>, SizingError> {
         let lookup = &self.lookup;
@@ -58,7 +66,9 @@ impl Sizer<'_> {
         // `--worker` replaces the worker that was found for a connector.
         participants.truncate(if self.flags.worker.is_some() { 1 } else { 2 });
         let mut add = |role: Option<Role>, path: &Path, participants: &mut Vec<Participant>| {
-            let is_known = client.is_some_and(|client| client.reads(&normalize_path(lookup.here.join(path))));
+            let absolute = normalize_path(lookup.here.join(path));
+            let is_writers_file = located.writer().is_some_and(|(_, own)| own == absolute);
+            let is_known = client.is_some_and(|client| client.reads(&absolute) || is_writers_file);
             let is_missing = |role| participants.iter().all(|part| part.role != role);
             if is_known
                 && !role.is_some_and(|role| {
@@ -69,7 +79,15 @@ impl Sizer<'_> {
             }
             let input = self.input(path);
             let file = Arc::new(reader::read(self.read(&input)?));
-            let candidates = Participant::load(&input, file.source(), lookup, notices)?;
+            let is_partner = matches!(role, Some(Role::Consumer | Role::Broker));
+            let known =
+                loaded.filter(|_| is_partner).map(|all| all.configurations(&absolute)).unwrap_or_default();
+            let candidates = if known.is_empty() {
+                Participant::load(&input, file.source(), lookup, notices)?
+            } else {
+                known.iter().flat_map(|one| Participant::all_of(one, &input)).collect()
+            };
+
             let is_pipeline_producer = role == Some(Role::Producer) && self.flags.producer.is_none();
             let role = role.filter(|_| !(is_pipeline_producer && has_only_framework_producers(&candidates)));
             let roles = role.map_or_else(|| roles_in_window(&candidates), |role| vec![role]);
@@ -102,11 +120,37 @@ impl Sizer<'_> {
         for path in paths {
             add(None, path, &mut participants)?;
         }
+
+        let has_named_consumer = participants.iter().any(|part| part.role == Role::Consumer);
         for (role, path) in files_by_role(&located.pipeline) {
             if let Some(path) = path.filter(|_| participants.iter().all(|part| part.role != role)) {
                 add(Some(role), &located.directory.join(path), &mut participants)?;
             }
         }
+        if !has_named_consumer && self.is_consumer_downstream(located, &participants) {
+            participants.retain(|part| part.role != Role::Consumer);
+        }
         Ok(participants)
+    }
+
+    /// Whether a pipeline's consumer only reads the writer's output, because each starts as an application of its own.
+    /// The writer then cannot commit its offsets.
+    fn is_consumer_downstream(&self, located: &LocatedPipeline, participants: &[Participant]) -> bool {
+        let Some(writer) = timeout_owner(participants) else { return false };
+        let Some(consumer) = participants.iter().find(|part| part.role == Role::Consumer) else {
+            return false;
+        };
+
+        // Any application may load a plain file.
+        let is_plain = |path: &Path| is_properties(file_name(path)) && !is_application_file(file_name(path));
+        if located.pipeline.members().any(|(_, path)| is_plain(path)) {
+            return false;
+        }
+
+        let [own, other] = [writer, consumer].map(|part| part.document.identity());
+        if (own.service_name().short, &own.location) == (other.service_name().short, &other.location) {
+            return false;
+        }
+        [writer, consumer].into_iter().all(|part| starts_by_itself(&part.document, self.files()))
     }
 }

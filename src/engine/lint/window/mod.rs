@@ -5,6 +5,7 @@ pub(crate) mod brokers;
 mod check;
 mod code_edits;
 mod consumer;
+mod covered_clients;
 mod edit;
 mod error;
 mod files;
@@ -33,6 +34,7 @@ pub use error::SizingError;
 pub use query::answer;
 pub(crate) use {
     check::WindowResults,
+    covered_clients::{covered_clients, writers_of},
     fit::{Fit, WindowFits},
     pipeline::LocatedPipeline,
     query::Query,
@@ -45,8 +47,5 @@ pub(crate) use {
     overview::{Acceptance, Overview},
     participant::Participant,
     supplied::takes_precedence,
-    transactional::{
-        is_configured_for_transactions, is_transactional, mentions_transactional_id, participants,
-        participants_of,
-    },
+    transactional::{is_transactional, is_writer, mentions_transactional_id, participants, participants_of},
 };

@@ -8,7 +8,10 @@ use crate::{
         source::Source,
         version::{Version, VersionSet},
     },
-    engine::lint::{FileSettings, Lookup, Notices, Task, load_clients, request::files::Input},
+    engine::lint::{
+        FileSettings, Lookup, Notices, Task, load_clients, request::files::Input,
+        rules::deployed::Configuration,
+    },
     input::{
         client::LayeredClient,
         document::{Document, Entry, Host},
@@ -45,6 +48,14 @@ impl Participant {
         Self { role, applied, input: input.clone(), document }
     }
 
+    /// Returns a participant for each role of a configuration that was found through `input`.
+    pub(super) fn all_of(
+        Configuration { task, document, roles }: &Configuration,
+        input: &Input,
+    ) -> Vec<Self> {
+        roles.iter().map(|role| Self::new(*role, task, input, Arc::clone(document))).collect()
+    }
+
     /// Loads every participant that a file contributes to, starting with those listed under the file itself.
     pub(crate) fn load(
         input: &Input,
@@ -58,8 +69,10 @@ impl Participant {
         for (task, file) in files {
             let is_same_file = file.source().name() == source.name();
             for (client, classification) in classify(&file).zip_parts(&file) {
-                // A worker affects its connectors, but each connector has a separate window.
-                if !is_same_file && classification.kind.role() == Some(Role::Connector) {
+                // A worker affects its connectors, but each connector has a separate window. A Compose file that runs
+                // the application may also have a broker, which this file does not configure.
+                if !is_same_file && matches!(classification.kind.role(), Some(Role::Connector | Role::Broker))
+                {
                     continue;
                 }
                 let roles = classification.roles().into_iter();

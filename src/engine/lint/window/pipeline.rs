@@ -45,6 +45,11 @@ impl LocatedPipeline {
         Self { directory: working_dir.to_owned(), ..Self::default() }
     }
 
+    /// Whether both are the same pipeline, or parts of it.
+    pub(crate) fn is_same_as(&self, other: &Self) -> bool {
+        (&self.config_path, &self.name) == (&other.config_path, &other.name)
+    }
+
     pub(crate) fn absolute(&self, path: &Path) -> PathBuf {
         normalize_path(self.directory.join(path))
     }

@@ -7,14 +7,18 @@ use std::{
 };
 
 use super::{
-    error::SizingError, participant::timeout_owner, pipeline::LocatedPipeline, query::Query, sizer::Sizer,
-    transactional::is_transactional,
+    covered_clients::{candidates, covered_clients, stable_id},
+    error::SizingError,
+    participant::timeout_owner,
+    pipeline::LocatedPipeline,
+    query::Query,
+    sizer::Sizer,
 };
 use crate::{
     analysis::rows::ListedClient,
     base::{sort::sorted_unique, source::slash_path, text::join_and},
     engine::lint::{
-        Error, NoNotices,
+        Error, Lookup, NoNotices,
         load::{loaded::ClientId, moved_files::MissingFile},
         request::{file_request::FileRequest, pipelines::file_outside_checkout},
         rules::{
@@ -59,7 +63,9 @@ impl SizedClient {
 }
 
 impl SavedWindows {
-    pub(in crate::engine::lint) fn of(request: &FileRequest) -> Self {
+    /// Returns the saved windows of a request's projects, and the window of the `selected` pipeline even if it has no
+    /// saved inputs.
+    pub(in crate::engine::lint) fn of(request: &FileRequest, selected: Option<&str>) -> Self {
         let lookup = &request.lookup;
         let projects = request.inputs.iter().map(|input| lookup.project_of(input));
         // A directory without any candidate file may still have an `ackward.toml`.
@@ -81,13 +87,14 @@ impl SavedWindows {
         let names_broker = std::cell::LazyCell::new(|| {
             request.inputs.iter().any(|input| input.named && defines_brokers(input, lookup))
         });
-        let saved = declared.into_values().flatten().filter(|located| located.pipeline.transaction.is_some());
+        let is_wanted = |located: &LocatedPipeline| {
+            located.pipeline.transaction.is_some() || selected == Some(&located.name)
+        };
+        let saved = declared.into_values().flatten().filter(is_wanted);
         let windows = saved.flat_map(LocatedPipeline::split_by_writer).filter_map(|located| {
             let pipeline = &located.pipeline;
-            let (_, writer) = located.writer()?;
-            let latencies = pipeline.transaction.as_ref()?.latencies.as_deref();
+            let latencies = pipeline.transaction.as_ref().and_then(|saved| saved.latencies.as_deref());
             let files = pipeline.files().map(|(_, path)| path).chain(latencies);
-            let left_out = file_outside_checkout(pipeline, &located.directory, lookup).map(slash_path);
             // After a rename, a hook names only the new path.
             let missing = MissingFile::all(pipeline, &located.directory, lookup).into_iter();
             let moved = missing
@@ -99,9 +106,14 @@ impl SavedWindows {
                 .chain(moved)
                 .any(|path| request.covers(&path))
                 || pipeline.broker.is_none() && *names_broker;
-            Some(SavedWindow { located: located.into(), writer, is_requested, left_out })
+            SavedWindow::new(located, is_requested, lookup)
         });
         Self(windows.collect())
+    }
+
+    /// Returns the windows of pipelines that the user asked for, with or without saved inputs.
+    pub(in crate::engine::lint) fn requested(pipelines: &[LocatedPipeline], lookup: &Lookup) -> Self {
+        Self(pipelines.iter().filter_map(|located| SavedWindow::new(located.clone(), true, lookup)).collect())
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -114,8 +126,16 @@ impl SavedWindows {
         self
     }
 
-    pub(super) fn writers(&self) -> impl Iterator<Item = &PathBuf> {
+    pub(in crate::engine::lint) fn writers(&self) -> impl Iterator<Item = &PathBuf> {
         self.0.iter().map(|window| &window.writer)
+    }
+
+    /// Returns the absolute paths of the files that the windows take clients and brokers from.
+    pub(in crate::engine::lint) fn files(&self) -> Vec<PathBuf> {
+        let files = self.0.iter().flat_map(|SavedWindow { located, .. }| {
+            located.pipeline.files().map(|(_, path)| located.absolute(path))
+        });
+        files.collect()
     }
 
     /// Returns the writer of each window that a sparse checkout leaves unchecked, with the reason.
@@ -148,7 +168,8 @@ impl SavedWindows {
         is_wanted: impl Fn(&LocatedPipeline) -> bool,
     ) -> Vec<SizedPipeline> {
         let windows = self.0.iter().filter(|window| {
-            (window.is_requested || producers.reading(&window.writer).any(|client| client.is_affected))
+            let clients = || producers.reading(&window.writer).chain(producers.standing_for(&window.writer));
+            (window.is_requested || clients().any(|client| client.is_affected))
                 && window.left_out.is_none()
                 && is_wanted(&window.located)
         });
@@ -157,6 +178,17 @@ impl SavedWindows {
 }
 
 impl SavedWindow {
+    /// Returns `None` if the pipeline has no writer's file.
+    fn new(located: LocatedPipeline, is_requested: bool, lookup: &Lookup) -> Option<Self> {
+        let (_, writer) = located.writer()?;
+        // Without saved inputs, the user has asked for this window, so a file that is left out is an error.
+        let saved = Some(&located.pipeline).filter(|pipeline| pipeline.transaction.is_some());
+        let left_out = saved.and_then(|pipeline| file_outside_checkout(pipeline, &located.directory, lookup));
+        let left_out = left_out.map(slash_path);
+
+        Some(Self { located: located.into(), writer, is_requested, left_out })
+    }
+
     fn size(
         &self,
         sizer: &mut Sizer<'_>,
@@ -171,17 +203,20 @@ impl SavedWindow {
         {
             return Err(invalid(&cause).into());
         }
-        let mut clients: Vec<_> =
-            producers.reading(writer).filter(|client| client.listed.role.is_some()).collect();
         // Read alone, the file of another environment would lack its other layers.
         if producers.is_outside_profiles(writer, &sizer.lookup) {
             return Ok(Vec::new());
         }
+
+        let mut clients = covered_clients(located, producers);
         if let Some(id) = &located.client_id {
-            let known = sorted_unique(clients.iter().map(|client| stable_id(&client.listed)));
-            clients.retain(|client| stable_id(&client.listed) == client.listed.identity.without_location(id));
+            let candidates = candidates(located, producers);
+            let known = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
+            let has_id = |client: &DeployedClient| {
+                stable_id(&client.listed) == client.listed.identity.without_location(id)
+            };
             // `--profile` leaves out the clients of other profiles.
-            if clients.is_empty() && sizer.lookup.profiles.is_none() {
+            if !candidates.into_iter().any(has_id) && sizer.lookup.profiles.is_none() {
                 let others = known
                     .first()
                     .map(|first| {
@@ -191,11 +226,12 @@ impl SavedWindow {
                 return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
             }
         } else if clients.is_empty() && !located.may_only_feed {
-            return Ok(Vec::from_iter(self.size_client(sizer, None, paths)?));
+            return Ok(Vec::from_iter(self.size_client(sizer, None, producers, paths)?));
         }
-        let mut clients = most_likely_transactional(clients, !located.may_only_feed);
+
         clients.retain(|client| *is_requested || client.is_affected);
-        let results = clients.into_iter().map(|client| self.size_client(sizer, Some(client), paths));
+        let results =
+            clients.into_iter().map(|client| self.size_client(sizer, Some(client), producers, paths));
         results.filter_map(Result::transpose).collect()
     }
 
@@ -204,9 +240,10 @@ impl SavedWindow {
         &self,
         sizer: &mut Sizer<'_>,
         client: Option<&DeployedClient>,
+        loaded: &DeployedClients,
         paths: &[PathBuf],
     ) -> Result<Option<SizedClient>, SizingError> {
-        let participants = sizer.participants(&self.located, paths, client, &mut NoNotices)?;
+        let participants = sizer.participants(&self.located, paths, client, Some(loaded), &mut NoNotices)?;
         let Some(owner) = timeout_owner(&participants) else { return Ok(None) };
         let listed = client.map_or_else(
             || ListedClient {
@@ -229,27 +266,4 @@ impl SavedWindow {
             merged,
         }))
     }
-}
-
-/// Keeps the transactional clients outside tests.
-///
-/// If there are none and `presumes_one` is set, keeps the clients that may be transactional. If there are none of
-/// those either, keeps the first client, because code often adds the transactional id.
-fn most_likely_transactional(clients: Vec<&DeployedClient>, presumes_one: bool) -> Vec<&DeployedClient> {
-    let rank = |client: &DeployedClient| {
-        let answer = is_transactional(client);
-        (client.listed.evidence != EvidenceLevel::Test, answer == Some(true), answer.is_none())
-    };
-    let ranked: Vec<_> = clients.into_iter().map(|client| (rank(client), client)).collect();
-    let Some(best) = ranked.iter().map(|(rank, _)| *rank).max() else { return Vec::new() };
-    let limit = match best {
-        (_, false, _) if !presumes_one => 0,
-        (_, false, false) => 1,
-        _ => usize::MAX,
-    };
-    ranked.into_iter().filter(|(rank, _)| *rank == best).map(|(_, client)| client).take(limit).collect()
-}
-
-fn stable_id(client: &ListedClient) -> String {
-    client.identity.without_location(&client.id())
 }

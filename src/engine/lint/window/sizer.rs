@@ -1,6 +1,6 @@
 //! The flags, files and caches from which one run builds the queries of all its clients.
 
-use std::path::Path;
+use std::{cell::OnceCell, path::Path, sync::Arc};
 
 use super::project_brokers::ProjectBrokers;
 use crate::{
@@ -8,8 +8,12 @@ use crate::{
     base::source::Source,
     engine::lint::{
         Error, Lookup,
-        request::files::{self, Input, InputSource},
+        request::{
+            files::{self, Input, InputSource},
+            logs,
+        },
     },
+    input::assembly::Files,
     workspace::project::Pipeline,
 };
 
@@ -24,15 +28,31 @@ pub(crate) struct Sizer<'a> {
     /// The broker flags of `check`, which override every pipeline.
     pub(super) brokers: Option<&'a BrokerFacts>,
     pub(super) project_brokers: ProjectBrokers,
+    files: OnceCell<Files>,
 }
 
 impl<'a> Sizer<'a> {
     pub(crate) fn new(lookup: Lookup, flags: &'a Pipeline, stdin: Option<&'a Source>) -> Self {
-        Self { lookup, flags, stdin, brokers: None, project_brokers: ProjectBrokers::default() }
+        Self {
+            lookup,
+            flags,
+            stdin,
+            brokers: None,
+            project_brokers: ProjectBrokers::default(),
+            files: OnceCell::new(),
+        }
     }
 
     pub(super) fn with_brokers(self, brokers: Option<&'a BrokerFacts>) -> Self {
         Self { brokers, ..self }
+    }
+
+    /// Returns the cache for searches in the modules of clients.
+    pub(super) fn files(&self) -> &Files {
+        let lookup = &self.lookup;
+        let project = || Arc::new(lookup.with_separate_notices());
+        self.files
+            .get_or_init(|| Files::new(Arc::clone(&lookup.file_system), &lookup.here, project(), logs::parse))
     }
 
     pub(super) fn input(&self, path: &Path) -> Input {

@@ -33,6 +33,27 @@ pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
     is_configured_for_transactions(&client.listed, &participants(client))
 }
 
+/// Whether a client's files or code write a transactional id or turn exactly-once on. Its `transactional` may still be
+/// unknown.
+pub(crate) fn is_writer(
+    row: &ListedClient,
+    document: &Document,
+    participants: impl FnOnce() -> Vec<Participant>,
+) -> bool {
+    if row.role != Some(Role::Producer) {
+        return false;
+    }
+    // Spring may also send outside transactions, which makes the answer no although it has an id.
+    if row.has_guarantee_as_written(DeliveryGuarantee::Transactional) == Some(false)
+        && !document.has_transactional_id()
+    {
+        return false;
+    }
+
+    is_configured_for_transactions(row, &participants())
+        .unwrap_or_else(|| mentions_transactional_id(row, document))
+}
+
 /// Whether the file of a client that was read mentions a transactional id. Such a client may use transactions even if
 /// [`is_transactional`] cannot tell.
 pub(crate) fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
@@ -42,10 +63,7 @@ pub(crate) fn mentions_transactional_id(listed: &ListedClient, document: &Docume
 }
 
 /// Like [`is_transactional`], from a client's row and its participants.
-pub(crate) fn is_configured_for_transactions(
-    listed: &ListedClient,
-    participants: &[Participant],
-) -> Option<bool> {
+fn is_configured_for_transactions(listed: &ListedClient, participants: &[Participant]) -> Option<bool> {
     let primary = &participants[0];
     let release = listed.releases.newest().filter(|_| listed.unread.is_none())?;
     // A client that fails to start has no guarantees, but its settings show the intent.
