@@ -1,6 +1,6 @@
 //! The lines that decide a client's guarantees. A comparison of two revisions blames one of them.
 
-use super::required_edit::assignment;
+use super::{delivery_mode::DeliveryMode, required_edit::assignment};
 use crate::{
     analysis::rule::PROCESSING_GUARANTEE,
     analysis::rule::display::display_key,
@@ -34,6 +34,9 @@ pub(crate) struct DecidingLines {
     pub(crate) left_to_code: Vec<DeliveryGuarantee>,
     /// The longest prefix of the client's ids.
     pub(crate) prefix: String,
+    pub(crate) mode: DeliveryMode,
+    /// The number of layers that may set keys which were not read.
+    pub(crate) open_layers: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -137,6 +140,9 @@ impl DecidingLines {
                 caveat.effect == CaveatEffect::Decides && caveat.at.is_none() && caveat.remedy.is_some()
             }),
             remedies: remedies.collect(),
+            mode: written.map_or_else(|| DeliveryMode::of(client), DeliveryMode::of),
+            open_layers: layered
+                .map_or(0, |own| own.layers.iter().filter(|layer| layer.open.is_some()).count()),
             has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }

@@ -3,6 +3,7 @@
 mod clients;
 mod constructions;
 pub(crate) mod deciding_lines;
+pub(crate) mod delivery_mode;
 mod listed_guarantee;
 mod required_edit;
 mod requirement;

@@ -7,6 +7,7 @@ use super::{
     caveat::Caveat,
     declared::DeclaredClient,
     evidence::Inference,
+    file_span::FileSpan,
     insertion::{Insertion, PrefixedInsertion},
     late_commit::LateCommit,
     layer::ClientLayer,
@@ -143,6 +144,8 @@ pub(crate) struct LayeredClient {
     pub(crate) uses_application: bool,
     /// The exactly-once sink that uses this client as its transactional producer.
     pub(crate) sink: Option<Arc<ExactlyOnceSink>>,
+    /// The option or call that gives a Flink sink a known guarantee other than exactly-once.
+    pub(crate) weaker_delivery: Option<FileSpan>,
 }
 
 impl LayeredClient {
@@ -216,6 +219,7 @@ impl LayeredClient {
             #[cfg(feature = "tree-sitter")]
             uses_application: false,
             sink: None,
+            weaker_delivery: None,
         }
     }
 

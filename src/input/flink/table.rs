@@ -147,6 +147,7 @@ impl<'a> TableReader<'a> {
             mark_run_time_choice(client, &guarantee.into());
         }
         if !guarantee.value.eq_ignore_ascii_case("exactly-once") {
+            client.weaker_delivery = known_value(guarantee).map(|_| guarantee.into());
             return;
         }
         let prefix = match self.option(PREFIX) {

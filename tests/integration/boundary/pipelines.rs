@@ -202,15 +202,18 @@ fn a_file_without_a_client_of_its_role_gets_a_warning() {
 }
 
 #[test]
-fn verbose_output_says_that_a_producer_may_use_transactions() {
+fn a_pipeline_says_that_a_producer_may_use_transactions() {
     let project = spring_reader();
     let code = "import org.apache.kafka.clients.producer.KafkaProducer;\n\
         class Writer { Object open() { return new KafkaProducer<>(Company.settings()); } }\n";
     project.write("a/Writer.java", code);
     project.write("ackward.toml", pipeline("a/Writer.java", APPLICATION));
     let has_note = |flags| project.run_line(flags).err.contains("pipeline books: no consumer was compared");
-    assert_eq!([has_note(""), has_note("-v")], [false, true]);
+    assert_eq!([has_note(""), has_note("-v")], [true, true]);
     assert_eq!(places(&project, ""), [""; 0]);
+
+    project.write("ackward.toml", format!("preset = '2027.3'\n{}", project.read("ackward.toml")));
+    assert_eq!([has_note(""), has_note("-v")], [false, true]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Compares the readers of each pipeline with its writers, from their rows.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{
     environments::Environments,
@@ -10,13 +10,16 @@ use super::{
     warnings,
 };
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::rows::{ListedClient, ListedGuarantee},
     engine::lint::{
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest, LoadedFile},
         },
-        request::{lookup::Lookup, pipelines::ResolvedPipeline},
+        request::{
+            lookup::Lookup,
+            pipelines::{PipelineDeclaration, ResolvedPipeline},
+        },
         rules::{assumptions::Assumptions, context::Context},
     },
     kafka::{DeliveryGuarantee::ReadCommitted, Role},
@@ -30,6 +33,8 @@ pub(crate) struct BoundaryResults {
     pub(crate) warnings: Vec<String>,
     /// The notes for `-v`, about the pipelines that may have a writer.
     pub(crate) notes: Vec<String>,
+    /// A pipeline of each client that has one, by the client's id.
+    pub(crate) members: HashMap<String, PipelineDeclaration>,
     /// The readers that a pipeline or another rule compared with a writer.
     pub(crate) compared_readers: HashSet<ClientId>,
     /// The ids of the writers that a pipeline compared with a consumer of another service.
@@ -52,6 +57,9 @@ pub(crate) fn compare_pipelines(
     let mut findings = ReaderFindings::new(inventory, context, assumptions, &writer_test);
     for pipeline in context.pipelines.resolved() {
         let clients = PipelineClients::of(pipeline, &members, &writer_test, inventory);
+        let ids = clients.producers.iter().chain(&clients.readers).map(|row| row.id());
+        results.members.extend(ids.map(|id| (id, pipeline.declaration.clone())));
+
         let unknown_readers = clients.compare(inventory, &mut findings, &mut results);
         if !clients.is_affected {
             continue;
@@ -59,7 +67,7 @@ pub(crate) fn compare_pipelines(
         results.warnings.extend(warnings::describe_files_without_clients(pipeline, &members, lookup));
         results.warnings.extend(warnings::describe_unknown_readers(pipeline, &unknown_readers));
         if clients.writers.is_empty() && !clients.readers.is_empty() {
-            results.notes.extend(warnings::describe_unknown_producer(pipeline, &clients.producers));
+            clients.report_unknown_writer(pipeline, inventory, &mut results);
         }
     }
     BoundaryResults { findings: findings.finish(), ..results }
@@ -131,6 +139,28 @@ impl<'a> PipelineClients<'a> {
             }
         }
         unknown
+    }
+
+    /// Warns if the files leave it open whether there is a writer, and a reader may get its aborted records. Doubt that
+    /// only comes from outside the repository, such as from a Secret, is a note for `-v`.
+    fn report_unknown_writer(
+        &self,
+        pipeline: &ResolvedPipeline,
+        inventory: &Inventory,
+        results: &mut BoundaryResults,
+    ) {
+        let is_at_risk = |reader: &&ListedClient| {
+            reader.has_guarantee_as_written(ReadCommitted) != Some(true)
+                && inventory.named(&reader.path).is_some_and(warnings::wants_warnings)
+        };
+        let describe = |kind: fn(&ListedGuarantee) -> &ListedGuarantee| {
+            warnings::describe_unknown_producer(pipeline, &self.producers, kind)
+        };
+
+        match describe(ListedGuarantee::as_written).filter(|_| self.readers.iter().any(is_at_risk)) {
+            Some(warning) => results.warnings.push(warning),
+            None => results.notes.extend(describe(|cell| cell)),
+        }
     }
 }
 

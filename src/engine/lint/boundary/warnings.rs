@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::{members::MemberFiles, rows::has_boundary_rule};
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::rows::{ListedClient, ListedGuarantee},
     base::{
         sort::{group_by_key, sorted_unique},
         text::and_more,
@@ -31,12 +31,14 @@ pub(super) fn describe_files_without_clients(
     lookup: &Lookup,
 ) -> Vec<String> {
     // A pipeline that only saves a window has nothing to compare, and its window reports what it lacks.
-    if pipeline.has_saved_window && pipeline.files().all(|(key, _)| key != Role::Consumer) {
+    if pipeline.declaration.has_saved_window && pipeline.files().all(|(key, _)| key != Role::Consumer) {
         return Vec::new();
     }
     let problems =
         pipeline.files().filter_map(|(key, path)| describe_missing_client(key, path, members, lookup));
-    problems.map(|problem| format!("pipeline {}: {problem}, so it was not compared", pipeline.name)).collect()
+    problems
+        .map(|problem| format!("pipeline {}: {problem}, so it was not compared", pipeline.declaration.name))
+        .collect()
 }
 
 fn describe_missing_client(
@@ -79,7 +81,7 @@ pub(super) fn describe_unknown_readers(
         let places = sorted_unique(places);
         format!(
             "pipeline {}: `read-committed` is unknown at {}{}, so aborted records may be read: {reason}",
-            pipeline.name,
+            pipeline.declaration.name,
             places[0],
             and_more(places.len() - 1)
         )
@@ -87,16 +89,19 @@ pub(super) fn describe_unknown_readers(
     group_by_key(with_reasons).into_iter().map(describe).collect()
 }
 
-/// Returns the note for a pipeline without a writer, if one of its `producers` may use transactions.
+/// Says that a pipeline without a writer compared nothing, if `transactional` is unknown for one of its `producers`.
+/// `kind` selects the proved or the written answer.
 pub(super) fn describe_unknown_producer(
     pipeline: &ResolvedPipeline,
     producers: &[&ListedClient],
+    kind: fn(&ListedGuarantee) -> &ListedGuarantee,
 ) -> Option<String> {
     producers.iter().find_map(|producer| {
-        let answer = &producer.cell(Transactional).filter(|cell| cell.answer.holds.is_none())?.answer;
+        let answer =
+            &producer.cell(Transactional).map(kind).filter(|cell| cell.answer.holds.is_none())?.answer;
         Some(format!(
             "pipeline {}: no consumer was compared, because `transactional` is unknown at {}: {}",
-            pipeline.name,
+            pipeline.declaration.name,
             producer.location(),
             answer.because
         ))

@@ -4,6 +4,7 @@ use std::ptr;
 
 use super::{
     changed_lines::ChangedLines,
+    exactly_once::ExactlyOnceEnd,
     guarantee_changes::ChangedClient,
     loss_report::{LossReport, UNDO_LINE},
     verdict::{CellChange, Verdict},
@@ -73,6 +74,7 @@ pub(super) fn report_changes<'a>(
     changed: impl Iterator<Item = &'a ChangedClient>,
     lines: &'a ChangedLines<'a>,
     file_gaining: FileGaining<'_>,
+    adds_exactly_once: &dyn Fn() -> bool,
     report: &mut LossReport<'_>,
 ) {
     let mut all = Vec::new();
@@ -83,7 +85,9 @@ pub(super) fn report_changes<'a>(
         }
         let losses = client.guarantees.iter().map(|&guarantee| {
             let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
-            let change = CellChange { client, guarantee, old, now, lines };
+            let end = (guarantee == DeliveryGuarantee::Transactional)
+                .then(|| ExactlyOnceEnd::find(client, lines, adds_exactly_once));
+            let change = CellChange { client, guarantee, old, now, lines, end: end.flatten() };
             let verdict = change.verdict(has_startup_error);
             let base = client.before.original_path();
             log::debug!(
@@ -96,7 +100,10 @@ pub(super) fn report_changes<'a>(
         });
         let mut losses: Vec<_> = losses.collect();
         // A weak value also rules out what was unknown, such as transactions.
-        if losses.iter().any(|loss| matches!(loss.verdict, Verdict::Lost(_) | Verdict::WeakValue(_))) {
+        if losses
+            .iter()
+            .any(|loss| matches!(loss.verdict, Verdict::Lost(_) | Verdict::WeakValue(_) | Verdict::GaveUp(_)))
+        {
             losses.retain(|loss| {
                 !matches!(loss.verdict, Verdict::Doubt) || loss.change.own_answers().was_yes()
             });
@@ -143,7 +150,9 @@ impl<'a> Loss<'a> {
             Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
             Verdict::InferredLineRemoved => doubt,
             Verdict::LineRemoved
-                if includes(Edition::V2027_2) && change.client.now.is_left_to_code(change.guarantee) =>
+                if includes(Edition::V2027_2)
+                    && change.client.now.is_left_to_code(change.guarantee)
+                    && change.end.is_none() =>
             {
                 doubt
             }
@@ -168,8 +177,12 @@ impl<'a> Loss<'a> {
         !matches!(self.verdict, Verdict::Doubt) || self.change.is_doubt_worth_showing()
     }
 
-    const fn is_certain(&self) -> bool {
-        matches!(self.verdict, Verdict::Lost(_))
+    fn is_certain(&self) -> bool {
+        match self.verdict {
+            Verdict::Lost(_) => true,
+            Verdict::GaveUp(_) => self.change.own_answers().now == Some(false),
+            _ => false,
+        }
     }
 
     /// Returns the cell that explains the loss, unless the client is no longer read.
@@ -185,6 +198,9 @@ impl<'a> Loss<'a> {
     fn reason(&self) -> String {
         if let Verdict::WeakLine(line) = self.verdict {
             return line.reason.clone();
+        }
+        if let Verdict::GaveUp(end) = self.verdict {
+            return end.describe().into();
         }
         let client = self.change.client;
         let reason = self.cell().map(|cell| &cell.answer.because).or(client.now.unread.as_ref());
@@ -216,6 +232,11 @@ impl<'a> Loss<'a> {
         if let Verdict::WeakLine(line) = self.verdict {
             return Some(place(&line.at));
         }
+        match self.verdict {
+            Verdict::GaveUp(ExactlyOnceEnd::Weakened(at)) => return Some(place(at)),
+            Verdict::GaveUp(ExactlyOnceEnd::Removed(_)) => return None,
+            _ => {}
+        }
         let CellChange { client, guarantee, .. } = self.change;
         let setting = self.cell()?.location.as_ref().map(|(path, span, _)| (&**path, *span));
         setting.or_else(|| Some(place(&client.further_weak_lines(guarantee).first()?.at)))
@@ -237,6 +258,13 @@ impl<'a> Loss<'a> {
         if self.changed_supplier(report).is_some() || matches!(self.verdict, Verdict::WeakLine(_)) {
             return UNDO_LINE.into();
         }
+        match self.verdict {
+            Verdict::GaveUp(ExactlyOnceEnd::Weakened(at)) if lines.is_new(at) => return UNDO_LINE.into(),
+            Verdict::GaveUp(ExactlyOnceEnd::Weakened(_)) => return "undo this change".into(),
+            Verdict::GaveUp(ExactlyOnceEnd::Removed(_)) => return "restore the deleted setting".into(),
+            _ => {}
+        }
+
         let current = self.cell().and_then(|cell| self.change.current_line(cell));
         let removed = self.change.removed_line();
         match (current.filter(|line| removed.is_none() || lines.is_new(&line.at)), removed) {
@@ -293,7 +321,11 @@ impl<'a> Loss<'a> {
             }
         }
         let deleted = || {
-            let (source, line) = lines.successor(&self.change.removed_line()?.at)?;
+            let old = match self.verdict {
+                Verdict::GaveUp(ExactlyOnceEnd::Removed(at)) => at,
+                _ => &self.change.removed_line()?.at,
+            };
+            let (source, line) = lines.successor(old)?;
             let (file, span) = report.place_near(source.name(), line)?;
             // A comment for another setting that this change wrote must not accept this loss too.
             let is_other_change = |own: &SettingLine| {

@@ -14,12 +14,14 @@ use super::{
     changed_lines::ChangedLines,
     client_pairs::Pairing,
     deleted_logins::deleted_logins,
+    exactly_once::adds_exactly_once,
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     line_users::LineUsers,
     loss_report::LossReport,
     observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
+    pipeline_exits::{PipelineExit, describe_exits, pipeline_exits},
     replica_changes::lowered_replicas,
     review::Comparison,
     weaker_lines::{WeakerLine, weaker_lines},
@@ -51,6 +53,7 @@ pub(super) struct Changes {
     windows: Vec<UncheckedWindow>,
     resets: BTreeSet<OffsetReset>,
     weaker_lines: BTreeSet<WeakerLine>,
+    exits: BTreeSet<PipelineExit>,
 }
 
 impl Changes {
@@ -78,6 +81,10 @@ impl Changes {
             newly_listed_clients(&pairing.pairs, [&old.pass.clients, &pass.clients], lines);
         defer_to_observed_peers(&mut newly_listed, &pairing.pairs);
 
+        // In a merge, a client must have been in a pipeline of both parents.
+        let exits = bases.iter().map(|base| pipeline_exits(&base.pairing.pairs, [&base.pass.pass, pass]));
+        let exits = exits.reduce(|all, own| all.into_iter().filter(|exit| own.contains(exit)).collect());
+
         let fits = [&old.pass.fits, &pass.fits];
         Self {
             clients,
@@ -86,6 +93,7 @@ impl Changes {
             windows: binding.iter().filter_map(|pair| UncheckedWindow::between(*pair, fits)).collect(),
             resets: binding.iter().filter_map(|pair| OffsetReset::between(*pair, lines)).collect(),
             weaker_lines: weaker_since_all(bases, lines.bases, request, pass),
+            exits: exits.unwrap_or_default(),
         }
     }
 
@@ -102,10 +110,12 @@ impl Changes {
         let weak_values = std::mem::take(&mut pass.weak_values);
         let mut report = LossReport::new(pass);
 
-        let gained = LazyCell::new(|| gained_settings(&changed_files(old, lines.base(), request)));
+        // Few changes need the texts of their files.
+        let files = LazyCell::new(|| changed_files(old, lines.base(), request));
+        let gained = LazyCell::new(|| gained_settings(&files));
+        let has_moved = LazyCell::new(|| adds_exactly_once(&files));
         let clients = self.clients.iter().chain(removed).chain(&self.newly_listed);
-        report_changes(clients, lines, &|setting| gained.get(setting).cloned(), &mut report);
-        drop(gained);
+        report_changes(clients, lines, &|setting| gained.get(setting).cloned(), &|| *has_moved, &mut report);
 
         report_added_values(&weak_values, old, &self.compared_lines, lines.bases, &mut report);
         for window in self.windows {
@@ -114,6 +124,8 @@ impl Changes {
         for reset in self.resets {
             reset.report(&mut report);
         }
+
+        report.notices.extend(describe_exits(self.exits));
 
         // These come last, because a weaker line gets a notice only if nothing else has reported it.
         report.add_weaker_lines(self.weaker_lines);

@@ -126,7 +126,8 @@ fn state(row: &ListedClient, guarantee: DeliveryGuarantee) -> impl PartialEq {
         .iter()
         .filter(|line| line.guarantee == guarantee)
         .map(|line| (line.reason.clone(), line.is_for_development()));
-    (row.answers(guarantee), own, value, lines.collect::<Vec<_>>())
+    let is_exactly_once = guarantee == DeliveryGuarantee::Transactional && row.lines.mode.is_exactly_once();
+    (row.answers(guarantee), own, value, lines.collect::<Vec<_>>(), is_exactly_once)
 }
 
 /// Returns the row of a library's factory if Spring Boot's default now takes over from it, and otherwise `before`.

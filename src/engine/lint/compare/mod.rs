@@ -22,6 +22,7 @@
 //! 4. `guarantee_changes` keeps the pairs whose cells or weak lines differ.
 //! 5. `verdict` decides for each cell what happened, with `changed_lines` to tell which lines are new or gone. Yes to no
 //!    is `Verdict::Lost`. An answer that only became unknown is `Verdict::Doubt`, unless a line is to blame.
+//!    `exactly_once` finds a sink or a Streams application that gives that up, even if its answers are unknown.
 //! 6. `blame` turns a verdict into a finding or a notice, as the preset says. It makes one finding for each cause, at the
 //!    line that changed. Here, that is `guarantee-lost`. It quotes the deleted line, and stands at the nearest setting,
 //!    where a comment can go.
@@ -35,8 +36,8 @@
 //! for its owner's first client. Last, `weaker_lines` gives a notice for each weaker line that nothing has reported, unless
 //! `line_users` shows it to be harmless.
 //!
-//! `window_changes` blocks a saved window that can no longer be checked. `offset_reset`, `replica_changes` and
-//! `deleted_logins` only add notices.
+//! `window_changes` blocks a saved window that can no longer be checked. `offset_reset`, `replica_changes`,
+//! `pipeline_exits` and `deleted_logins` only add notices.
 //!
 //! In a merge, the other parent is a second base, and a change counts only if it is new to both.
 //!
@@ -62,6 +63,7 @@ mod changes;
 mod client_pairs;
 mod deleted_logins;
 pub(super) mod diff_base;
+mod exactly_once;
 mod first_clients;
 mod gate_notices;
 mod guarantee_changes;
@@ -74,6 +76,7 @@ mod offset_reset;
 mod old_files;
 mod old_findings;
 mod opt_outs;
+mod pipeline_exits;
 mod replica_changes;
 mod restored_names;
 pub(super) mod review;

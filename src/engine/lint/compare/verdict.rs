@@ -1,8 +1,8 @@
 //! Decides whether a change made a guarantee worse. It blocks only if the cause can be shown.
 
 use super::{
-    changed_lines::ChangedLines, guarantee_changes::ChangedClient, old_files::OldFiles,
-    weaker_lines::earlier_places,
+    changed_lines::ChangedLines, exactly_once::ExactlyOnceEnd, guarantee_changes::ChangedClient,
+    old_files::OldFiles, weaker_lines::earlier_places,
 };
 use crate::{
     analysis::rows::{
@@ -28,6 +28,8 @@ pub(super) enum Verdict<'a> {
     WeakLine(&'a WeakLine),
     /// The line that gave the guarantee is gone, or its value is now unknown.
     LineRemoved,
+    /// A Flink sink or a Streams application no longer asks for exactly-once.
+    GaveUp(ExactlyOnceEnd<'a>),
     /// The client's chart or overlay no longer renders.
     RenderFails,
     /// The client is new or did not start, so it had nothing to lose.
@@ -46,6 +48,8 @@ pub(super) struct CellChange<'a> {
     pub(super) old: Option<&'a ListedGuarantee>,
     pub(super) now: Option<&'a ListedGuarantee>,
     pub(super) lines: &'a ChangedLines<'a>,
+    /// Set if the guarantee is `transactional`, and the change ends exactly-once.
+    pub(super) end: Option<ExactlyOnceEnd<'a>>,
 }
 
 /// One kind of answer, in the base revision and in the current one. `None` is unknown.
@@ -95,6 +99,9 @@ impl<'a> CellChange<'a> {
         }
         if became_unknown && self.removed_line().is_some() {
             return Verdict::LineRemoved;
+        }
+        if let Some(end) = self.end {
+            return Verdict::GaveUp(end);
         }
         if self.old.is_none() || self.failed_before() {
             return Verdict::DidNotRun;

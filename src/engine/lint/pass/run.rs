@@ -34,7 +34,7 @@ use crate::{
             files::{Input, InputSource},
             lookup::Lookup,
             patches::Differences,
-            pipelines::absolute_path,
+            pipelines::{PipelineDeclaration, absolute_path},
             task::Task,
         },
         rules::{
@@ -102,6 +102,8 @@ pub(crate) struct Pass {
     /// The weak values that no row shows. Empty unless the run has a base revision.
     pub(crate) weak_values: Vec<WeakValue>,
     pub(crate) fits: WindowFits,
+    /// A pipeline of each client that has one, by the client's id.
+    pub(crate) pipeline_members: std::collections::HashMap<String, PipelineDeclaration>,
     pub(crate) renders: Arc<Renders>,
     /// Warnings about the globs and profiles of requirements.
     pub(crate) requirement_warnings: Vec<String>,
@@ -203,6 +205,7 @@ impl Pass {
             evaluations,
             fits,
             readers_at_risk,
+            pipeline_members: boundary.members,
             pipeline_warnings: boundary.warnings,
             pairing_notes,
             skipped,

@@ -22,14 +22,22 @@ pub struct Pipelines {
     all: Vec<ResolvedPipeline>,
 }
 
+/// What a notice needs to know about a pipeline.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct PipelineDeclaration {
+    /// The display path of its `ackward.toml`.
+    pub(crate) config_path: Arc<str>,
+    pub(crate) name: String,
+    pub(crate) has_saved_window: bool,
+}
+
 #[derive(Debug)]
 pub(crate) struct ResolvedPipeline {
-    pub(crate) name: String,
+    pub(crate) declaration: PipelineDeclaration,
     /// The paths of the pipeline's client files.
     members: Vec<PathBuf>,
     /// The role under which the pipeline lists each member.
     roles: Vec<Role>,
-    pub(crate) has_saved_window: bool,
     /// The `[[properties]]` blocks that match a member.
     blocks: Vec<Arc<DeclaredBlock>>,
     facts: Option<BrokerFacts>,
@@ -106,10 +114,13 @@ impl Pipelines {
                 let facts =
                     brokers.load_facts(&origin, lookup).map_err(|error| invalid(error.to_string()))?;
                 all.push(ResolvedPipeline {
-                    name: pipeline.value.name.clone(),
+                    declaration: PipelineDeclaration {
+                        config_path: Arc::clone(&layer.shown),
+                        name: pipeline.value.name.clone(),
+                        has_saved_window: pipeline.value.transaction.is_some(),
+                    },
                     members,
                     roles: pipeline.value.members().map(|(role, _)| role).collect(),
-                    has_saved_window: pipeline.value.transaction.is_some(),
                     blocks,
                     facts,
                     is_broker_requested,

@@ -53,6 +53,9 @@ pub(super) fn apply_connector_settings(
         if let Some(guarantee) = find_run_time_choice(code, scanned) {
             client.gaps.push(Gap::unknown_value("the delivery guarantee").at(code.site.callee_span()));
             mark_run_time_choice(client, &file_span(guarantee));
+        } else {
+            client.weaker_delivery =
+                guarantee_call(code).or_else(|| weaker_semantic_call(code)).map(file_span);
         }
         return;
     };
@@ -183,6 +186,17 @@ fn has_unknown_semantic(call: &MethodCall) -> bool {
             && !["artition", "Optional", "null"].iter().any(|word| text.contains(word));
     has_semantic
         && call.arguments.iter().all(|one| !matches!(one.known_text(), Some("AT_LEAST_ONCE" | "NONE")))
+}
+
+/// Returns the call that gives the old `FlinkKafkaProducer` a semantic without transactions.
+fn weaker_semantic_call(code: &CodeClient) -> Option<&MethodCall> {
+    let is_weaker = |call: &MethodCall| {
+        call.arguments.iter().any(|argument| matches!(argument.known_text(), Some("AT_LEAST_ONCE" | "NONE")))
+    };
+    code.steps.iter().rev().find_map(|step| match step {
+        ConfigStep::Option(call) if is_weaker(call) => Some(call),
+        _ => None,
+    })
 }
 
 fn selects_exactly_once(call: &MethodCall) -> bool {

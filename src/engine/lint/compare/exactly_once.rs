@@ -1,0 +1,76 @@
+//! Finds a Flink sink or a Streams application that gives up exactly-once.
+//!
+//! Their `transactional` is often unknown, because checkpoints or further settings are out of view. The changed line
+//! shows the loss all the same.
+
+use std::collections::HashSet;
+
+use super::{changed_files::ChangedFile, changed_lines::ChangedLines, guarantee_changes::ChangedClient};
+use crate::{
+    analysis::rows::delivery_mode::DeliveryMode,
+    base::source::Source,
+    input::{client::FileSpan, evidence::without_comments},
+    kafka::DeliveryGuarantee::Transactional,
+};
+
+/// How a change ends exactly-once.
+#[derive(Clone, Copy)]
+pub(super) enum ExactlyOnceEnd<'a> {
+    /// This current line selects a weaker mode.
+    Weakened(&'a FileSpan),
+    /// This old line is gone.
+    Removed(&'a FileSpan),
+}
+
+impl<'a> ExactlyOnceEnd<'a> {
+    /// `may_have_moved` says whether the change turns exactly-once on anywhere else.
+    pub(super) fn find(
+        ChangedClient { before, now, .. }: &'a ChangedClient,
+        lines: &ChangedLines<'_>,
+        may_have_moved: &dyn Fn() -> bool,
+    ) -> Option<Self> {
+        let DeliveryMode::ExactlyOnce(old) = &before.lines.mode else { return None };
+        // A client that did not start, or had no transactions despite the line, has nothing to give up.
+        if before.never_starts() || before.has_guarantee_as_written(Transactional) == Some(false) {
+            return None;
+        }
+        match &now.lines.mode {
+            DeliveryMode::Weaker(line) => return Some(Self::Weakened(line)),
+            DeliveryMode::ExactlyOnce(_) | DeliveryMode::Unknown => return None,
+            DeliveryMode::Unset => {}
+        }
+
+        // A library or a file that newly configures the client may have taken over the setting.
+        if now.lines.open_layers > before.lines.open_layers {
+            return None;
+        }
+        if now.has_guarantee_as_written(Transactional) != Some(false) && !lines.is_gone(old) {
+            return None;
+        }
+        (!may_have_moved()).then_some(Self::Removed(old))
+    }
+
+    pub(super) const fn describe(self) -> &'static str {
+        match self {
+            Self::Weakened(_) => "this change replaces exactly-once with a weaker mode",
+            Self::Removed(_) => "this change removes exactly-once",
+        }
+    }
+}
+
+/// Whether a change writes a line that may turn exactly-once on.
+pub(super) fn adds_exactly_once(files: &[ChangedFile]) -> bool {
+    files
+        .iter()
+        .any(|file| !lines_naming_it(file.now.as_ref()).is_subset(&lines_naming_it(file.old.as_ref())))
+}
+
+/// Returns the letters and digits of each line that names exactly-once, in any spelling.
+fn lines_naming_it(source: Option<&Source>) -> HashSet<String> {
+    let text = source.map(|own| without_comments(own.file_name(), own.bytes())).unwrap_or_default();
+    let lines =
+        text.lines().map(|line| line.replace(|char: char| !char.is_alphanumeric(), "").to_lowercase());
+
+    // Flink's checkpoints have a mode of the same name.
+    lines.filter(|line| line.contains("exactlyonce") && !line.contains("checkpoint")).collect()
+}
