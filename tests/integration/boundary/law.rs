@@ -1,11 +1,19 @@
 //! The laws of the boundary, over a grid of every kind of writer and reader.
 
-use std::{collections::BTreeMap, fmt::Write, fs};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Write,
+    fs,
+};
 
+use rayon::prelude::*;
 use serde::Deserialize;
 
 use super::{AT_RISK, boundary_findings, printed};
-use crate::{project::Project, sample::one_in};
+use crate::{
+    project::{Project, Run},
+    sample::one_in,
+};
 
 #[derive(Deserialize)]
 struct Grid {
@@ -23,6 +31,8 @@ struct Client {
     /// The lines of `ackward.toml` that the client needs.
     config: Option<String>,
     states: BTreeMap<String, String>,
+    shorter: Option<String>,
+    timeout: Option<u64>,
     files: BTreeMap<String, String>,
 }
 
@@ -56,6 +66,13 @@ impl Grid {
         cases
     }
 
+    /// Returns each writer with a reader that skips aborted records.
+    fn sound_cases(&self) -> Vec<Case<'_>> {
+        let readers = self.reader.iter().filter(|reader| reader.states.contains_key("committed"));
+        let pairs = self.writer.iter().zip(readers.cycle());
+        pairs.map(|(writer, reader)| Case { isolation: "committed", ..self.broken(writer, reader) }).collect()
+    }
+
     fn broken<'a>(&'a self, writer: &'a Client, reader: &'a Client) -> Case<'a> {
         let isolation = if reader.states.contains_key("default") { "default" } else { "uncommitted" };
         Case { grid: self, writer, reader, uses_transactions: true, isolation }
@@ -74,7 +91,22 @@ impl Case<'_> {
 
     fn project(&self, has_pipeline: bool) -> Project {
         let project = Project::repository(&[]);
+        self.write_clients(&project);
+
         let mut config = String::new();
+        for client in [self.writer, self.reader] {
+            writeln!(config, "{}", client.config.as_deref().unwrap_or_default()).unwrap();
+        }
+        if has_pipeline {
+            let [written, read] = self.files();
+            writeln!(config, "[[pipeline]]\nname = 'books'").unwrap();
+            writeln!(config, "{} = '{written}'\n{} = '{read}'", self.writer.key, self.reader.key).unwrap();
+        }
+        project.write("ackward.toml", config);
+        project
+    }
+
+    fn write_clients(&self, project: &Project) {
         let writer_state = if self.uses_transactions { "on" } else { "off" };
         for (service, client, state) in
             [("ledger", self.writer, writer_state), ("statements", self.reader, self.isolation)]
@@ -85,15 +117,20 @@ impl Case<'_> {
             if let Some(build) = &client.build {
                 project.write(&format!("{service}/pom.xml"), self.grid.build[build].replace("NAME", service));
             }
-            writeln!(config, "{}", client.config.as_deref().unwrap_or_default()).unwrap();
         }
-        if has_pipeline {
-            let [written, read] = self.files();
-            writeln!(config, "[[pipeline]]\nname = 'books'").unwrap();
-            writeln!(config, "{} = '{written}'\n{} = '{read}'", self.writer.key, self.reader.key).unwrap();
+    }
+
+    /// Gives the writer a timeout of at most 2 s.
+    fn shorten_timeout(&self, project: &Project) {
+        let line = self.writer.shorter.as_ref().unwrap_or(&self.writer.states["on"]);
+        for (path, text) in &self.writer.files {
+            let text = text.replace("@@", line).replace(&self.timeout().to_string(), "1000");
+            project.write(&format!("ledger/{path}"), text);
         }
-        project.write("ackward.toml", config);
-        project
+    }
+
+    fn timeout(&self) -> u64 {
+        self.writer.timeout.unwrap_or(60_000)
     }
 
     fn is_broken(&self) -> bool {
@@ -229,4 +266,74 @@ fn plain_pairs_keep_the_findings_of_the_previous_preset() {
         compared += now.len();
     }
     assert!(compared >= 6, "only {compared} findings were compared");
+}
+
+const INPUTS: &str = "--commit-interval 1s --commit-latency 1s --restart 1s --visibility 14m";
+
+/// Runs `check` on each writer of the grid, and reports all failures at once.
+fn assert_for_writers(check: impl Fn(Case<'_>) -> Result<(), String> + Sync) {
+    let grid = Grid::load();
+    let describe = |case: Case<'_>| Some(format!("{}: {}", case.describe(), check(case).err()?));
+
+    let failures: Vec<_> = grid.sound_cases().into_par_iter().filter_map(describe).collect();
+    assert!(failures.is_empty(), "{} writers fail:\n{}", failures.len(), failures.join("\n"));
+}
+
+/// Returns the distinct timeouts that `txn-window` has sized.
+fn sized_timeouts(run: &Run) -> BTreeSet<u64> {
+    let report: serde_json::Value = serde_json::from_str(&run.out).unwrap_or_default();
+    let answers = report["answers"].as_array().cloned().unwrap_or_else(|| vec![report]);
+    answers.iter().filter_map(|answer| answer["inputs"]["timeout_ms"].as_u64()).collect()
+}
+
+#[test]
+fn every_command_sizes_the_writer_of_a_pipeline_before_and_after_saving() {
+    assert_for_writers(|case| {
+        let project = case.project(true);
+        let has_timeout = |flags: &str| {
+            let run = project.run_line(&format!("txn-window --pipeline books --format json {flags}"));
+            require(sized_timeouts(&run) == [case.timeout()].into(), || format!("{flags}: {}", printed(&run)))
+        };
+
+        has_timeout(INPUTS)?;
+        has_timeout(&format!("{} {INPUTS}", case.files()[0]))?;
+        has_timeout(&format!("{INPUTS} --save"))?;
+        has_timeout("")?;
+
+        let report = project.run_line("guarantees --format markdown").out;
+        let seconds = format!("{} s", case.timeout() / 1000);
+        let is_sized =
+            |line: &str| line.contains("ledger") && line.contains(&seconds) && line.contains("fitting range");
+        require(report.lines().any(is_sized), || report.clone())?;
+
+        let is_rejected = || project.run_line("--format concise").out.contains("does-not-fit");
+        require(!is_rejected(), || "`check` rejects the timeout".into())?;
+        case.shorten_timeout(&project);
+        require(is_rejected(), || "`check` accepts a shorter timeout".into())
+    });
+}
+
+#[test]
+fn the_hook_blocks_a_shorter_timeout_a_weaker_reader_and_a_writer_that_gives_up() {
+    assert_for_writers(|case| {
+        let saved = case.project(true);
+        saved.run_line(&format!("txn-window --pipeline books {INPUTS} --save"));
+        let config = saved.read("ackward.toml");
+
+        let blocks = |rule: &str, change: &dyn Fn(&Project)| {
+            let project = case.project(true);
+            project.write("ackward.toml", &config);
+            project.commit();
+            change(&project);
+
+            let run = project.run_line("--tracked --diff-base HEAD --format concise");
+            require(run.status == 1 && run.out.contains(rule), || format!("no {rule}: {}", printed(&run)))
+        };
+
+        blocks("transaction-timeout-does-not-fit", &|project| case.shorten_timeout(project))?;
+        blocks("guarantee-lost", &|project| {
+            case.grid.broken(case.writer, case.reader).write_clients(project);
+        })?;
+        blocks("guarantee-lost", &|project| Case { uses_transactions: false, ..case }.write_clients(project))
+    });
 }

@@ -2,6 +2,7 @@
 
 mod advice;
 mod law;
+mod members;
 mod one_application;
 mod pipelines;
 mod summary;
