@@ -169,6 +169,16 @@ def declared(n: int) -> Files:
     return own | {'ackward.toml': TOML + block, 'common.properties': 'bootstrap.servers=k:9092\nacks=all\n'}
 
 
+def pipelines(n: int) -> Files:
+    """Each service writes in transactions and has a saved window, and the next one reads its records."""
+    path = 's{}/src/main/resources/application.yml'.format
+    settings = '      transaction-id-prefix: s%d-${HOSTNAME}-\n    consumer:\n      group-id: s%d\n      isolation-level: read_committed\n'
+    block = ("[[pipeline]]\nname = 'p%d'\nproducer = '%s'\nconsumer = '%s'\n"
+             "[pipeline.transaction]\ncommit-interval = '1s'\ncommit-latency = '1s'\nrestart = '1s'\n")
+    return modules(n) | {path(i): YML % f's{i}' + settings % (i, i) for i in range(n)} | {
+        'ackward.toml': TOML + ''.join(block % (i, path(i), path((i + 1) % n)) for i in range(n))}
+
+
 ONE = {'conf/p0-producer.properties': 'bootstrap.servers=kafka:9092\nclient.id=x\nacks=all\n'}
 SHAPES = {
     'services': Shape(100, modules, CHECK),
@@ -208,6 +218,8 @@ SHAPES = {
     'declared': Shape(100, declared, CHECK),
     'declared-hook': Shape(100, declared, HOOK, lambda n: {'common.properties': 'bootstrap.servers=k:9092\nacks=1\n'}),
     'connectors': Shape(200, connectors, CHECK),
+    'pipelines': Shape(50, pipelines, CHECK),
+    'pipelines-hook': Shape(50, pipelines, HOOK, lambda n: {'s0/src/main/java/com/acme/Pub.java': PUB + '// edited\n'}),
 }
 
 
