@@ -134,7 +134,9 @@ fn txn_window_sees_the_overrides_that_check_sees() {
 
 #[test]
 fn the_broker_in_a_compose_file_is_not_taken_for_the_application_file() {
-    let project = services(TRANSACTIONS, COMMITTED, "");
+    let streams = "spring.kafka.streams.application-id=ledger\n\
+                   spring.kafka.streams.properties.processing.guarantee=exactly_once_v2\n";
+    let project = services(streams, COMMITTED, "");
     project.write("ledger/Dockerfile", "FROM eclipse-temurin:21\n");
     project.write(
         "compose.yaml",
