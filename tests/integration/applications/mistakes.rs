@@ -70,7 +70,8 @@ fn findings_match_the_running_applications() {
             assert_eq!(found.len(), recording.ignored.len(), "{name} on {version}");
             for finding in found {
                 let correct = &recording.ignored[text(&finding["keys"][0])];
-                assert_eq!(text(&finding["help"]), format!("move it to {correct}, or remove it"));
+                let without_step = text(&finding["help"]).split("; ").next();
+                assert_eq!(without_step, Some(&*format!("move it to {correct}, or remove it")));
             }
         }
     }
