@@ -33,6 +33,8 @@ struct Client {
     states: BTreeMap<String, String>,
     shorter: Option<String>,
     timeout: Option<u64>,
+    #[serde(default)]
+    has_unread_files: bool,
     files: BTreeMap<String, String>,
 }
 
@@ -166,7 +168,8 @@ fn a_pipeline_reports_exactly_the_readers_of_aborted_records_whichever_file_is_n
             let is_in_reader = finding["path"].as_str().unwrap().starts_with("statements/");
             require(is_in_reader && finding["severity"] == "warning", || finding.to_string())?;
         }
-        let is_unknown = case.uses_transactions && case.isolation == "unknown";
+        let is_unknown =
+            if case.uses_transactions { case.isolation == "unknown" } else { case.writer.has_unread_files };
         require(whole.err.contains("pipeline books") == is_unknown, || whole.err.clone())?;
         for file in case.files() {
             let named = project.run(&[&file, "--format", "json"]).completed();
