@@ -157,7 +157,7 @@ pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], termi
         }
         Err(error) => format!("`ackward` does not pass yet: {error}"),
     };
-    if let Some(file) = sized.iter().find_map(|(query, _)| sizing.file_outside_pipeline(query)) {
+    if let Some(file) = sized.iter().find_map(|(query, _)| query.file_outside_pipeline()) {
         text = format!(
             "{text}; but that pipeline is for another file, so the window of {file} is not checked: save it without --pipeline"
         );

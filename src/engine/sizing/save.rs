@@ -110,20 +110,6 @@ impl Sizing {
         Ok(targets)
     }
 
-    /// Returns the file of a client that was sized with the inputs of a pipeline that is for other files.
-    pub(crate) fn file_outside_pipeline<'q>(&self, query: &'q Query) -> Option<&'q str> {
-        let located = query.pipeline.as_ref()?;
-        // Without a named file, the writer is one that the pipeline's file stands for, even if it does not read it.
-        let writer = query.writer().filter(|_| self.names_writer())?;
-        let files = self.files_of(writer);
-        let declared = self.pipelines(&self.sizer(&[]).ok()?.lookup).ok()?;
-        let same = declared.iter().filter(|one| one.name == located.name);
-        let listed: Vec<_> =
-            same.flat_map(|one| one.pipeline.writers().map(|(_, path)| one.absolute(path))).collect();
-        let is_listed = listed.iter().any(|path| files.iter().any(|own| own.starts_with(path)));
-        (!listed.is_empty() && !is_listed).then_some(&writer.input.shown)
-    }
-
     /// Returns the absolute paths of the files that configure a participant.
     fn files_of(&self, participant: &Participant) -> BTreeSet<PathBuf> {
         participant.sources().map(|source| self.absolute(source.name())).collect()

@@ -33,6 +33,8 @@ pub(crate) struct Query {
     pub(crate) other_consumers: Vec<Participant>,
     /// The pipeline of `ackward.toml` that supplies inputs.
     pub(crate) pipeline: Option<Arc<LocatedPipeline>>,
+    /// Whether that pipeline's window covers the writer. Otherwise it only lends its inputs to a named file.
+    pub(crate) is_covered: bool,
     /// The values that the files supply, even if another source overrides them.
     pub(crate) supplied: Vec<(InputName, Candidate)>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
@@ -47,6 +49,7 @@ impl From<Request> for Query {
             participants: Vec::new(),
             other_consumers: Vec::new(),
             pipeline: None,
+            is_covered: false,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
             brokers: BrokerFacts::default(),
@@ -76,6 +79,15 @@ impl Query {
     /// Returns the client or framework that writes in transactions. Its worker may own the timeout.
     pub(crate) fn writer(&self) -> Option<&Participant> {
         self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
+    }
+
+    /// Returns the writer's file if it was sized with the inputs of a pipeline that is for other files.
+    #[cfg(feature = "system")]
+    pub(crate) fn file_outside_pipeline(&self) -> Option<&str> {
+        let located = self.pipeline.as_ref()?;
+        let writer = self.writer()?;
+
+        (!self.is_covered && located.writer().is_some()).then_some(&writer.input.shown)
     }
 
     /// Whether the writer takes settings from the file with this display path.

@@ -257,7 +257,12 @@ impl SavedWindow {
             },
             |client| client.listed.clone(),
         );
-        let queries = sizer.queries(&self.located, participants, listed.releases, client)?;
+
+        let mut queries = sizer.queries(&self.located, participants, listed.releases, client)?;
+        for query in &mut queries {
+            query.is_covered = true;
+        }
+
         let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
         Ok((!queries.is_empty()).then(|| SizedClient {
             listed,
