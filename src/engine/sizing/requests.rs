@@ -87,8 +87,18 @@ impl Sizing {
         self.size_windows(&listing, sizer, notices, |located| is_selected(located) && is_named(located))
     }
 
-    pub(super) fn names_writer(&self) -> bool {
-        !self.paths.is_empty() || self.said.writers().next().is_some()
+    /// Whether the command line names a client that can write, and not only a consumer or a broker.
+    fn names_writer(&self, sizer: &Sizer<'_>) -> Result<bool, SizingError> {
+        if self.said.writers().next().is_some() {
+            return Ok(true);
+        }
+        if self.paths.is_empty() {
+            return Ok(false);
+        }
+
+        let without_pipeline = LocatedPipeline::empty(&self.here);
+        let named = sizer.participants(&without_pipeline, &self.paths, None, None, &mut NoNotices)?;
+        Ok(named.iter().any(|one| !matches!(one.role, Role::Consumer | Role::Broker)))
     }
 
     /// Sizes the clients that each pipeline covers, unless the command line names a writer in their place.
@@ -99,8 +109,8 @@ impl Sizing {
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let has_members = |located: &LocatedPipeline| located.writer().is_some() && !self.names_writer();
-        let listing = if pipelines.iter().any(has_members) {
+        let has_members = |located: &LocatedPipeline| located.writer().is_some();
+        let listing = if pipelines.iter().any(has_members) && !self.names_writer(sizer)? {
             let directory = self.project_directory()?.unwrap_or_else(|| ".".into());
             Some(Listing::of_pipelines(pipelines, &self.scope(vec![directory], profiles), notices)?)
         } else {
@@ -205,7 +215,7 @@ impl Sizing {
                 && listing.producers.is_outside_profiles(&writer, &sizer.lookup)
             {
                 let cause = "not sized, because --profile leaves out its environment";
-                if self.names_writer() {
+                if !self.paths.is_empty() || self.said.writers().next().is_some() {
                     return Err(SizingError::Lint(located.error(cause).into()));
                 }
                 notices.warning(&format!("pipeline {}: {cause}", located.name));

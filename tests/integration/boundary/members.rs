@@ -92,6 +92,36 @@ fn the_window_names_a_writer_that_it_leaves_out_and_an_id_selects_it() {
     );
 }
 
+/// Returns the services, with a ledger whose only writer is created in code and has a timeout of 7 s.
+fn services_with_writer_in_code() -> Project {
+    let project = services("spring.kafka.producer.acks=all\n", COMMITTED, "");
+    let tool = "p.put(\"transactional.id\", \"backfill\");\np.put(\"transaction.timeout.ms\", 7000);";
+    project.write("ledger/src/main/java/Backfill.java", java_producer("Backfill", tool));
+    project
+}
+
+#[test]
+fn naming_only_the_reader_sizes_the_writer_of_the_pipeline() {
+    let project = services_with_writer_in_code();
+
+    for path in ["", WRITER, READER] {
+        let run = project.run_line(&format!("txn-window {path} --pipeline books {INPUTS} --format json"));
+        assert_eq!(run.json()["inputs"]["timeout_ms"], 7000, "{path}: {}", printed(&run));
+    }
+}
+
+#[test]
+fn saving_says_that_a_window_is_not_checked_only_if_the_pipeline_does_not_cover_its_writer() {
+    for (path, is_covered) in [(WRITER, true), (READER, true), ("other/producer.properties", false)] {
+        let project = services_with_writer_in_code();
+        project.write("other/producer.properties", "bootstrap.servers=k:9092\ntransactional.id=other\n");
+
+        let run =
+            project.run_line(&format!("txn-window {path} --pipeline books {INPUTS} --save")).completed();
+        assert_eq!(!printed(&run).contains("is for another file"), is_covered, "{path}: {}", printed(&run));
+    }
+}
+
 #[test]
 fn a_window_keeps_a_producer_that_is_seen_to_use_transactions() {
     for (call, expected) in
