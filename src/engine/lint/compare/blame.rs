@@ -232,11 +232,10 @@ impl<'a> Loss<'a> {
         if let Verdict::WeakLine(line) = self.verdict {
             return Some(place(&line.at));
         }
-        match self.verdict {
-            Verdict::GaveUp(ExactlyOnceEnd::Weakened(at)) => return Some(place(at)),
-            Verdict::GaveUp(ExactlyOnceEnd::Removed(_)) => return None,
-            _ => {}
+        if let Verdict::GaveUp(end) = self.verdict {
+            return end.current_line().map(place);
         }
+
         let CellChange { client, guarantee, .. } = self.change;
         let setting = self.cell()?.location.as_ref().map(|(path, span, _)| (&**path, *span));
         setting.or_else(|| Some(place(&client.further_weak_lines(guarantee).first()?.at)))
@@ -258,11 +257,8 @@ impl<'a> Loss<'a> {
         if self.changed_supplier(report).is_some() || matches!(self.verdict, Verdict::WeakLine(_)) {
             return UNDO_LINE.into();
         }
-        match self.verdict {
-            Verdict::GaveUp(ExactlyOnceEnd::Weakened(at)) if lines.is_new(at) => return UNDO_LINE.into(),
-            Verdict::GaveUp(ExactlyOnceEnd::Weakened(_)) => return "undo this change".into(),
-            Verdict::GaveUp(ExactlyOnceEnd::Removed(_)) => return "restore the deleted setting".into(),
-            _ => {}
+        if let Verdict::GaveUp(end) = self.verdict {
+            return end.remedy(lines).into();
         }
 
         let current = self.cell().and_then(|cell| self.change.current_line(cell));
@@ -322,7 +318,7 @@ impl<'a> Loss<'a> {
         }
         let deleted = || {
             let old = match self.verdict {
-                Verdict::GaveUp(ExactlyOnceEnd::Removed(at)) => at,
+                Verdict::GaveUp(end) => end.removed_line()?,
                 _ => &self.change.removed_line()?.at,
             };
             let (source, line) = lines.successor(old)?;

@@ -5,7 +5,10 @@
 
 use std::collections::HashSet;
 
-use super::{changed_files::ChangedFile, changed_lines::ChangedLines, guarantee_changes::ChangedClient};
+use super::{
+    changed_files::ChangedFile, changed_lines::ChangedLines, guarantee_changes::ChangedClient,
+    loss_report::UNDO_LINE,
+};
 use crate::{
     analysis::rows::delivery_mode::DeliveryMode,
     base::source::Source,
@@ -48,6 +51,31 @@ impl<'a> ExactlyOnceEnd<'a> {
             return None;
         }
         (!may_have_moved()).then_some(Self::Removed(old))
+    }
+
+    /// Returns the current line that ends exactly-once.
+    pub(super) const fn current_line(self) -> Option<&'a FileSpan> {
+        match self {
+            Self::Weakened(at) => Some(at),
+            Self::Removed(_) => None,
+        }
+    }
+
+    /// Returns the old line, if its deletion ends exactly-once.
+    pub(super) const fn removed_line(self) -> Option<&'a FileSpan> {
+        match self {
+            Self::Weakened(_) => None,
+            Self::Removed(at) => Some(at),
+        }
+    }
+
+    /// Returns the step that turns exactly-once on again.
+    pub(super) fn remedy(self, lines: &ChangedLines<'_>) -> &'static str {
+        match self {
+            Self::Weakened(at) if lines.is_new(at) => UNDO_LINE,
+            Self::Weakened(_) => "undo this change",
+            Self::Removed(_) => "restore the deleted setting",
+        }
     }
 
     pub(super) const fn describe(self) -> &'static str {
