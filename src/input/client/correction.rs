@@ -1,4 +1,4 @@
-//! What following a finding's advice does to the few settings whose change leaves work for the user.
+//! The effects of following a finding's advice on the few settings whose change leaves work for the user.
 
 use serde::Deserialize;
 

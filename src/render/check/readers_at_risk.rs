@@ -15,7 +15,7 @@ pub(super) struct RiskStatement {
     risk: String,
     /// The steps with their condition, without the leading "if".
     steps: String,
-    /// What the readers must do once they have those settings.
+    /// The steps that remain for the readers once they have those settings.
     remaining: Vec<RemainingStep>,
 }
 

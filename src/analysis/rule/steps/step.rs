@@ -5,7 +5,7 @@ use crate::{
     input::client::Effect,
 };
 
-/// What the user must do, or expect, besides making an edit.
+/// A step that the user must take, or a consequence to expect, besides making an edit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum RemainingStep {
     CommitInCode,
@@ -13,7 +13,7 @@ pub(crate) enum RemainingStep {
     CommitInChannel,
     Acknowledge,
     SendInTransactions,
-    /// What is left of the previous step if the code already sends in transactions.
+    /// The part of `SendInTransactions` that is left if the code already sends in transactions.
     UseOwnId,
     PrepareCluster,
     CopyOffsets,

@@ -44,7 +44,7 @@ impl<'base> Base<'base, '_> {
     }
 }
 
-/// What differs between the bases and the current revision, before any verdict.
+/// The differences between the bases and the current revision, before any verdict.
 pub(super) struct Changes {
     clients: Vec<ChangedClient>,
     newly_listed: Vec<ChangedClient>,

@@ -22,7 +22,7 @@ pub struct Pipelines {
     all: Vec<ResolvedPipeline>,
 }
 
-/// What a notice needs to know about a pipeline.
+/// The name and place of a pipeline, for notices about it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct PipelineDeclaration {
     /// The display path of its `ackward.toml`.
