@@ -11,6 +11,7 @@
 //! | `lookups` | the lines that read a key, or name a JAAS file |
 //! | `connections` | the containers of a file, and its addresses, groups and topics |
 //! | `replicas` | the replication settings of topics and clusters |
+//! | `value_readers` | the values that charts, templates and Terraform modules read |
 //! | `signatures` | the clients of the known `tools`, such as log shippers |
 //! | `uses` | code that uses a client from another package, with `imports` and `libraries` |
 //! | `dependencies` | Kafka libraries in build files |
@@ -39,6 +40,8 @@ mod signatures;
 mod tools;
 mod types;
 mod uses;
+#[cfg(feature = "system")]
+pub(crate) mod value_readers;
 mod weak;
 
 #[cfg(all(test, feature = "system"))]

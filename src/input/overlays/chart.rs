@@ -13,8 +13,8 @@ use crate::{
     input::layout::directories,
 };
 
-pub(super) const MANIFEST: &str = "Chart.yaml";
-pub(super) const OWN_VALUES: &str = "values.yaml";
+pub(crate) const MANIFEST: &str = "Chart.yaml";
+pub(crate) const OWN_VALUES: &str = "values.yaml";
 
 /// Whether Helm itself reads an entry of a chart's directory.
 pub(super) fn is_standard_entry(name: &str) -> bool {

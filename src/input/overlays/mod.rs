@@ -24,6 +24,8 @@ pub(crate) use self::actions::{included_helper, open_blocks, values_in};
 pub(crate) use self::assembler::{Overlays, mark_overlaid_clients};
 pub(crate) use self::changes::touched_names;
 pub(crate) use self::changes::{is_patch, patches_in};
+#[cfg(feature = "system")]
+pub(crate) use self::chart::{MANIFEST, OWN_VALUES};
 pub(crate) use self::dependencies::{
     absent_dependencies, chart_copies, declared_dependencies, dependency_directory, downloads_for,
 };

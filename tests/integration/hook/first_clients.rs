@@ -100,3 +100,69 @@ fn a_variable_outside_a_container_may_reach_any_client() {
     let variables = format!("export {ADDRESS}\nexport {WEAK}\n");
     assert!(blocks(&[("docker-compose.yml", &other)], &[("deploy/start.sh", &variables)]));
 }
+
+/// Returns the files of a chart whose container gets `acks` from an action.
+fn chart(name: &str, action: &str, acks: &str) -> [(String, String); 3] {
+    let workload = format!(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {name}\nspec:\n  template:\n    spec:\n      \
+         containers:\n        - name: app\n          image: acme/{name}:1\n          env:\n            \
+         - name: SPRING_KAFKA_BOOTSTRAP_SERVERS\n              value: \"{{{{ .Values.kafka.brokers }}}}\"\n            \
+         - name: SPRING_KAFKA_PRODUCER_ACKS\n              value: \"{{{{ {action} }}}}\"\n"
+    );
+    [
+        (format!("charts/{name}/Chart.yaml"), format!("apiVersion: v2\nname: {name}\nversion: 1.0.0\n")),
+        (format!("charts/{name}/values.yaml"), format!("kafka:\n  brokers: k:9092\n{acks}")),
+        (format!("charts/{name}/templates/workload.yaml"), workload),
+    ]
+}
+
+fn borrowed(files: &[(String, String)]) -> Vec<(&str, &str)> {
+    files.iter().map(|(path, text)| (&**path, &**text)).collect()
+}
+
+#[test]
+fn values_for_an_existing_chart_are_not_for_a_first_client() {
+    let named = chart("fees", ".Values.kafka.acks | default `all`", "");
+    let in_map = chart("fees", "include \"fees.tuning\" .Values.kafka", "  acks: all\n");
+    let helmfile = "releases:\n  - name: fees-eu\n    chart: ./charts/fees\n    values:\n      - kafka:\n          \
+                    brokers: eu:9092\n          acks: 1\n";
+
+    for base in [named, in_map] {
+        for added in [
+            ("envs/eu/fees.yaml", "kafka:\n  brokers: eu:9092\n  acks: 1\n"),
+            ("envs/eu/fees.yaml", "kafka:\n  topic: fees-eu\n  acks: 1\n"),
+            ("helmfile.yaml", helmfile),
+        ] {
+            assert!(blocks(&borrowed(&base), &[added]), "{added:?} for {base:?}");
+        }
+    }
+}
+
+#[test]
+fn values_for_a_module_or_template_count_only_if_it_reads_their_name() {
+    let running = format!("services:\n{}", compose("indexer", "acme/indexer:4", &[ADDRESS]));
+    let variables = ("envs/eu.tfvars", "kafka_brokers = \"eu:9092\"\nkafka_acks = \"1\"\n");
+    let hosts = ("group_vars/eu.yml", "kafka_brokers: eu:9092\nkafka_acks: 1\n");
+
+    for (reader, added, expected) in [
+        (("main.tf", "locals {\n  level = var.kafka_acks\n}\n"), variables, true),
+        (("main.tf", "locals {\n  level = var.region\n}\n"), variables, false),
+        (("main.tf", "locals {\n  level = var.kafka_acks\n}\n"), hosts, false),
+        (("roles/fees/templates/start.j2", "run --level {{ kafka_acks }}\n"), hosts, true),
+        (("roles/fees/templates/start.j2", "run --level {{ region }}\n"), hosts, false),
+    ] {
+        assert_eq!(
+            blocks(&[("compose.yaml", &running), reader], &[added]),
+            expected,
+            "{reader:?}, {added:?}"
+        );
+    }
+}
+
+#[test]
+fn a_new_chart_has_values_of_its_own() {
+    let old = chart("fees", ".Values.kafka.acks", "  acks: all\n");
+    let new = chart("gauges", ".Values.kafka.acks", "  acks: 1\n");
+
+    assert!(!outcome(&borrowed(&old), &borrowed(&new)).contains("guarantee-lost"));
+}

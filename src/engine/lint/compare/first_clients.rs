@@ -14,8 +14,10 @@ use crate::{
         evidence::{
             connections::{Connections, Container},
             is_searched,
+            value_readers::ValueReaders,
         },
         layout::{is_module_file, is_source_code},
+        overlays::{MANIFEST, OWN_VALUES},
     },
 };
 
@@ -27,11 +29,13 @@ pub(super) struct KafkaUsers<'a> {
     /// The image and the name of each container, with whether one of those containers had an address, a group or a
     /// topic, or may have imported one.
     containers: OnceCell<HashMap<String, bool>>,
+    value_readers: OnceCell<ValueReaders>,
 }
 
 /// The two texts of a file that gains a weak value.
 pub(super) struct ChangedText {
     path: PathBuf,
+    source: Source,
     /// Empty for a new file.
     old: Connections,
     now: Connections,
@@ -39,7 +43,12 @@ pub(super) struct ChangedText {
 
 impl ChangedText {
     pub(super) fn new(path: PathBuf, old: Option<&Source>, now: &Source) -> Self {
-        Self { path, old: old.map(Connections::of).unwrap_or_default(), now: Connections::of(now) }
+        Self {
+            path,
+            source: now.clone(),
+            old: old.map(Connections::of).unwrap_or_default(),
+            now: Connections::of(now),
+        }
     }
 }
 
@@ -55,6 +64,7 @@ impl<'a> KafkaUsers<'a> {
             base,
             paths: paths.iter().flat_map(|path| path.ancestors()).map(Path::to_owned).collect(),
             containers: OnceCell::new(),
+            value_readers: OnceCell::new(),
         }
     }
 
@@ -73,6 +83,13 @@ impl<'a> KafkaUsers<'a> {
         if self.paths.contains(&text.path) || text.old.has_any() {
             return false;
         }
+        // A file of values has no client of its own. An address in it only replaces that of an existing one.
+        if value.scopes.is_empty()
+            && !value.has_row
+            && self.value_readers().may_read(&text.source, value.span)
+        {
+            return false;
+        }
         text.now.has_any()
     }
 
@@ -87,15 +104,8 @@ impl<'a> KafkaUsers<'a> {
 
     fn containers(&self) -> &HashMap<String, bool> {
         self.containers.get_or_init(|| {
-            let lookup = &self.base.request.lookup;
             let mut known = HashMap::new();
-            for input in &self.base.request.inputs {
-                let name = input.shown.rsplit('/').next().unwrap_or_default();
-                if is_source_code(name) || !is_searched(name) {
-                    continue;
-                }
-                let Ok(bytes) = lookup.file_system.read(&input.path(&lookup.here)) else { continue };
-                let source = Source::new(&input.shown, bytes);
+            for (_, source) in self.settings_files() {
                 if !source.contains_any(&["image", "build"]) {
                     continue;
                 }
@@ -108,6 +118,35 @@ impl<'a> KafkaUsers<'a> {
                 }
             }
             known
+        })
+    }
+
+    fn value_readers(&self) -> &ValueReaders {
+        self.value_readers.get_or_init(|| {
+            let files = &self.base.request.lookup.file_system;
+            let mut readers = ValueReaders::default();
+            for (path, source) in self.settings_files() {
+                readers.add_file(&source);
+                if file_name(&path) == OWN_VALUES && files.is_file(&path.with_file_name(MANIFEST)) {
+                    readers.add_chart_values(&source);
+                }
+            }
+            readers
+        })
+    }
+
+    /// Returns the path and text of each searched file of the base that is not source code.
+    fn settings_files(&self) -> impl Iterator<Item = (PathBuf, Source)> {
+        let lookup = &self.base.request.lookup;
+        let inputs = self.base.request.inputs.iter().filter(|input| {
+            let name = file_name(Path::new(&input.shown));
+            is_searched(name) && !is_source_code(name)
+        });
+
+        inputs.filter_map(|input| {
+            let path = input.path(&lookup.here);
+            let bytes = lookup.file_system.read(&path).ok()?;
+            Some((path, Source::new(&input.shown, bytes)))
         })
     }
 }
