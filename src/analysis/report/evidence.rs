@@ -5,14 +5,11 @@
 //! attached to each file's document instead.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::HashMap,
     sync::{Arc, Mutex},
 };
 
-use super::{
-    CheckedClients, PartlyCheckedFiles, Report,
-    reach::{Reach, creating_function},
-};
+use super::{CheckedClients, PartlyCheckedFiles, Report, reach::Reach};
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::rule::shortfall::Shortfall,
@@ -178,11 +175,6 @@ impl Report {
 
     pub(super) fn finding_scope(&self, finding: &Finding) -> Reach {
         self.evidence_and_scope(finding).map(|(_, reach)| reach.clone()).unwrap_or_default()
-    }
-
-    /// Returns the names of the source code functions that create the report's clients.
-    pub(super) fn client_functions(&self) -> HashSet<&str> {
-        self.files.iter().flat_map(|file| file.document.parts()).filter_map(creating_function).collect()
     }
 
     fn evidence_and_scope(&self, finding: &Finding) -> Option<&(EvidenceLevel, Reach)> {

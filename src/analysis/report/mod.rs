@@ -2,6 +2,7 @@
 
 mod baseline;
 mod checked_clients;
+mod client_names;
 mod evidence;
 mod json;
 mod keys;

@@ -1,21 +1,21 @@
-//! The profiles and functions that a finding applies to. A baselined finding counts as new if it spreads to
+//! The profiles and clients that a finding applies to. A baselined finding counts as new if it spreads to
 //! others.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::keys::short_digest;
+use super::{
+    client_names::{NamesInUse, creating_function, name_in_settings},
+    keys::short_digest,
+};
 use crate::{
     base::stage::Stage,
-    input::{
-        client::DeclaredInstance,
-        document::{Document, Host},
-    },
+    input::{client::DeclaredInstance, document::Document},
     kafka::is_public_setting,
 };
 
-/// The scope of a finding: the clients that it affects, identified by profile and creating function. The
+/// The scope of a finding: the clients that it affects, identified by profile, and by function or name. The
 /// default covers all clients, as for a baseline that records no scope.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Default, Debug, Serialize, Deserialize)]
 #[serde(default)]
@@ -29,6 +29,9 @@ pub(crate) struct Reach {
     /// The source code functions that create the affected clients.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     functions: BTreeSet<String>,
+    /// The prefixes, channels or bindings of the affected clients. Empty unless all of them have one.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    clients: BTreeSet<String>,
     /// The rendered environments that the finding is limited to.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     environments: BTreeSet<String>,
@@ -97,6 +100,12 @@ impl Reach {
         reach
     }
 
+    /// Limits the scope to the names of `clients`, if each has one.
+    pub(crate) fn with_names<'a>(self, clients: impl Iterator<Item = &'a Document>) -> Self {
+        let names: Option<_> = clients.map(|client| name_in_settings(client).map(str::to_owned)).collect();
+        Self { clients: names.unwrap_or_default(), ..self }
+    }
+
     /// Limits the scope to rendered environments, if there are any, and to the values of `keys` in `client`.
     pub(crate) fn in_environments(mut self, names: Vec<String>, keys: &[String], client: &Document) -> Self {
         let entries = keys.iter().filter(|_| !names.is_empty()).filter_map(|key| client.last_by_raw_key(key));
@@ -148,6 +157,7 @@ impl Reach {
 
     /// Adds the declared clients and the profiles of another scope.
     pub(super) fn joined(mut self, other: Self) -> Self {
+        self.clients.extend(other.clients);
         self.declared.extend(other.declared);
         self.declared_everywhere.extend(other.declared_everywhere);
         // A scope without profiles has every profile that it does not except.
@@ -174,15 +184,17 @@ impl Reach {
 
     /// Whether an earlier finding with this scope covers a finding with the scope `current`.
     ///
-    /// `functions` lists the functions that still create clients. A finding that moved to another function is covered
-    /// only if its old function was removed.
-    pub(super) fn covers(&self, current: &Self, functions: &HashSet<&str>) -> bool {
+    /// A finding that moved to a client with another function or name is covered only if the old one is not `in_use`.
+    pub(super) fn covers(&self, current: &Self, in_use: NamesInUse<'_>) -> bool {
         let covers_profiles = match (self.profiles.is_empty(), current.profiles.is_empty()) {
             (true, true) => self.except_profiles.is_subset(&current.except_profiles),
             (true, false) => self.except_profiles.is_disjoint(&current.profiles),
             (false, needs_none) => !needs_none && current.profiles.is_subset(&self.profiles),
         };
-        let is_removed = self.functions.iter().all(|name| !functions.contains(name.as_str()));
+        let covers_functions = !self.functions.is_disjoint(&current.functions)
+            || !self.functions.iter().any(|name| in_use.has_function(name));
+        let covers_clients = !self.clients.is_disjoint(&current.clients)
+            || !self.clients.iter().any(|name| in_use.has_client(name));
         let covers_environments = self.environments.is_empty()
             || current.environments.is_subset(&self.environments)
                 && current.rendered_values.is_subset(&self.rendered_values);
@@ -194,11 +206,7 @@ impl Reach {
             && (self.declared.is_empty() || covers_declared)
             && covers_profiles
             && self.causes.covers(&current.causes)
-            && (is_removed || !self.functions.is_disjoint(&current.functions))
+            && covers_functions
+            && covers_clients
     }
-}
-
-/// Returns the name of the function that creates a client, if the client is defined in source code.
-pub(super) fn creating_function(client: &Document) -> Option<&str> {
-    client.client().filter(|_| Host::of(client) == Some(Host::Code))?.name.as_deref()
 }

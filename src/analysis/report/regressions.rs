@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, mem::take};
 use super::{
     Reach, Report,
     baseline::{Baseline, BaselineRoot, Known, baseline_entries},
+    client_names::ClientNames,
 };
 use crate::{
     analysis::finding::{Finding, Severity},
@@ -47,13 +48,13 @@ pub(crate) fn match_in_place(before: Revision<'_>, now: Revision<'_>) -> Vec<Opt
     for (_, earlier) in &mut unmatched {
         earlier.sort_by(|a, b| b.cmp(a));
     }
-    let functions = now.0.client_functions();
+    let names = ClientNames::of(now.0);
     let take_match = |(mut entry, finding): (Known, &Finding)| {
         let reach = take(&mut entry.reach);
         let at = unmatched.binary_search_by(|(earlier, _)| earlier.cmp(&entry)).ok()?;
         let earlier = &mut unmatched[at].1;
         let covers = |(severity, old, _): &(Severity, Reach, usize)| {
-            *severity >= finding.severity && old.covers(&reach, &functions)
+            *severity >= finding.severity && old.covers(&reach, names.in_use(finding.file))
         };
         // A narrow finding must not use up the match of a wider one.
         let equal = earlier.iter().rposition(|old| old.1 == reach && covers(old));

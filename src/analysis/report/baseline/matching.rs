@@ -9,7 +9,7 @@ use super::entry::{BaselineRoot, Known};
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::report::reach::Reach,
-    analysis::report::{Report, keys::short_digest},
+    analysis::report::{Report, client_names::ClientNames, keys::short_digest},
     analysis::rule::former_ids::current_and_former_ids,
     base::source::Source,
     input::document::{Document, Entry},
@@ -26,7 +26,7 @@ pub(super) fn match_findings(
     let mut covered: Vec<bool> =
         known.iter().map(|known| unused.get_mut(known).is_some_and(try_decrement)).collect();
     let mut rest: Vec<(&Known, &mut usize)> = unused.iter_mut().filter(|(_, count)| **count > 0).collect();
-    let functions = report.client_functions();
+    let client_names = ClientNames::of(report);
     let mut by_key: HashMap<[&str; 3], Vec<usize>> = HashMap::new();
     for (index, &(entry, _)) in rest.iter().enumerate() {
         for key in lookup_keys(entry) {
@@ -34,6 +34,7 @@ pub(super) fn match_findings(
         }
     }
     for ((finding, current), is_covered) in report.findings.iter().zip(known).zip(&mut covered) {
+        let in_use = client_names.in_use(finding.file);
         let mut files =
             std::iter::once(finding.file).chain(finding.related.iter().map(|related| related.file));
         *is_covered = *is_covered
@@ -46,16 +47,17 @@ pub(super) fn match_findings(
                     .flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
                 lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
                     let (entry, count) = &mut rest[*index];
-                    (entry.reach.covers(&current.reach, &functions)
+                    (entry.reach.covers(&current.reach, in_use)
                         || is_same_in_every_profile(entry, finding, report)
-                            && entry.reach.in_any_profile().covers(&current.reach, &functions))
+                            && entry.reach.in_any_profile().covers(&current.reach, in_use))
                         && is_unchanged(entry, current, finding, (file, document))
                         && try_decrement(count)
                 })
             });
     }
     // A shared line has one finding, but its services or profiles may have been accepted one at a time.
-    for (current, is_covered) in known.iter().zip(&mut covered).filter(|(_, is_covered)| !**is_covered) {
+    let all = report.findings.iter().zip(known).zip(&mut covered);
+    for ((finding, current), is_covered) in all.filter(|(_, is_covered)| !**is_covered) {
         let entries =
             lookup_keys(current).next().and_then(|key| by_key.get(&[&*current.path, &current.rule, key]));
         let is_part = |index: &&usize| {
@@ -67,7 +69,8 @@ pub(super) fn match_findings(
             continue;
         }
         let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(Reach::joined);
-        *is_covered = joined.is_some_and(|reach| reach.covers(&current.reach, &functions))
+        *is_covered = joined
+            .is_some_and(|reach| reach.covers(&current.reach, client_names.in_use(finding.file)))
             && parts.into_iter().all(|index| try_decrement(rest[*index].1));
     }
     // An entry for an unread client covers all findings at the overrides that its gap lists.

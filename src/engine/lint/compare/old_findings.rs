@@ -45,6 +45,8 @@ pub(super) fn find_old(
     for matched in &mut matches {
         matched.take_if(|index| retired.contains(path_of(&old.pass.run.report.findings[*index], &old.pass)));
     }
+    unmatch_new_clients(&mut matches, &old.pass, now, &pairing.pairs);
+
     if matches.iter().all(Option::is_some) {
         return vec![true; matches.len()];
     }
@@ -63,6 +65,26 @@ pub(super) fn find_old(
                 })
         })
         .collect()
+}
+
+/// Takes back each match that gives new clients the finding of old ones which still exist. Names cannot tell those apart
+/// if the clients have none, or if the change also renames one.
+fn unmatch_new_clients(matches: &mut [Option<usize>], old: &Pass, now: &Pass, pairs: &[[&ListedClient; 2]]) {
+    let continued: HashSet<_> = pairs.iter().map(|[before, _]| &before.identity).collect();
+    let successors: HashSet<_> = pairs.iter().map(|[_, after]| &after.identity).collect();
+    let added: HashSet<_> =
+        now.clients.iter().map(|row| &row.identity).filter(|client| !successors.contains(client)).collect();
+
+    let is_only_about = |pass: &Pass, finding: &Finding, clients: &HashSet<_>| {
+        !finding.keys.is_empty()
+            && subject(pass, finding).is_some_and(|own| own.clients.iter().all(|one| clients.contains(one)))
+    };
+    for (finding, matched) in now.run.report.findings.iter().zip(matches) {
+        matched.take_if(|index| {
+            is_only_about(now, finding, &added)
+                && is_only_about(old, &old.run.report.findings[*index], &continued)
+        });
+    }
 }
 
 /// Tells each service that has no file for a new environment which file created it, because its findings are there too.

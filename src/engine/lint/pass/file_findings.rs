@@ -23,7 +23,7 @@ use crate::{
         },
         rules::context::{self, Context},
     },
-    input::document::describe_environments,
+    input::document::{Document, describe_environments},
 };
 
 /// The findings in one file.
@@ -45,6 +45,14 @@ fn explain_severity(finding: &mut Finding, lowered: Option<&str>, settings: &Fin
     if let Some(reason) = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity) {
         finding.add_help(&format!("the severity is lowered because {reason}"));
     }
+}
+
+/// Whether a finding is about the settings of `client`. A finding about a gap or the syntax of `file` is only filed
+/// under its first client, whichever that is.
+fn is_about_client(finding: &Finding, client: &Document, file: &Document) -> bool {
+    let has_key =
+        |document: &Document| finding.keys.iter().any(|key| document.last_by_raw_key(key).is_some());
+    !finding.keys.is_empty() && (has_key(client) || !has_key(file))
 }
 
 /// Applies the suppression comments of a file, and the configured severities, to the findings in it.
@@ -106,7 +114,9 @@ pub(super) fn apply_file_settings(
             table.insert_shortfall(&finding, *shortfall);
         }
         let part = &files[client.file].parts()[client.part];
-        let reach = Reach::of(clients).with_causes(causes).in_environments(environments, &finding.keys, part);
+        let named = clients.clone().filter(|_| is_about_client(&finding, part, &file.document));
+        let reach = Reach::of(clients).with_names(named).with_causes(causes);
+        let reach = reach.in_environments(environments, &finding.keys, part);
         log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
         table.insert(&finding, evidence, reach);
         if file.is_declared {
