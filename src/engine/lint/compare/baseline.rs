@@ -173,6 +173,28 @@ impl Baselines {
         (0..run.report.findings.len()).map(|index| each.iter().any(|covered| covered[index])).collect()
     }
 
+    /// Like [`Self::covered`], but an entry that fits several findings goes to one that `is_old` marks.
+    pub(super) fn covered_with_old_first(
+        &self,
+        lookup: &Lookup,
+        run: &mut Run,
+        is_old: &[bool],
+    ) -> Vec<bool> {
+        let mut order: Vec<usize> = (0..is_old.len()).collect();
+        order.sort_by_key(|index| !is_old[*index]);
+
+        let reordered = order.iter().map(|index| run.report.findings[*index].clone()).collect();
+        let original = std::mem::replace(&mut run.report.findings, reordered);
+        let results = self.covered(lookup, run);
+        run.report.findings = original;
+
+        let mut covered = vec![false; order.len()];
+        for (index, is_covered) in order.into_iter().zip(results) {
+            covered[index] = is_covered;
+        }
+        covered
+    }
+
     /// Returns the findings that a comment or a baseline file accepts. `run` is left unchanged.
     ///
     /// The report marks the findings that the base revision already had as suppressed by a baseline too. To tell the
@@ -272,17 +294,13 @@ impl Baselines {
 
 /// Moves the findings that a base revision had back among the others, and returns for each finding whether it is one.
 ///
-/// They must use up their baseline entries as in a plain run. Otherwise such an entry would cover a new copy.
+/// They come first, so that they use up their baseline entries. Otherwise such an entry would cover a new copy.
 fn restore_old_findings(report: &mut Report) -> Vec<bool> {
     let old = report.suppressed.extract_if(.., |one| one.by == SuppressedBy::Baseline);
-    let mut all: Vec<_> = old.map(|one| (one.finding, true)).collect();
-    if all.is_empty() {
-        return vec![false; report.findings.len()];
-    }
-    all.extend(report.findings.drain(..).map(|finding| (finding, false)));
-    all.sort_by(|(one, _), (other, _)| report.output_order(one, other));
-    let (findings, was_old) = all.into_iter().unzip();
-    report.findings = findings;
+    let old: Vec<_> = old.map(|one| one.finding).collect();
+
+    let was_old = [vec![true; old.len()], vec![false; report.findings.len()]].concat();
+    report.findings.splice(..0, old);
     was_old
 }
 

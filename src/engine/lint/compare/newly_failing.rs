@@ -65,7 +65,7 @@ impl Uncovered {
         if !is_old.contains(&true) {
             return;
         }
-        let is_covered = baselines.covered(lookup, run);
+        let is_covered = baselines.covered_with_old_first(lookup, run, is_old);
         let matches = match_in_place(
             (&base.pass.run.report, &base.root, &base.renames),
             (&run.report, &base.root, &BTreeMap::new()),
