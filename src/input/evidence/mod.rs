@@ -59,7 +59,7 @@ pub(crate) use self::{
     settings::word_before_address,
     tools::is_not_a_client,
     types::{Evidence, LibraryUse, Spelling, Subject},
-    weak::{Weakening, literal},
+    weak::{Weakening, literal, strong_value},
 };
 #[cfg(feature = "system")]
-pub(crate) use {constants::written_keys, weak::strong_value};
+pub(crate) use constants::written_keys;

@@ -55,7 +55,6 @@ impl Weakening {
 }
 
 /// Returns the guarantee that the text after `key` is written to give, and that value in Kafka's spelling.
-#[cfg(feature = "system")]
 pub(crate) fn strong_value(key: &str, text: &str) -> Option<(DeliveryGuarantee, &'static str)> {
     if key == "transactional.id" {
         return Some((DeliveryGuarantee::Transactional, "transactional.id"));

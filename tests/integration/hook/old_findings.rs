@@ -67,3 +67,24 @@ fn the_entry_of_an_old_finding_does_not_cover_its_copy() {
     project.run_line("check").assert_status(1);
     project.run_line(HOOK).assert_status(1);
 }
+
+#[test]
+fn a_strong_line_leaves_a_mistake_old() {
+    let producer =
+        |lines: &str| format!("bootstrap.servers=k:9092\nkey.serializer=a.B\nvalue.serializer=a.B\n{lines}");
+    let in_flight = |count| format!("max.in.flight.requests.per.connection={count}\n");
+    let old = producer(&in_flight(10));
+
+    assert_eq!(edit(OLD, &old, &format!("{old}acks=all\n")), "");
+    assert_eq!(
+        edit(OLD, &old, &producer(&(in_flight(50) + "acks=all\n"))),
+        "idempotence-silently-off-by-in-flight producer.properties:4"
+    );
+}
+
+#[test]
+fn a_strong_line_that_is_a_mistake_itself_is_new() {
+    let old = "bootstrap.servers=k:9092\nlinger.ms=1\nlinger.ms=2\nacks=1\n";
+
+    assert!(edit(OLD, old, &format!("{old}acks=all\n")).starts_with("duplicate-key"));
+}

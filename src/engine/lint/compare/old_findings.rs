@@ -26,7 +26,8 @@ use crate::{
 /// Returns, for each finding of `now`, whether `old` has it too.
 ///
 /// A finding is old if its client had the same mistake. A changed value makes it new, unless that value is an id or belongs
-/// to an ignored line. `match_in_place` decides this within a file, and `MovedFindings` across files.
+/// to an ignored line. A strong line such as `acks=all` does not. `match_in_place` decides this within a file, and
+/// `MovedFindings` across files.
 ///
 /// `renames` maps the files of `now` to their current paths.
 pub(super) fn find_old(
@@ -61,7 +62,7 @@ pub(super) fn find_old(
                 || was_hidden_by_quotes(finding, now, earlier, &old.pass)
                 || raises_acks(finding, now, earlier, &old.pass)
                 || subject(now, finding).is_some_and(|subject| {
-                    moved.was_superseded(finding, subject) || moved.take(finding, subject)
+                    moved.had_in_other_form(finding, subject) || moved.take(finding, subject)
                 })
         })
         .collect()
@@ -242,12 +243,20 @@ impl<'a> MovedFindings<'a> {
         moved
     }
 
-    /// Whether each client already had a mistake, but a more specific rule reported it.
-    fn was_superseded(&self, finding: &Finding, Subject { mistake, clients, .. }: &Subject) -> bool {
-        clients.iter().all(|client| {
-            let rows = self.predecessors.get(&**client).into_iter().flatten();
-            let mut old = rows.filter_map(|old| self.mistakes.get(&*old.row.identity)).flatten();
-            old.any(|(other, severity)| mistake.yields_to(other) && *severity >= finding.severity)
+    /// Whether each client already had a mistake, but a more specific rule reported it, or it lacked a strong line.
+    fn had_in_other_form(&self, finding: &Finding, Subject { mistake, clients, .. }: &Subject) -> bool {
+        let is_other_form = |(old, severity): &(&Mistake, Severity)| {
+            *severity >= finding.severity
+                && (mistake.yields_to(old) || mistake.only_adds_strong_values_to(old))
+        };
+        let had = |client: &ClientIdentity| {
+            self.mistakes.get(client).is_some_and(|all| all.iter().any(is_other_form))
+        };
+
+        clients.iter().all(|client| match self.predecessors.get(&**client) {
+            Some(rows) => rows.iter().any(|old| had(&old.row.identity)),
+            // Settings without a row, such as a file that code loads, have no pair.
+            None => had(client),
         })
     }
 

@@ -14,6 +14,7 @@ use crate::{
     engine::lint::load::loaded::{ClientId, LoadedFile},
     input::client::{Correction, split_own_name},
     input::document::{ClientIdentity, Document, Entry},
+    input::evidence::{guarantee_key, strong_value},
     kafka::KeyId,
 };
 
@@ -34,6 +35,8 @@ enum Value {
     Unset,
     /// An id, or the value of an ignored line. With another one, the mistake is the same.
     Irrelevant,
+    /// A value such as `acks=all`, which gives a guarantee.
+    Strong,
     Digest(u64),
 }
 
@@ -57,6 +60,19 @@ impl Mistake {
     pub(crate) fn yields_to(&self, other: &Self) -> bool {
         rule(self.rule).is_some_and(|own| own.yields_to.contains(&other.rule))
             && self.settings.iter().all(|setting| other.settings.contains(setting))
+    }
+
+    /// Whether this is the `old` mistake, and only some of the related settings now have a strong value.
+    pub(crate) fn only_adds_strong_values_to(&self, old: &Self) -> bool {
+        let (strong, others): (Vec<_>, Vec<_>) =
+            self.settings.iter().partition(|(_, value)| *value == Value::Strong);
+
+        // Without other settings, the strong line is itself the mistake, as a duplicate is.
+        if strong.is_empty() || others.is_empty() {
+            return false;
+        }
+        (self.rule, &self.causes) == (old.rule, &old.causes)
+            && others.into_iter().all(|setting| old.settings.contains(setting))
     }
 
     /// Whether the mistake is only about keys that are not set. Such a mistake cannot have been copied from
@@ -113,6 +129,7 @@ impl Subjects {
                 let value = match text {
                     None => Value::Unset,
                     Some(_) if is_value_irrelevant(finding, &key) => Value::Irrelevant,
+                    Some(text) if is_strong(finding, &key, text) => Value::Strong,
                     Some(text) => Value::Digest(digest(text)),
                 };
                 (key, value)
@@ -160,6 +177,12 @@ fn is_value_irrelevant(finding: &Finding, key: &str) -> bool {
         return false;
     }
     calls_line_ignored(finding) || ID_KEYS.iter().any(|ending| key.ends_with(ending))
+}
+
+fn is_strong(finding: &Finding, name: &str, value: &str) -> bool {
+    // A requirement may ask for any value.
+    !Rule::reports_requirement(finding.rule)
+        && guarantee_key(name).is_some_and(|key| strong_value(key, value).is_some())
 }
 
 /// Looks up a key in a client, or else in the entry that the finding points at. Case and separators are dropped,
