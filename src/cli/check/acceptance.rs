@@ -1,5 +1,7 @@
 //! Tells the author of a blocked change how to accept its findings.
 
+use std::path::Path;
+
 use super::args::CheckArgs;
 use crate::{
     analysis::finding::{Finding, Outcome},
@@ -8,7 +10,7 @@ use crate::{
         source::slash_path,
         text::{join_and, shell_word},
     },
-    engine::lint::{Run, StaleBaseline},
+    engine::lint::Run,
 };
 
 /// The flags that cannot be combined with `--add-suppressions`.
@@ -20,7 +22,7 @@ pub(super) fn how_to_accept(
     args: &CheckArgs,
     typed: &[String],
     run: &Run,
-    stale: Option<&StaleBaseline>,
+    stale: Option<&Path>,
 ) -> Vec<String> {
     let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
     if args.known.diff_base.is_none()
@@ -31,8 +33,7 @@ pub(super) fn how_to_accept(
         return Vec::new();
     }
     if let Some(stale) = stale {
-        let lead =
-            format!("To accept these old findings again, run this and stage {}:", slash_path(&stale.path));
+        let lead = format!("To accept these old findings again, run this and stage {}:", slash_path(stale));
         return vec![lead, write_baseline_command(typed, stale)];
     }
     // A failure to start is never intended, so only a wrong finding should be suppressed.
@@ -54,17 +55,14 @@ pub(super) fn how_to_accept(
     vec![format!("{condition}, run this and stage its comments:"), command]
 }
 
-/// Returns the command that writes a baseline with the same options as the run.
-fn write_baseline_command(typed: &[String], stale: &StaleBaseline) -> String {
-    let flags = [&FIXING_FLAGS[..], &["--tracked", "--quiet", "-q"]].concat();
-    // With a base, only the blocking findings are added. That keeps out those which belong in another baseline.
-    let options: &[&str] = if stale.is_only_one { &["--baseline", "--diff-base"] } else { &[] };
-    command_with(
-        typed,
-        &flags,
-        options,
-        &format!("--write-baseline={}", shell_word(&slash_path(&stale.path))),
-    )
+/// Returns the command that adds the blocking findings to a baseline. It keeps `--diff-base` and `--tracked`, without
+/// which it would also accept findings that this run does not show.
+fn write_baseline_command(typed: &[String], baseline: &Path) -> String {
+    let flags = [&FIXING_FLAGS[..], &["--quiet", "-q"]].concat();
+    let added = format!("--write-baseline={}", shell_word(&slash_path(baseline)));
+
+    // With `--baseline`, the command would only remove entries.
+    command_with(typed, &flags, &["--baseline"], &added)
 }
 
 /// Returns the indented command line with `added`, and without `flags` and the `options` that take a value.

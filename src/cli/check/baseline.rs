@@ -15,7 +15,7 @@ pub struct BaselineArgs {
     pub diff_base: Option<String>,
 
     /// Ignore files that are not tracked by git
-    #[arg(long, conflicts_with = "write_baseline")]
+    #[arg(long)]
     pub(crate) tracked: bool,
 
     /// Report only findings that are not in this baseline [default: `baseline` in ackward.toml]

@@ -88,7 +88,7 @@ pub(super) fn write(
     }
     let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
     if targets.iter().any(is_text) && !args.mend.diff && run.piped.is_none() {
-        for line in how_to_accept(args, &terminal.arguments, run, result.stale_baseline.as_ref()) {
+        for line in how_to_accept(args, &terminal.arguments, run, result.stale_baseline.as_deref()) {
             writeln!(terminal.out(), "{}", escaped(&line))?;
         }
     }

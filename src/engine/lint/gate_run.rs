@@ -1,6 +1,6 @@
 //! The steps of `check` that need git or write files: added suppressions, `--diff-base` and baselines.
 
-use std::{collections::HashSet, sync::Arc};
+use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
 use super::{
     Error, NoNotices, Notices,
@@ -9,7 +9,6 @@ use super::{
     compare::{
         baseline::Coverage,
         diff_base,
-        newly_failing::StaleBaseline,
         review::{Comparison, review},
     },
     edit::suppressions,
@@ -44,7 +43,8 @@ pub(crate) struct GateResult {
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
-    pub(crate) stale_baseline: Option<StaleBaseline>,
+    /// The baseline that must be written again to accept all findings that block a change.
+    pub(crate) stale_baseline: Option<PathBuf>,
 }
 
 impl Check {

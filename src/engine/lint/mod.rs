@@ -78,7 +78,4 @@ pub(crate) use {
     request::lookup::{GateOptions, Purpose},
 };
 #[cfg(feature = "system")]
-pub(crate) use {
-    compare::newly_failing::StaleBaseline, gate_run::GateResult, queries::audit::Audit,
-    request::applied::ReleaseProblem,
-};
+pub(crate) use {gate_run::GateResult, queries::audit::Audit, request::applied::ReleaseProblem};

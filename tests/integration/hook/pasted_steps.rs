@@ -100,3 +100,37 @@ fn the_closing_command_writes_only_the_baseline_of_the_finding() {
     project.run_line("check").assert_status(0);
     assert!(!project.read("shop/b.json").contains("bank"));
 }
+
+#[test]
+fn the_closing_command_accepts_only_what_blocked_and_loses_no_entry() {
+    let weak = |id| format!("bootstrap.servers=k:9092\nclient.id={id}\nacks=1\n");
+    let config = ("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\n");
+    let project = staged(&[config, ("clicks/producer.properties", &weak("clicks"))], &[]);
+    project.write("local/producer.properties", weak("local"));
+    project.run_line("--write-baseline").assert_status(0);
+    project.write("late/producer.properties", weak("late"));
+    project.git(&["add", "b.json", "late"]);
+    project.git(&["commit", "-qm", "a finding that nobody accepted"]);
+
+    project.write("draft/producer.properties", weak("draft"));
+    project.git(&["mv", "clicks", "views"]);
+    paste_command(&project, "");
+
+    let baseline: serde_json::Value = serde_json::from_str(&project.read("b.json")).unwrap();
+    let paths: Vec<_> = baseline["findings"].as_array().unwrap().iter().map(|entry| &entry["path"]).collect();
+    assert_eq!(paths, ["local/producer.properties", "views/producer.properties"]);
+}
+
+#[test]
+fn a_baseline_of_tracked_files_keeps_the_entries_of_the_others() {
+    let weak = |id| format!("bootstrap.servers=k:9092\nclient.id={id}\nacks=1\n");
+    let project = staged(&[CLIENT, ("clicks/producer.properties", &weak("clicks"))], &[]);
+    project.write("local/producer.properties", weak("local"));
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    let before = project.read("b.json");
+
+    project.write("draft/producer.properties", weak("draft"));
+    project.run_line("check --tracked --write-baseline=b.json").assert_status(0);
+
+    assert_eq!(project.read("b.json"), before);
+}

@@ -116,11 +116,16 @@ impl Baseline {
 
     /// Creates a baseline from all the findings of a report.
     pub fn of(report: &Report, base: &BaselineRoot) -> Self {
-        let mut entries = BTreeMap::new();
-        for known in baseline_entries(report, base) {
-            *entries.entry(known).or_default() += 1;
+        let mut baseline = Self::default();
+        baseline.add(report, base, &vec![true; report.findings.len()]);
+        baseline
+    }
+
+    /// Adds an entry for each finding of a report that `is_accepted` marks.
+    pub(crate) fn add(&mut self, report: &Report, base: &BaselineRoot, is_accepted: &[bool]) {
+        for (known, _) in baseline_entries(report, base).into_iter().zip(is_accepted).filter(|(_, is)| **is) {
+            *self.entries.entry(known).or_default() += 1;
         }
-        Self { entries }
     }
 
     /// Returns the number of findings in the baseline.

@@ -21,7 +21,7 @@ use crate::{
         pass::run::{Pass, Run},
         request::{file_request::FileRequest, lookup::Lookup},
     },
-    workspace::git::display_path_in,
+    workspace::git::{display_path_in, is_outside_sparse_checkout},
 };
 
 /// Options for reading and writing a baseline of accepted findings.
@@ -66,12 +66,22 @@ impl Pass {
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
         let Self { run, unaffected, .. } = self;
+        let lookup = &request.lookup;
+        // With a named baseline, writing only removes entries.
+        let is_adding = baselines.write && baselines.known.is_none() && coverage == Coverage::NewFindings;
+
         // The baseline needs every finding of a listed file, or it would treat the missing ones as fixed.
         run.report.findings.extend(unaffected.iter().cloned());
-        let result = baselines.apply_project_baselines(&request.lookup, coverage, run, notices);
+        let result = if baselines.write && !is_adding {
+            baselines.rewrite(lookup, coverage, run, notices)
+        } else {
+            baselines.suppress_known(lookup, coverage, run, notices)
+        };
         run.report.findings.retain(|finding| !unaffected.contains(finding));
         run.report.suppressed.retain(|known| !unaffected.contains(&known.finding));
-        result
+        result?;
+
+        if is_adding { baselines.add_blocking_findings(lookup, run, notices) } else { Ok(()) }
     }
 }
 
@@ -81,42 +91,86 @@ impl Baselines {
         self.apply_in(Arc::new(Disk), Coverage::All, run, working_dir, notices)
     }
 
-    /// Applies the explicitly specified baseline, or else the baselines configured in the run's
-    /// `ackward.toml` files.
-    fn apply_project_baselines(
+    /// Replaces the entries of the checked files, or removes the stale ones from the `known` baseline.
+    fn rewrite(
         &self,
         lookup: &Lookup,
         coverage: Coverage,
         run: &mut Run,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let files = &lookup.file_system;
-        let working_dir = &lookup.here;
-        if self.write {
-            let configured = configured_paths(lookup, run);
-            let only = configured.first().filter(|_| configured.len() == 1 && self.known.is_none());
-            let target = self.target.as_ref().or(only).cloned();
-            let path = target.clone().or_else(|| self.known.clone()).unwrap_or_else(|| DEFAULT_FILE.into());
-            Self { target, ..self.clone() }.apply_in(
-                Arc::clone(files),
-                coverage,
-                run,
-                working_dir,
-                notices,
-            )?;
-            let is_configured = configured
-                .iter()
-                .any(|one| normalize_path(working_dir.join(one)) == normalize_path(working_dir.join(&path)));
-            let display_name = slash_path(&path);
-            if is_configured {
-                notices.note(&format!("next, commit {display_name}"));
-            } else if self.known.is_none() {
-                notices.note(&format!(
-                    "next, add `baseline = {display_name:?}` to ackward.toml and commit both files"
-                ));
-            }
-            return Ok(());
+        let path = self.path_to_write(lookup, run);
+        let with_target = Self { target: Some(path.clone()), ..self.clone() };
+        with_target.apply_in(files_for_writing(lookup), coverage, run, &lookup.here, notices)?;
+
+        self.note_next_step(&path, lookup, run, notices);
+        Ok(())
+    }
+
+    /// Adds the findings that block a change to a baseline, which loses only the entries of deleted files.
+    fn add_blocking_findings(
+        &self,
+        lookup: &Lookup,
+        run: &mut Run,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        let path = self.path_to_write(lookup, run);
+        let files = BaselineFiles { file_system: files_for_writing(lookup), working_dir: &lookup.here };
+
+        let mut is_accepted: Vec<_> = run.report.findings.iter().map(|one| run.is_failed_by(one)).collect();
+        // If nothing blocks, as under `fail-on = "never"`, the user can only mean the findings that are new.
+        if !is_accepted.contains(&true) {
+            is_accepted.fill(true);
         }
+
+        let root = files.baseline_root(&path);
+        let earlier = files.read(&path)?.unwrap_or_default();
+        let mut of_deleted_files = earlier.compare(&run.report, &root, |_| false).stale;
+        of_deleted_files.retain(|entry| {
+            let file = normalize_path(lookup.here.join(&path).with_file_name(entry.path()));
+            !is_outside_sparse_checkout(&lookup.here, &file)
+        });
+
+        let mut baseline = earlier.without(&of_deleted_files);
+        baseline.add(&run.report, &root, &is_accepted);
+        files.write_and_note(&path, &baseline, notices)?;
+        Baseline::suppress(&mut run.report, &is_accepted);
+
+        self.note_next_step(&path, lookup, run, notices);
+        Ok(())
+    }
+
+    fn path_to_write(&self, lookup: &Lookup, run: &Run) -> PathBuf {
+        let configured = configured_paths(lookup, run);
+        let only = configured.first().filter(|_| configured.len() == 1);
+
+        self.target.as_ref().or(self.known.as_ref()).or(only).cloned().unwrap_or_else(|| DEFAULT_FILE.into())
+    }
+
+    fn note_next_step(&self, written: &Path, lookup: &Lookup, run: &Run, notices: &mut dyn Notices) {
+        let absolute = |path: &Path| normalize_path(lookup.here.join(path));
+        let is_configured =
+            configured_paths(lookup, run).iter().any(|one| absolute(one) == absolute(written));
+
+        let name = slash_path(written);
+        if is_configured {
+            notices.note(&format!("next, commit {name}"));
+        } else if self.known.is_none() {
+            notices.note(&format!("next, add `baseline = {name:?}` to ackward.toml and commit both files"));
+        }
+    }
+
+    /// Applies the explicitly specified baseline, or else the baselines configured in the run's
+    /// `ackward.toml` files.
+    fn suppress_known(
+        &self,
+        lookup: &Lookup,
+        coverage: Coverage,
+        run: &mut Run,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        let files = &if self.write { files_for_writing(lookup) } else { Arc::clone(&lookup.file_system) };
+        let working_dir = &lookup.here;
         let baselines = self.paths_to_read(lookup, run);
         for path in baselines.iter().filter(|_| lookup.gate.tracked_only) {
             let file = normalize_path(working_dir.join(path));
@@ -133,10 +187,13 @@ impl Baselines {
         // baseline covers it too.
         let mut covered = restore_old_findings(&mut run.report);
         for path in &baselines {
-            let missing =
-                || if self.known.is_some() { not_found_error(path) } else { not_written_error(path) };
-            let comparison =
-                files.read(path)?.ok_or_else(missing)?.compare(&run.report, &files.baseline_root(path), ran);
+            let baseline = match files.read(path)? {
+                Some(baseline) => baseline,
+                None if self.write => continue,
+                None if self.known.is_some() => return Err(not_found_error(path)),
+                None => return Err(not_written_error(path)),
+            };
+            let comparison = baseline.compare(&run.report, &files.baseline_root(path), ran);
             covered.iter_mut().zip(comparison.covered).for_each(|(by_any, by_this)| *by_any |= by_this);
             if coverage != Coverage::NewFindings {
                 report_stale(path, &comparison.stale, notices);
@@ -150,6 +207,10 @@ impl Baselines {
         match &self.known {
             Some(named) => vec![named.clone()],
             None if lookup.gate.ignores_baseline => Vec::new(),
+            // The baseline that gains entries decides which findings it lacks.
+            None if self.write => sorted_unique(
+                configured_paths(lookup, run).into_iter().chain([self.path_to_write(lookup, run)]),
+            ),
             None => configured_paths(lookup, run),
         }
     }
@@ -260,12 +321,7 @@ impl Baselines {
                     found =
                         found.with_unchecked_files(&of_checked_rules, report, &base).union(of_other_rules);
                 }
-                files.write(&path, &found)?;
-                notices.note(&format!(
-                    "{}: {} written",
-                    slash_path(&path),
-                    pluralize(found.len(), "finding")
-                ));
+                files.write_and_note(&path, &found, notices)?;
                 found.apply(report, &base, ran);
                 Ok(())
             }
@@ -302,6 +358,12 @@ fn restore_old_findings(report: &mut Report) -> Vec<bool> {
     let was_old = [vec![true; old.len()], vec![false; report.findings.len()]].concat();
     report.findings.splice(..0, old);
     was_old
+}
+
+/// Returns the files that decide what a new baseline keeps. `--tracked` hides untracked files, whose entries would then
+/// be dropped like those of deleted ones. It may even hide the baseline.
+fn files_for_writing(lookup: &Lookup) -> Arc<dyn FileSystem> {
+    if lookup.gate.tracked_only { Arc::new(Disk) } else { Arc::clone(&lookup.file_system) }
 }
 
 /// Returns the baselines that the run's `ackward.toml` files name.
@@ -349,6 +411,17 @@ impl BaselineFiles<'_> {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(Error::Read { path: display_name, error }),
         }
+    }
+
+    fn write_and_note(
+        &self,
+        path: &Path,
+        baseline: &Baseline,
+        notices: &mut dyn Notices,
+    ) -> Result<(), Error> {
+        self.write(path, baseline)?;
+        notices.note(&format!("{}: {} written", slash_path(path), pluralize(baseline.len(), "finding")));
+        Ok(())
     }
 
     fn write(&self, path: &Path, baseline: &Baseline) -> Result<(), Error> {

@@ -33,13 +33,6 @@ pub(crate) struct Uncovered {
     findings: HashSet<(FileId, FindingKey)>,
 }
 
-/// The baseline that must be written again to accept all findings that block a change.
-pub(crate) struct StaleBaseline {
-    pub(crate) path: PathBuf,
-    /// Whether the run reads no other baseline.
-    pub(crate) is_only_one: bool,
-}
-
 /// The effects of the findings in a base revision.
 struct OldEffects {
     each: Vec<Effect>,
@@ -98,7 +91,7 @@ impl Uncovered {
         baselines: &Baselines,
         lookup: &Lookup,
         run: &Run,
-    ) -> Option<StaleBaseline> {
+    ) -> Option<PathBuf> {
         let blocking: Vec<_> =
             run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
         if !blocking.iter().all(|finding| self.findings.contains(&(finding.file, FindingKey::of(finding)))) {
@@ -114,7 +107,7 @@ impl Uncovered {
         };
         // One command writes one baseline.
         let [path] = sorted_unique(blocking.iter().map(baseline_of)).try_into().ok()?;
-        Some(StaleBaseline { path: path?, is_only_one: paths.len() == 1 })
+        path
     }
 }
 
