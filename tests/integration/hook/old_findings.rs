@@ -1,6 +1,7 @@
 //! An old finding blocks only if its mistake changes, or if it would now fail a plain run.
 
 use super::{CLIENT, DELETED, HOOK, edit, outcome, staged};
+use crate::project::unwrapped;
 
 const WEAK: &str = "bootstrap.servers=k:9092\nclient.id=clicks\nacks=1\n";
 const OLD: &str = "clicks/producer.properties";
@@ -87,4 +88,32 @@ fn a_strong_line_that_is_a_mistake_itself_is_new() {
     let old = "bootstrap.servers=k:9092\nlinger.ms=1\nlinger.ms=2\nacks=1\n";
 
     assert!(edit(OLD, old, &format!("{old}acks=all\n")).starts_with("duplicate-key"));
+}
+
+#[test]
+fn a_finding_that_a_new_release_causes_names_the_build_file_or_the_assumption() {
+    let pom = |version: &str| {
+        format!(
+            "<project><artifactId>a</artifactId><dependencies><dependency><groupId>org.apache.kafka</groupId>\
+             <artifactId>kafka-clients</artifactId>{version}</dependency></dependencies></project>"
+        )
+    };
+    let file = "src/main/resources/producer.properties";
+    let output = |old_text: &str, version: &str| {
+        let before = [("pom.xml", &*pom("<version>2.8.2</version>")), (file, old_text)];
+        let run =
+            staged(&before, &[("pom.xml", &pom(version)), (file, WEAK)]).run_line(&format!("{HOOK} --quiet"));
+        run.assert_status(1);
+        unwrapped(&run.out)
+    };
+
+    let named = output(WEAK, "<version>3.9.1</version>");
+    assert!(
+        named.contains("new because kafka-clients 3.9.1 replaces kafka-clients 2.8.2 (pom.xml:1"),
+        "{named}"
+    );
+    let assumed = output(WEAK, "");
+    assert!(assumed.contains("new because the assumed kafka-clients"), "{assumed}");
+    let with_new_line = output(&WEAK.replace("acks=1\n", ""), "<version>3.9.1</version>");
+    assert!(!with_new_line.contains("new because"), "{with_new_line}");
 }

@@ -7,6 +7,7 @@ use super::{
     exactly_once::ExactlyOnceEnd,
     guarantee_changes::ChangedClient,
     loss_report::{LossReport, UNDO_LINE},
+    release_changes::describe_release_change,
     verdict::{CellChange, Verdict},
 };
 use crate::{
@@ -204,7 +205,7 @@ impl<'a> Loss<'a> {
         }
         let client = self.change.client;
         let reason = self.cell().map(|cell| &cell.answer.because).or(client.now.unread.as_ref());
-        reason.cloned().unwrap_or_default() + &describe_release_change(client)
+        reason.cloned().unwrap_or_default() + &release_clause(client)
     }
 
     /// Returns the reason, with the setting that the change deleted.
@@ -295,7 +296,7 @@ impl<'a> Loss<'a> {
         if let Some((path, span)) = line.filter(|(_, span)| !span.is_empty()) {
             return Cause::Line(path, span.start);
         }
-        let release = describe_release_change(self.change.client);
+        let release = release_clause(self.change.client);
         match self.change.removed_line() {
             Some(old) => Cause::DeletedLine(old.at.source.name(), old.at.span),
             None if !self.change.client.has_other_release() => Cause::Reason(path, self.reason()),
@@ -501,14 +502,7 @@ fn environments_of_first(losses: &[Loss<'_>]) -> Vec<String> {
     sorted_unique(losses.iter().filter(|loss| kind(loss) == first).flat_map(Loss::environments))
 }
 
-fn describe_release_change(client @ ChangedClient { before, now, .. }: &ChangedClient) -> String {
-    if !client.has_other_release() {
-        return String::new();
-    }
-    format!(
-        "; {} replaces {} ({})",
-        now.releases.format_with_library(),
-        before.releases.format_with_library(),
-        now.release_reason
-    )
+/// Returns the end of a reason that names a change of release, if there is one.
+fn release_clause(ChangedClient { before, now, .. }: &ChangedClient) -> String {
+    describe_release_change(before, now).map(|change| format!("; {change}")).unwrap_or_default()
 }

@@ -17,6 +17,7 @@ use super::{
     newly_failing::Uncovered,
     old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
+    release_changes::findings_of_new_releases,
     restored_names::remove_steps_for_restored_names,
     review::Comparison,
 };
@@ -76,6 +77,10 @@ pub(crate) fn apply(
 
     let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
+    for (index, change) in findings_of_new_releases(pairs, &lines, pass) {
+        pass.run.report.findings[index].add_help(&format!("this finding is new because {change}"));
+    }
+
     let inherited = merged.as_ref().map(OtherParent::pairs_since_fork).unwrap_or_default();
     let changes = Changes::find(&bases, &inherited, &uncompared, &lines, request, pass);
 

@@ -48,6 +48,7 @@
 //! - `observed_peers` lets a service's observed clients speak for its inferred ones.
 //! - `base_renders` sets aside the charts that do not render at the base.
 //! - `opt_outs` removes advice that the hook would block, and `restored_names` a step that the base makes needless.
+//! - `release_changes` tells why an untouched line has a new finding.
 //! - `baseline` reads and writes baseline files.
 //! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy.
 
@@ -77,6 +78,7 @@ mod old_files;
 mod old_findings;
 mod opt_outs;
 mod pipeline_exits;
+mod release_changes;
 mod replica_changes;
 mod restored_names;
 pub(super) mod review;
