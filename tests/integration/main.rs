@@ -18,6 +18,7 @@ mod containers;
 mod declared;
 mod diagnose;
 mod families;
+mod finding_owners;
 mod fix;
 mod formats;
 mod guarantees;

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    detect,
+    detect, mixed_files,
     module::{Application, application_files},
     served::{config_repository_of, repository_for_client, served_roots},
 };
@@ -101,6 +101,10 @@ impl Applications {
             // A server also loads the shared files in its `config` directory, but they are for its clients.
             clients.retain(|client| config_repository_of(&files.path(&client.file), files).is_none());
         }
+        // A file that no application is seen to load may also be given to a client as it is.
+        let lone_file = application.layout.single_file.as_ref().and_then(|path| files.document(path).ok());
+        clients.extend(lone_file.and_then(|file| mixed_files::plain_client(&file)));
+
         let used = used_lines(&clients);
         let members = application.members.iter().filter(|(_, file)| is_own(file.document.source()));
         let claimed = members

@@ -7,6 +7,7 @@ mod detect;
 mod embedded;
 mod environment;
 mod library_bindings;
+mod mixed_files;
 mod module;
 mod mounted;
 mod name;
@@ -23,6 +24,7 @@ pub(crate) use self::{
         as_application, bind_applications, bind_env_file, clients_with_neighbours, container_from_entries,
     },
     environment::ModuleEnvironment,
+    mixed_files::{is_framework_key, is_mixed_file},
     name::{application_name, written_names},
     served::config_repository_of,
 };

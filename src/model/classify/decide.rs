@@ -251,8 +251,13 @@ fn detect_dialect(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
         (KeyMark::DebeziumServer, Dialect::DebeziumServer),
         (KeyMark::CruiseControl, Dialect::CruiseControl),
     ];
-    // Most MicroProfile channels use a broker other than Kafka.
-    let is_present = |mark| tally.has(mark) && (mark != KeyMark::Quarkus || tally.mentions_kafka());
+    let is_present = |mark| match mark {
+        _ if !tally.has(mark) => false,
+        KeyMark::Spring | KeyMark::Quarkus if tally.is_of_mixed_file() => false,
+        // Most MicroProfile channels use a broker other than Kafka.
+        KeyMark::Quarkus => tally.mentions_kafka(),
+        _ => true,
+    };
     if let Some((mark, dialect)) = named.into_iter().find(|&(mark, _)| is_present(mark)) {
         return Some((
             Kind::Dialect(dialect),

@@ -23,6 +23,7 @@ mod view;
 use self::{file_name::FileName, tally::Tally, verdict::InferredKind};
 use crate::{
     base::version::Family,
+    input::application::is_framework_key,
     input::config_source::is_application_file,
     input::document::{ClientKind, Document},
     input::layout::is_source_code,
@@ -213,7 +214,15 @@ fn inferred_classification(
     if is_doubtful {
         because.push_str(", which is weak evidence");
     }
-    Classification { is_doubtful, ..build_classification(document, tally, kind, because) }
+
+    let mut classification = build_classification(document, tally, kind, because);
+    // The framework may load the file too, so its keys are not known to be ignored.
+    if tally.is_of_mixed_file() {
+        for view in &mut classification.views {
+            view.seen.retain(|seen| !is_framework_key(document.entry(seen.entry).key));
+        }
+    }
+    Classification { is_doubtful, ..classification }
 }
 
 /// Classifies a file with an explicitly specified role instead of inferring one.

@@ -6,6 +6,7 @@ use super::{file_name::FileName, kind::Kind};
 use crate::{
     base::sort::group_by_key,
     input::{
+        application::is_framework_key,
         client::split_own_name,
         document::{Document, Entry},
         evidence::mentions,
@@ -151,7 +152,7 @@ pub(super) fn prefixed_names(document: &Document) -> impl Iterator<Item = (Entry
 
 fn prefixed_keys(document: &Document) -> impl Iterator<Item = (PrefixedKey<'_>, Entry<'_>)> {
     let keys = document.entries().filter_map(|entry| Some((PrefixedKey::of(entry.key)?, entry)));
-    keys.filter(|(_, entry)| may_have_own_prefix(entry.key))
+    keys.filter(|(_, entry)| may_have_own_prefix(entry.key) && !is_framework_key(entry.key))
 }
 
 /// Whether a key, with or without a prefix, decides a guarantee.

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     input::{
+        application::is_mixed_file,
         client::Inference,
         document::{Document, Entry},
     },
@@ -115,6 +116,14 @@ impl<'a> Tally<'a> {
 
     pub(super) fn is_under_prefix(&self) -> bool {
         !self.prefix.is_empty() || is_section(self.document)
+    }
+
+    /// Whether the bare keys are a client, although the file has keys of Spring or Quarkus.
+    pub(super) fn is_of_mixed_file(&self) -> bool {
+        self.sum(&[KeyMark::Spring, KeyMark::Quarkus]) > 0
+            && self.prefix.is_empty()
+            && self.document.client_kind().is_none()
+            && is_mixed_file(self.document)
     }
 
     /// Whether the word `kafka` appears anywhere in the file.

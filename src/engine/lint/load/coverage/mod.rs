@@ -25,6 +25,7 @@ use crate::{
     base::source::Span,
     engine::lint::{parallel, request::file_request::FileRequest},
     input::{
+        application::{is_framework_key, is_mixed_file},
         assembly::Files,
         document::{Document, Gap},
         evidence::Evidence,
@@ -42,16 +43,8 @@ pub(super) fn add_gaps(
     request: &FileRequest,
     cache: &Files,
 ) -> HashMap<(String, usize), Span> {
-    let is_searched = |file: &LoadedFile| {
-        let is_plain_client =
-            file.is_declared || file.has_clients() && file.parts().iter().all(Document::is_whole_file);
-        file.interest == Interest::Requested
-            && !is_plain_client
-            && file.document.gaps().iter().all(|gap| gap.kind != Gap::LIMIT)
-            && !file.task.is_test(&file.task.applied.project.here)
-    };
     let found = parallel::map(files.iter().zip(0_usize..).collect(), |(file, index)| {
-        is_searched(file).then(|| (index, evidence_in(file.document.source(), cache).to_vec()))
+        Some((index, evidence_to_account_for(file, cache)?))
     });
     let mut found: BTreeMap<usize, Vec<Evidence>> = found.into_iter().flatten().collect();
     for (index, evidence) in foreign {
@@ -90,4 +83,31 @@ pub(super) fn add_gaps(
         file.named_modules = services;
     }
     all_places
+}
+
+/// Returns the evidence in a file, or `None` if the file is not searched.
+fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evidence>> {
+    let document = &file.document;
+    if file.interest != Interest::Requested
+        || document.gaps().iter().any(|gap| gap.kind == Gap::LIMIT)
+        || file.task.is_test(&file.task.applied.project.here)
+    {
+        return None;
+    }
+
+    let source = document.source();
+    let is_plain_client = file.has_clients() && file.parts().iter().all(Document::is_whole_file);
+    if !is_plain_client && !file.is_declared {
+        return Some(evidence_in(source, cache).to_vec());
+    }
+    if file.is_declared || !is_mixed_file(document) {
+        return None;
+    }
+
+    // The plain client accounts for every line but the framework's.
+    let mut evidence = evidence_in(source, cache).to_vec();
+    evidence.retain(|one| {
+        document.entry_on(source.line_at(one.span.start)).is_some_and(|entry| is_framework_key(entry.key))
+    });
+    Some(evidence)
 }

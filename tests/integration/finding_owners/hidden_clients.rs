@@ -1,0 +1,62 @@
+//! Other lines, and code that only supplies a default, do not hide the mistake of a client in a properties file.
+
+use super::{BOOT_POM, SERIALIZER, failing, pom};
+use crate::{hook::CLIENT, project::Project};
+
+const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
+const WARNING: &str = "idempotence-silently-off producer.properties:2";
+
+#[test]
+fn a_frameworks_key_does_not_hide_the_bare_keys_and_is_not_called_ignored() {
+    for line in [
+        "spring.kafka.consumer.group-id=parcels",
+        "spring.kafka.producer.acks=all",
+        "spring.kafka.properties.bootstrap.servers=k:9092",
+        "mp.messaging.outgoing.parcels.topic=parcels",
+        "quarkus.kafka.health.enabled=true",
+    ] {
+        let project = Project::repository(&[CLIENT, ("producer.properties", &format!("{WEAK}{line}\n"))]);
+
+        assert_eq!(failing(&project, "check"), [WARNING], "{line}");
+        assert_eq!(failing(&project, "check producer.properties"), [WARNING], "{line}");
+    }
+}
+
+#[test]
+fn the_bare_keys_do_not_hide_a_frameworks_weak_value() {
+    let channel =
+        "mp.messaging.outgoing.parcels.connector=smallrye-kafka\nmp.messaging.outgoing.parcels.acks=1";
+    for lines in ["spring.kafka.producer.acks=1", channel] {
+        let text = format!("bootstrap.servers=k:9092\nacks=all\n{lines}\n");
+        let project = Project::repository(&[CLIENT, ("kafka.properties", &text)]);
+
+        project
+            .run_line("check --require acks-all --select requirement-not-met,requirement-not-proved")
+            .assert_status(1);
+    }
+}
+
+#[test]
+fn bare_keys_that_only_fill_placeholders_are_no_client() {
+    let text = "bootstrap.servers=k:9092\nacks=1\nspring.kafka.producer.properties.level=${acks}\n";
+    let project = Project::repository(&[CLIENT, ("shared.properties", text)]);
+
+    assert_eq!(failing(&project, "check"), [""; 0]);
+}
+
+#[test]
+fn bare_keys_in_an_imported_file_fail_a_requirement_only_if_they_are_weak() {
+    for (acks, status) in [("all", 0), ("1", 1)] {
+        let imported = format!("bootstrap.servers=k:9092\nacks={acks}\nspring.kafka.producer.acks=all\n");
+        let project = Project::repository(&[
+            ("pom.xml", BOOT_POM),
+            (
+                "src/main/resources/application.properties",
+                "spring.config.import=classpath:kafka.properties\n",
+            ),
+            ("src/main/resources/kafka.properties", &imported),
+        ]);
+
+        project.run_line("check --require acks-all").assert_status(status);
+    }
+}
