@@ -52,6 +52,12 @@ impl AssembledFile {
         self.clients.iter().flat_map(LayeredClient::sources)
     }
 
+    /// Returns the settings files that code passes to one of this file's clients as they are.
+    pub(crate) fn files_loaded_by_code(&self) -> impl Iterator<Item = &Source> {
+        let in_code = self.clients.iter().filter(|client| client.call.is_some() && !client.is_test);
+        in_code.flat_map(LayeredClient::whole_files)
+    }
+
     /// Whether an assembler claimed the file, so that only its parts are checked.
     pub(crate) fn is_claimed(&self) -> bool {
         self.claimed.is_some()

@@ -154,6 +154,11 @@ impl LayeredClient {
         self.call.is_some() || self.application.is_some() && !self.lacks_application_files
     }
 
+    /// Returns the files of which every line is a setting of the client.
+    pub(crate) fn whole_files(&self) -> impl Iterator<Item = &Source> {
+        self.layers.iter().filter_map(|layer| Some(layer.document.as_ref()?.source()))
+    }
+
     pub(crate) fn endpoint(&self) -> Option<EndpointKind> {
         self.channel
             .as_ref()

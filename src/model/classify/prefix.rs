@@ -1,6 +1,6 @@
 //! Detects the application-defined prefixes on client keys, such as `atlas.kafka.` before `group.id`.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::{file_name::FileName, kind::Kind};
 use crate::{
@@ -80,6 +80,18 @@ pub(super) fn client_prefixes(
         found.extend(others);
     }
     found
+}
+
+/// Returns the prefixes that have both serializers or both deserializers. A slip of the prefix does not repeat like that.
+pub(super) fn prefixes_with_both_serdes(document: &Document) -> BTreeSet<&str> {
+    let keys: HashSet<_> = prefixed_keys(document).map(|(own, _)| (own.prefix, own.key)).collect();
+    let has_partner = |(prefix, own): &&(&str, KeyId)| match *own {
+        key::KEY_SERIALIZER => keys.contains(&(prefix, key::VALUE_SERIALIZER)),
+        key::KEY_DESERIALIZER => keys.contains(&(prefix, key::VALUE_DESERIALIZER)),
+        _ => false,
+    };
+
+    keys.iter().filter(has_partner).map(|(prefix, _)| *prefix).collect()
 }
 
 /// Whether a key is more likely another library's if its prefix has no other, as with `solr.enableAutoCommit`.

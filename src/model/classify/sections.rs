@@ -3,13 +3,14 @@
 use std::{collections::HashSet, sync::Arc};
 
 use super::{
+    Classification,
     decide::infer_prefixed_kind,
     file_name::FileName,
     kind::{Dialect, Kind},
     mark::KeyMark,
     prefix::{
         bare_keys_form_client, client_prefixes, common_prefix, decides_guarantee, is_delivery_setting,
-        is_named_as_shared, prefixed_names, shows_client,
+        is_named_as_shared, prefixed_names, prefixes_with_both_serdes, shows_client,
     },
     tally::Tally,
     view::{View, build_views, client_view},
@@ -34,13 +35,15 @@ struct Section<'a> {
     entries: Vec<Entry<'a>>,
 }
 
-/// Returns the document with a part for each prefix, or `None` if reading it as a `whole` covers all of its clients.
+/// Returns the document with a part for each prefix, or `None` if reading it as `found` covers all of its clients.
+/// `reaches_client_whole` says that code is seen to pass the file to a client as it is.
 pub(crate) fn split_by_prefix(
     file: &Document,
-    whole: Kind,
-    is_prefixed: bool,
+    found: &Classification,
+    reaches_client_whole: bool,
     inputs: InputKinds,
 ) -> Option<Document> {
+    let Classification { kind: whole, is_prefixed, .. } = *found;
     let is_open = whole.is_client()
         || whole == Kind::Dialect(Dialect::Prefixed)
         || whole == Kind::NotKafka && FileName::of(file.file_name()).is_java_properties();
@@ -53,6 +56,9 @@ pub(crate) fn split_by_prefix(
     let has_bare_keys = whole.is_client() && !is_prefixed;
     let is_plain = has_bare_keys && bare_keys_form_client(document);
     let mut prefixes = client_prefixes(document, whole, is_prefixed, is_plain);
+    if has_bare_keys && !reaches_client_whole {
+        prefixes.extend(prefixes_with_both_serdes(document));
+    }
     prefixes.extend(is_prefixed.then(|| common_prefix(document)).flatten());
     if prefixes.len() <= usize::from(is_prefixed && respelled.is_none()) || prefixes.len() > MAX_PREFIXES {
         return None;

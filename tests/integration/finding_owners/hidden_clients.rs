@@ -60,3 +60,35 @@ fn bare_keys_in_an_imported_file_fail_a_requirement_only_if_they_are_weak() {
         project.run_line("check --require acks-all").assert_status(status);
     }
 }
+
+/// Returns a module whose code loads `producer.properties`, runs `statement`, and creates a producer.
+fn loading_module(file: &str, statement: &str) -> Project {
+    let code = format!(
+        "import java.util.*;\nimport org.apache.kafka.clients.producer.*;\nclass Dues {{ Object open() throws Exception {{\n\
+         var settings = new Properties();\nsettings.load(Dues.class.getResourceAsStream(\"/producer.properties\"));\n\
+         {statement}\nreturn new KafkaProducer<>(settings, keys, values);\n}} }}\n"
+    );
+    Project::repository(&[
+        ("pom.xml", &pom("kafka-clients")),
+        ("src/main/resources/producer.properties", file),
+        ("src/main/java/Dues.java", &code),
+    ])
+}
+
+#[test]
+fn a_prefix_with_both_serializers_is_a_client_unless_code_passes_the_whole_file() {
+    let text = format!(
+        "bootstrap.servers=k:9092\nkafka.acks=1\nkafka.key.serializer={SERIALIZER}\nkafka.value.serializer={SERIALIZER}\n"
+    );
+    let ignored = ["prefixed-key-ignored producer.properties:2"];
+
+    let alone = Project::repository(&[CLIENT, ("producer.properties", &text)]);
+    assert_eq!(failing(&alone, "check"), [WARNING]);
+
+    let loaded = loading_module(&text, "");
+    assert_eq!(failing(&loaded, "check"), ignored);
+    assert_eq!(failing(&loaded, "check src/main/resources/producer.properties"), ignored);
+
+    alone.write("producer.properties", text.replace("kafka.value.serializer", "own.format"));
+    assert_eq!(failing(&alone, "check"), ignored);
+}

@@ -58,6 +58,8 @@ pub(crate) struct Inventory {
     by_name: HashMap<String, usize>,
     /// The names of the files that declared clients load.
     declared: HashSet<String>,
+    /// The names of the files that code passes to a client as they are.
+    loaded_by_code: HashSet<String>,
     pub(crate) renders: Arc<Renders>,
     /// Under `--render`, the index of each file by its path.
     pub(crate) render_inputs: HashMap<PathBuf, usize>,
@@ -132,6 +134,7 @@ impl Inventory {
             cache,
             by_name: HashMap::new(),
             declared: HashSet::new(),
+            loaded_by_code: HashSet::new(),
             renders: Arc::clone(&request.lookup.renders),
             render_inputs: HashMap::new(),
         };
@@ -151,6 +154,8 @@ impl Inventory {
         inventory.declared = assemble_declared(paths, &mut found, &request.lookup, cache, notices)?;
         let Assemblies { by_file: mut assembled, links, profiles } = found;
         request.lookup.warn_of_unknown_profiles(&profiles, notices);
+        let loaded_by_code = assembled.values().flat_map(AssembledFile::files_loaded_by_code);
+        inventory.loaded_by_code = loaded_by_code.map(|file| file.name().to_owned()).collect();
         let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         let contributors = assembled.values().flat_map(AssembledFile::sources).chain(linked);
         let contributors: HashMap<&str, &Source> =
@@ -403,7 +408,8 @@ impl Inventory {
         let inputs = task.applied.settings.preset.value.inputs();
         let assigned = assigned.or_else(|| {
             (inputs.contains(InputKind::SeveralPrefixes) && !is_layer).then(|| {
-                split_by_prefix(&document, classification.kind, classification.is_prefixed, inputs)
+                let reaches_client_whole = self.loaded_by_code.contains(document.source().name());
+                split_by_prefix(&document, &classification, reaches_client_whole, inputs)
             })?
         });
         if assigned.is_some()

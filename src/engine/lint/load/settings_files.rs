@@ -210,7 +210,7 @@ impl<'a> ClientsInCode<'a> {
 
 /// Whether the whole file `name` is a layer of a client.
 fn loads(client: &LayeredClient, name: &str) -> bool {
-    client.layers.iter().filter_map(|layer| layer.document.as_ref()).any(|file| file.source().name() == name)
+    client.whole_files().any(|file| file.name() == name)
 }
 
 /// Returns, for each finding, whether the findings of the clients in code supersede it.

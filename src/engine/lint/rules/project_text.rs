@@ -8,6 +8,7 @@ use crate::{
     engine::lint::load::loaded::LoadedFile,
     input::{
         assembly::Files,
+        client::LayeredClient,
         document::Document,
         evidence::{
             access::KeyConstant,
@@ -79,9 +80,9 @@ fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, S
 
 /// Whether every line of `source` is known to reach a client.
 fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -> bool {
-    let in_code = client.client().filter(|own| own.call.is_some()).into_iter().flat_map(|own| &own.layers);
-    let mut loaded = in_code.filter_map(|layer| layer.document.as_ref());
-    file.is_declared || file.task.applied.complete || loaded.any(|own| own.source().name() == source.name())
+    let in_code = client.client().filter(|own| own.call.is_some());
+    let mut loaded = in_code.into_iter().flat_map(LayeredClient::whole_files);
+    file.is_declared || file.task.applied.complete || loaded.any(|own| own.name() == source.name())
 }
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.

@@ -181,7 +181,7 @@ impl ClientBuilder<'_> {
         let found = classify(whole);
         let inputs = task.applied.settings.preset.value.inputs();
         let split = assign_families(whole, task, self.lookup, self.files)
-            .or_else(|| split_by_prefix(whole, found.kind, found.is_prefixed, inputs));
+            .or_else(|| split_by_prefix(whole, &found, false, inputs));
         if let Some(split) = split {
             return (split.parts().iter().filter_map(Document::client).cloned().collect(), split.gaps());
         }
