@@ -92,3 +92,29 @@ fn a_prefix_with_both_serializers_is_a_client_unless_code_passes_the_whole_file(
     alone.write("producer.properties", text.replace("kafka.value.serializer", "own.format"));
     assert_eq!(failing(&alone, "check"), ignored);
 }
+
+#[test]
+fn a_default_in_code_applies_only_if_the_file_lacks_the_key() {
+    for default in [
+        "settings.put(\"acks\", settings.getProperty(\"acks\", \"VALUE\"));",
+        "settings.put(\"acks\", settings.getOrDefault(\"acks\", \"VALUE\"));",
+        "settings.putIfAbsent(\"acks\", \"VALUE\");",
+        "if (!settings.containsKey(\"acks\")) settings.put(\"acks\", \"VALUE\");",
+    ] {
+        let findings =
+            |file, value| failing(&loading_module(file, &default.replace("VALUE", value)), "check");
+        let address = "bootstrap.servers=k:9092\n";
+
+        assert_eq!(findings(WEAK, "all"), [WARNING], "{default}");
+        assert_eq!(findings(address, "1"), ["idempotence-silently-off Dues.java:6"], "{default}");
+        assert_eq!(findings(address, "all"), [""; 0], "{default}");
+        assert_eq!(findings("bootstrap.servers=k:9092\nacks=all\n", "1"), [""; 0], "{default}");
+    }
+}
+
+#[test]
+fn the_default_of_another_source_replaces_the_files_value() {
+    let project = loading_module(WEAK, "settings.put(\"acks\", System.getProperty(\"acks\", \"all\"));");
+
+    assert_eq!(failing(&project, "check"), [""; 0]);
+}

@@ -107,6 +107,23 @@ impl LayerBuilder<'_> {
         }]
     }
 
+    /// Returns the line of a loaded file whose value `write` only puts back, as `put(key, getProperty(key, …))` does.
+    /// Findings and fixes then stay at that line.
+    fn setting_written_back(&self, write: &Write, key: &str) -> Option<LayerSetting> {
+        let definition = write.definition.as_ref().filter(|_| write.is_certain)?;
+        let is_loaded = |step: &ConfigStep| match step {
+            ConfigStep::Resource(file) => file.source.name() == definition.source.name(),
+            _ => false,
+        };
+        if !self.code.steps.iter().any(is_loaded) {
+            return None;
+        }
+
+        let file = properties::read(definition.source.clone());
+        let entry = file.last(key).filter(|entry| entry.value_span == definition.span)?;
+        Some(LayerSetting::from_entry(key, entry.value.into(), entry))
+    }
+
     fn setting(&self, write: &Write) -> Option<LayerSetting> {
         let target = self.code.target;
         let key = (target.client_key)(target.role, &write.key)?;
@@ -123,6 +140,10 @@ impl LayerBuilder<'_> {
             }
             _ => {}
         }
+        if let Some(setting) = self.setting_written_back(write, key) {
+            return Some(setting);
+        }
+
         let editable = Editable {
             key: write.place.key_form == KeyForm::Literal,
             value: write.place.is_value_literal && write.value.known_text().is_some(),

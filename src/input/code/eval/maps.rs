@@ -13,6 +13,7 @@ use crate::input::code::{
     keys::{is_delivery_key, is_transactional_id},
     site::{ConfigStep, HOLE, KeyForm, Location, OpenReason, WritePlace, is_known},
 };
+use crate::{base::source::Source, input::properties};
 
 impl Machine<'_> {
     pub(super) fn new_map(&mut self) -> usize {
@@ -289,11 +290,27 @@ impl Machine<'_> {
                     let is_set = !self.defaults_guard();
                     cases.push((self.guards.and(guard, is_set), hidden.clone()));
                 }
+                // A default must not hide the value of a file that was read.
+                Operation::Other(ConfigStep::Resource(file)) if has_default && is_delivery_key(key) => {
+                    cases.extend(self.value_in_file(&file.source, key, &hidden).map(|value| (guard, value)));
+                }
                 Operation::Other(_) => cases.push((guard, hidden.clone())),
                 _ => {}
             }
         }
         self.merge_values(cases)
+    }
+
+    /// Returns the value of `key` in a properties file, if it has one. `unknown` stands for one that a build fills in.
+    fn value_in_file(&mut self, file: &Source, key: &str, unknown: &SymbolicValue) -> Option<SymbolicValue> {
+        let document = properties::read(file.clone());
+        let entry = document.last(key)?;
+        if entry.value.contains(['$', '@', '{']) {
+            return Some(unknown.clone());
+        }
+
+        let at = Location { source: file.clone(), span: entry.value_span };
+        Some(self.record_definition(SymbolicValue::text(entry.value), &at))
     }
 }
 
