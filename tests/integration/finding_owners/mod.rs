@@ -1,5 +1,6 @@
 //! Every finding belongs to the client that has it: no client is hidden, and none is blamed for another's lines.
 
+mod false_findings;
 mod hidden_clients;
 
 use crate::project::Project;

@@ -22,7 +22,8 @@ use crate::{
         code::{FileReferences, is_delivery_key, main_code_contains},
         document::Document,
     },
-    kafka::Role,
+    kafka::{KeyId, Role},
+    model::framework::{Framework, FrameworkKey},
 };
 
 /// Text which suggests that JVM code or its framework can load a file without naming it.
@@ -216,7 +217,8 @@ fn loads(client: &LayeredClient, name: &str) -> bool {
 /// Returns, for each finding, whether the findings of the clients in code supersede it.
 ///
 /// A finding is superseded if it treats a settings file as a whole client, although code loads the file and adds
-/// settings. The findings of the clients in code then describe the real settings.
+/// settings. The findings of the clients in code then describe the real settings. So is one that calls a line ignored
+/// which another of those clients reads.
 pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: &Inventory) -> Vec<bool> {
     let files = &inventory.files;
     let dependents = inventory.dependents();
@@ -230,17 +232,14 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
     let failing: HashSet<usize> = failures.map(|(id, _)| id.file).collect();
     let mut is_private = HashMap::new();
     let is_superseded = |(id, own): &(ClientId, &Finding)| {
+        if is_read_by_other_client(*id, own, files, &dependents) {
+            return true;
+        }
+
         let file = &files[id.file];
         let applied = &file.task.applied;
         let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
         let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
-        let mut loaders = readers.iter().flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
-        if own.rule == rule_id::KEY_OF_OTHER_CLIENT {
-            let name = file.document.source().name();
-            return loaders.any(|client| {
-                loads(client, name) && client.role.is_some_and(|role| !own.roles.contains(&role))
-            });
-        }
         // The file's settings may be valid by themselves, although the client that loads them fails to start.
         let may_be_moot =
             own.outcome == Outcome::WeakerGuarantee && readers.iter().any(|reader| failing.contains(reader));
@@ -258,6 +257,45 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
             })
     };
     findings.iter().map(is_superseded).collect()
+}
+
+/// Whether a finding says that a key is for another kind of client, although such a client gets the same file.
+fn is_read_by_other_client(
+    client: ClientId,
+    finding: &Finding,
+    files: &[LoadedFile],
+    dependents: &HashMap<usize, Vec<usize>>,
+) -> bool {
+    const RULES: [&str; 3] =
+        [rule_id::KEY_OF_OTHER_CLIENT, rule_id::STREAMS_KEY_IN_CLIENT, rule_id::TOPIC_KEY_IN_CLIENT];
+    let Some(key) = finding.keys.first().filter(|_| RULES.contains(&finding.rule)) else { return false };
+    let file = &files[finding.file.0];
+    if file.task.applied.role.is_some() || file.task.applied.complete {
+        return false;
+    }
+
+    // Streams code that was not followed may get the file. The file's own finding is then an info that says so.
+    if client.file != finding.file.0
+        && file.task.applied.selection.build.uses_streams
+        && is_key_of(Role::Streams, key)
+    {
+        return true;
+    }
+
+    let readers = dependents.get(&finding.file.0).into_iter().flatten();
+    let mut in_code = readers.flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
+    in_code.any(|other| {
+        loads(other, file.document.source().name()) && other.role.is_some_and(|role| is_key_of(role, key))
+    })
+}
+
+/// Whether a client with `role` reads a key. Streams passes the keys of plain clients on.
+fn is_key_of(role: Role, name: &str) -> bool {
+    if role == Role::Streams {
+        return KeyId::named(name).is_some()
+            || FrameworkKey::all().any(|key| key.framework == Framework::Streams && key.name == name);
+    }
+    KeyId::named(name).zip(role.client()).is_some_and(|(key, client)| key.is_known_to(client))
 }
 
 /// Returns the client that a part describes, if production code constructs it.
