@@ -82,7 +82,8 @@ pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Ve
 
 /// Adds the client's profile to the message.
 pub(crate) fn with_profile_suffix(mut finding: Finding, client: &Document) -> Finding {
-    if let Some(profile) = client.profile(None) {
+    let running = |label| client.client().map_or(Some(label), |own| own.profiles.running_example(label));
+    if let Some(profile) = client.profile(None).and_then(running) {
         let message = finding.message;
         let profile = profile.escape_debug();
         finding.message = if message.ends_with('?') {

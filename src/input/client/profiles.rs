@@ -19,6 +19,8 @@ pub(crate) struct Profiles {
     pub(crate) with_client: Vec<String>,
     /// The profiles under which the conditions of its bean rule the client out.
     pub(crate) without_client: Vec<String>,
+    /// Whether those conditions rule the client out wherever it would have these settings.
+    pub(crate) is_switched_off: bool,
     /// The profiles that were checked although no file mentions them.
     pub(crate) unmentioned: Arc<[String]>,
     /// For a client in code that reads properties: each profile, and whether it gives these settings.
@@ -41,6 +43,15 @@ impl Profiles {
         let is_base =
             matches!(label, None | Some("default")) && !self.known.contains(name) && !is_other_stage;
         !self.without_client.contains(name) && (is_active || evaluated.unwrap_or(is_base))
+    }
+
+    /// Returns the profiles to name for a client with this `label`. The label is that of the first launch with the
+    /// client's settings, in which the client need not exist.
+    pub(crate) fn running_example<'a>(&'a self, label: &'a str) -> Option<&'a str> {
+        if !label.split(',').any(|name| self.without_client.iter().any(|other| other == name)) {
+            return Some(label);
+        }
+        self.with_client.iter().map(String::as_str).find(|name| *name != "default")
     }
 
     /// Returns the profiles that the application's files or beans name, possibly more than once.

@@ -110,6 +110,7 @@ const FILE_POLICY: &[(Reason, Action)] = &[
 
 /// The conditions for dropping or downgrading a finding based on its client's metadata, each with its action.
 const CLIENT_POLICY: &[(Reason, Action)] = &[
+    (reasons::client_is_switched_off, Action::Drop),
     (reasons::client_has_started, Action::Drop),
     (reasons::setting_may_be_absent, Action::Drop),
     (reasons::value_is_a_sample_placeholder, Action::Drop),
@@ -158,6 +159,8 @@ pub(super) fn apply_to_pair(
         !reasons::pair_depends_on_overridable_default(subject, other, finding)
             || options.reports_in_snippets(finding)
     });
+    findings.retain(|finding| !reasons::client_is_switched_off(other, finding));
+
     let mut lowered = Lowered::new();
     for finding in &mut findings {
         if reasons::pair_uses_different_topics(subject, other, finding) {

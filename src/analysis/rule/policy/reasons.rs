@@ -300,6 +300,11 @@ pub(super) fn preset_predates_the_warning(input: &RuleInput<'_>, finding: &Findi
     input.edition < Edition::V2026_3 && PolicyFlag::FormerlyInfo.applies_to(finding)
 }
 
+/// Whether the conditions of a bean keep the client from being created under its profiles. It then has no row either.
+pub(super) fn client_is_switched_off(input: &RuleInput<'_>, _: &Finding) -> bool {
+    input.document.client().is_some_and(|client| client.profiles.is_switched_off)
+}
+
 pub(super) fn client_has_started(input: &RuleInput<'_>, finding: &Finding) -> bool {
     finding.outcome == Outcome::RefusesToStart
         && input.document.client().is_some_and(|client| client.has_started)

@@ -232,7 +232,8 @@ impl Activation {
             client.metadata.profile == *version
         });
         let is_known_launch = self.launches.iter().any(|launch| launch.label == client.metadata.profile);
-        client.is_unused |= running.is_empty() && (is_known_launch || enabling.is_empty());
+        client.profiles.is_switched_off = running.is_empty() && (is_known_launch || enabling.is_empty());
+        client.is_unused |= client.profiles.is_switched_off;
         if !stopped.is_empty() {
             client.profiles.with_client = names(&running);
         }
