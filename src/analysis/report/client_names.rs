@@ -61,8 +61,5 @@ pub(super) fn creating_function(part: &Document) -> Option<&str> {
 
 /// Returns the name that settings give a client. It is the same in every container that runs the client.
 pub(super) fn name_in_settings(part: &Document) -> Option<&str> {
-    let client = part.client().filter(|_| Host::of(part) != Some(Host::Code))?;
-    let name = client.name.as_deref()?;
-
-    client.environment.as_ref().map_or(Some(name), |workload| workload.own_name(name))
+    part.client().filter(|_| Host::of(part) != Some(Host::Code))?.name_in_every_container()
 }

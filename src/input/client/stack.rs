@@ -255,6 +255,12 @@ impl LayeredClient {
         self.name.iter().cloned().chain(inner).reduce(|outer, inner| format!("{outer}, {inner}"))
     }
 
+    /// Returns the client's name without that of the container which runs it.
+    pub(crate) fn name_in_every_container(&self) -> Option<&str> {
+        let name = self.name.as_deref()?;
+        self.environment.as_ref().map_or(Some(name), |workload| workload.own_name(name))
+    }
+
     /// Identifies the container whose variables are this client's settings.
     pub(crate) fn container_id(&self) -> Option<ContainerId> {
         self.environment.as_ref().map(|workload| ContainerId {

@@ -48,6 +48,8 @@ pub(crate) enum DowngradeReason<'a> {
     KeyInCode,
     /// A file of the project gives the JVM a login.
     LoginInFile { path: &'a str },
+    /// The workloads that run the client set the security protocol. This is the manifest of one.
+    ProtocolInWorkload { path: &'a str },
 }
 
 impl Violation {
@@ -72,6 +74,7 @@ impl Violation {
             DowngradeReason::SetInCode { .. } => (Severity::Info, "source code uses the key"),
             DowngradeReason::KeyInCode => (Severity::Info, "source code may read the key"),
             DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
+            DowngradeReason::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
         };
         if finding.severity > highest {
             finding.severity = highest;
@@ -113,6 +116,13 @@ impl Violation {
             }
             DowngradeReason::LoginInFile { path } => {
                 finding.help = Some(format!("check that this client gets its login through {path}").into());
+            }
+            DowngradeReason::ProtocolInWorkload { path } => {
+                finding.help = Some(
+                    format!("{path} sets security.protocol; set it wherever else this client needs it")
+                        .into(),
+                );
+                finding.fix = None;
             }
             DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting | DowngradeReason::KeyInCode => {}
         }

@@ -147,7 +147,7 @@ impl LoadedFile {
 }
 
 /// Returns the clients that readers have assembled, and that a service creates outside its tests.
-pub(super) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (ClientId, &LayeredClient)> {
+pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (ClientId, &LayeredClient)> {
     let files = files.iter().enumerate().filter(|(_, file)| {
         !file.document.parts().is_empty()
             && file.is_checked()

@@ -29,6 +29,7 @@ use crate::{
         rules::{
             assumptions::Assumptions,
             context::Context,
+            deployed_protocol::downgrade_if_protocol_is_deployed,
             failed_start::FailedStarts,
             gate::{check_requirements_and_gaps, has_requirements, window_gap_violation},
             groups::ClientGroup,
@@ -36,7 +37,6 @@ use crate::{
         },
         window::{WindowResults, WindowViolation},
     },
-    input::assembly::Files,
     txn_window::inputs::BROKER_MAX_KEY,
 };
 
@@ -65,7 +65,7 @@ pub(crate) fn collect(
         let violations = if runs_rules { check_file(&files[index], index, context) } else { Vec::new() };
         let mut found = attribute_to_clients(violations, index, files);
         found.retain(|found| !assumptions.is_superseded(&found.violation.finding, found.client));
-        correct_by_code(&mut found, &files[index], &inventory.cache, &assumptions);
+        correct_by_code(&mut found, &files[index], inventory, &assumptions);
         found.extend(attribute_to_clients(
             check_requirements_and_gaps(inventory, index, has_requirements, lookup, context, &mut evaluation),
             index,
@@ -155,13 +155,16 @@ pub(crate) fn collect(
 fn correct_by_code(
     found: &mut Vec<ClientViolation>,
     file: &LoadedFile,
-    cache: &Files,
+    inventory: &Inventory,
     assumptions: &Assumptions<'_>,
 ) {
+    let cache = &inventory.cache;
     found.retain_mut(|ClientViolation { violation, client, .. }| {
         project_text::stands_despite_lookups(violation, file, &file.parts()[client.part], cache)
     });
-    for ClientViolation { violation, .. } in found {
+
+    for ClientViolation { violation, client, .. } in found {
+        downgrade_if_protocol_is_deployed(violation, &file.parts()[client.part], inventory);
         project_text::downgrade_if_login_is_supplied(violation, file, cache);
         assumptions.downgrade_if_handled_in_code(violation);
     }

@@ -4,6 +4,7 @@ pub(super) mod assumptions;
 pub(super) mod code_signs;
 pub(super) mod context;
 pub(super) mod deployed;
+pub(super) mod deployed_protocol;
 pub(super) mod empty_selections;
 pub(super) mod failed_start;
 pub(super) mod gate;

@@ -1,0 +1,136 @@
+//! Lowers a missing security protocol in a module's settings if its workloads supply one.
+//!
+//! A client without the protocol of its brokers cannot connect at all, so a mistake that slips through is noticed at once.
+//! That does not hold for a lost guarantee, and no other rule trusts a deployment in this way.
+
+use crate::{
+    analysis::rule::{DowngradeReason, Violation},
+    base::{rule_id, stage::Stage},
+    engine::lint::load::{inventory::Inventory, loaded::layered_clients},
+    input::{
+        client::{LayeredClient, Workload},
+        document::{ContainerId, Document},
+        reader::{configured_module, is_compose},
+    },
+    kafka::key,
+};
+
+/// A module's client as one container runs it.
+struct Deployed<'a> {
+    part: &'a Document,
+    client: &'a LayeredClient,
+    container: &'a ContainerId,
+}
+
+/// Lowers a finding of `part` to an info if every production workload with its profile sets a protocol.
+pub(crate) fn downgrade_if_protocol_is_deployed(
+    violation: &mut Violation,
+    part: &Document,
+    inventory: &Inventory,
+) {
+    let rule = violation.finding.rule;
+    if ![rule_id::SASL_SETTINGS_UNREAD, rule_id::SECURITY_PROTOCOL_MISSING].contains(&rule) {
+        return;
+    }
+    // The finding of a workload is about what really runs.
+    let Some(client) = part.client().filter(|client| !runs_in_workload(client)) else { return };
+
+    let deployed = deployed_copies(client, inventory);
+    // A client in code has no copy for a container that changes none of its settings.
+    let changes_nothing = |container: &&ContainerId| deployed.iter().all(|copy| copy.container != *container);
+    if part
+        .identity()
+        .runs_in
+        .iter()
+        .filter(changes_nothing)
+        .any(|one| may_be_production_workload(one, inventory))
+    {
+        return;
+    }
+
+    let in_production = deployed.iter().filter(|copy| {
+        runs_in_workload(copy.client)
+            && may_be_production_workload(copy.container, inventory)
+            && !copy.has_early_profiles()
+    });
+    let Some(workloads) = running_profiles_of(part, in_production.collect()) else { return };
+
+    let sets_protocol = |copy: &&Deployed<'_>| match copy.protocol() {
+        Some("SASL_PLAINTEXT" | "SASL_SSL") => true,
+        Some("SSL") => rule == rule_id::SECURITY_PROTOCOL_MISSING,
+        _ => false,
+    };
+    if workloads.iter().all(sets_protocol) {
+        violation.downgrade(DowngradeReason::ProtocolInWorkload { path: &workloads[0].container.manifest });
+    }
+}
+
+/// Returns the workloads that run the profiles of `part`, or `None` unless each profile has one.
+fn running_profiles_of<'a>(
+    part: &Document,
+    mut workloads: Vec<&'a Deployed<'a>>,
+) -> Option<Vec<&'a Deployed<'a>>> {
+    // Every workload loads the settings without a profile.
+    if let Some(label) = part.profile(None) {
+        let active = part.client()?.profiles.active.iter().map(String::as_str);
+        let mut names: Vec<_> = label.split(',').chain(active).collect();
+        names.retain(|name| !Stage::preferring_production(name).is_early());
+
+        workloads.retain(|copy| copy.profiles().any(|own| names.contains(&own)));
+        let is_deployed = |name: &&str| workloads.iter().any(|copy| copy.profiles().any(|own| own == *name));
+        if !names.iter().all(is_deployed) {
+            return None;
+        }
+    }
+    Some(workloads).filter(|all| !all.is_empty())
+}
+
+/// Returns the same client in each container that runs its module.
+fn deployed_copies<'a>(own: &LayeredClient, inventory: &'a Inventory) -> Vec<Deployed<'a>> {
+    let Inventory { files, cache, .. } = inventory;
+    let Some(module) =
+        own.deployed_module.clone().or_else(|| configured_module(&cache.path(&own.file), cache))
+    else {
+        return Vec::new();
+    };
+
+    let copies = layered_clients(files)
+        .filter(|(_, other)| other.deployed_module.as_ref() == Some(&module) && is_same_client(own, other));
+    copies
+        .filter_map(|(id, client)| {
+            let part = &files[id.file].parts()[id.part];
+            Some(Deployed { part, client, container: client.container.as_ref()? })
+        })
+        .collect()
+}
+
+fn is_same_client(one: &LayeredClient, other: &LayeredClient) -> bool {
+    (one.role, one.metadata.reader, one.name_in_every_container())
+        == (other.role, other.metadata.reader, other.name_in_every_container())
+}
+
+const fn runs_in_workload(client: &LayeredClient) -> bool {
+    matches!(client.environment, Some(Workload::Kubernetes { .. }))
+}
+
+/// Whether a container is in a manifest whose path names no stage before production. Compose files are for laptops too.
+fn may_be_production_workload(container: &ContainerId, inventory: &Inventory) -> bool {
+    let Some(file) = inventory.named(&container.manifest) else { return true };
+    !is_compose(file.document.source()) && !file.task.stage(&file.task.applied.project.here).is_early()
+}
+
+impl Deployed<'_> {
+    fn protocol(&self) -> Option<&str> {
+        Some(self.part.last(key::SECURITY_PROTOCOL.name())?.known_value()?.trim())
+    }
+
+    fn profiles(&self) -> impl Iterator<Item = &str> {
+        let label = self.part.profile(None).into_iter().flat_map(|names| names.split(','));
+        label.chain(self.client.profiles.active.iter().map(String::as_str))
+    }
+
+    fn has_early_profiles(&self) -> bool {
+        self.profiles().next().is_some()
+            && self.profiles().all(|name| Stage::preferring_production(name).is_early())
+    }
+}
