@@ -7,7 +7,7 @@ use super::{
     Content, Node, Part,
     confluent::read_confluent_resource,
     env_var::{ContainerEnv, EnvVar},
-    environment::{ContainerSpec, read_workload},
+    environment::{ContainerSpec, Image, read_workload},
     neighbours::Neighbours,
     node::is_properties,
     resources::{ResourceRef, VariableSources, containers, overridden_keys, pod_items, resources},
@@ -154,6 +154,11 @@ fn read_data_map<'a>(
             _ => {}
         }
     }
+
+    // Under `envFrom`, the keys are variables, and the image decides what their names mean.
+    let image = resource.as_ref().and_then(|resource| context.neighbours.consumer_image(resource));
+    keys.has_unknown_image = image.is_some_and(|image| !Image::is_known(&image));
+
     let variables = parts_from_variables(root, data, source_kind, context.neighbours);
     parts.extend((variables.is_empty() && keys.count() > 0).then_some(keys));
     parts.extend(variables);

@@ -93,3 +93,14 @@ fn unused_sasl_settings_are_an_info_if_each_production_workload_sets_the_protoco
         assert_eq!(findings.is_empty(), is_excused, "{file} with {deployment:?}: {findings:?}");
     }
 }
+
+#[test]
+fn a_name_in_a_config_map_is_no_misspelt_key_if_it_becomes_a_variable() {
+    let settings = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: bus\ndata:\n  bootstrap_servers: kafka:9092\n  \
+                    max.poll.records: \"50\"\n  session.timeout.ms: \"30000\"\n";
+    let project = Project::repository(&[CLIENT, ("deploy/bus.yaml", settings)]);
+    assert_eq!(failing(&project, "check"), ["key-in-other-style bus.yaml:6"]);
+
+    project.write("deploy/dues.yaml", workload("dues", "envFrom: [{ configMapRef: { name: bus } }]"));
+    assert_eq!(failing(&project, "check"), [""; 0]);
+}

@@ -157,7 +157,7 @@ impl Image {
     }
 
     /// Whether the start script of the named image is modelled.
-    pub(super) fn is_known(image: &str) -> bool {
+    pub(in crate::input::container) fn is_known(image: &str) -> bool {
         IMAGES.into_iter().any(|known| known.matches_reference(image))
     }
 

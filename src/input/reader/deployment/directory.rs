@@ -15,6 +15,7 @@ use crate::{
     input::container::{
         ConnectCluster, ResourceRef, VariableSources, env_from_references, mounted_config_map_overrides,
     },
+    input::evidence::has_client_settings,
     input::yaml,
 };
 pub(super) use crate::{base::source::file_name, input::config_source::is_yaml};
@@ -100,6 +101,7 @@ impl Directory {
         if sources().any(is_workload)
             && (has_files
                 || sources().any(|source| source.contains_any(VARIABLE_MARKERS))
+                || sources().any(defines_client_settings)
                 || has_modules(path, files))
         {
             directory.index(manifests, is_workload);
@@ -198,6 +200,11 @@ pub(super) fn has_client_file(source: &Source) -> bool {
     defines_variables(source)
         && source.contains_any(&["kafka", "messaging", "bootstrap.servers"])
         && source.contains_any(&["application.", "application-", "spring", "mp.messaging", "offset.storage."])
+}
+
+/// Whether a ConfigMap or Secret may have a client's keys. Their meaning depends on how a workload loads them.
+fn defines_client_settings(source: &Source) -> bool {
+    defines_variables(source) && has_client_settings(&String::from_utf8_lossy(source.bytes()))
 }
 
 pub(super) fn defines_variables(source: &Source) -> bool {
