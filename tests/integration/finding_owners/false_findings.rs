@@ -104,3 +104,24 @@ fn a_name_in_a_config_map_is_no_misspelt_key_if_it_becomes_a_variable() {
     project.write("deploy/dues.yaml", workload("dues", "envFrom: [{ configMapRef: { name: bus } }]"));
     assert_eq!(failing(&project, "check"), [""; 0]);
 }
+
+#[test]
+fn a_setting_without_a_client_fails_only_the_requirements_of_its_role() {
+    let options =
+        |name| format!("from kit import options\nKAFKA = [options.Choice(\"{name}\", help=\"for Kafka\")]\n");
+
+    for (setting, guarantee, status) in [
+        ("isolation.level", "idempotent", 0),
+        ("isolation.level", "read-committed", 1),
+        ("enable.idempotence", "idempotent", 1),
+        ("enable.idempotence", "read-committed", 0),
+    ] {
+        let project = Project::repository(&[("ferry/kafka_choices.py", &options(setting))]);
+
+        assert_eq!(
+            project.run_line(&format!("check --require {guarantee}")).status,
+            status,
+            "{setting}, {guarantee}"
+        );
+    }
+}

@@ -14,6 +14,7 @@ use crate::{
         site::{CodeClient, KeyForm, Location, Write},
     },
     input::document::Gap,
+    kafka::{Client, KeyId, Role},
 };
 
 /// The kind of gap for a client whose keys are not all known.
@@ -269,6 +270,8 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
     };
     match site.key {
         Some(key) => Gap {
+            // Near a syntax error, the setting may be the only sign of any other client.
+            role: role_of_setting(key).filter(|_| site.error.is_none()),
             is_address: key == BOOTSTRAP_SERVERS && site.error.is_none() && !imports_unknown_client(unit),
             ..Gap::new("source-code", "source code", format!("{key} is set {cause}")).at(site.span)
         },
@@ -279,6 +282,16 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
             )
             .1
         }
+    }
+}
+
+/// Returns the role of the only kind of client that reads a key.
+fn role_of_setting(name: &str) -> Option<Role> {
+    let key = KeyId::named(name)?;
+    match [Client::Producer, Client::Consumer].map(|client| key.is_known_to(client)) {
+        [true, false] => Some(Role::Producer),
+        [false, true] => Some(Role::Consumer),
+        _ => None,
     }
 }
 
