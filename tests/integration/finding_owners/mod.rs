@@ -2,6 +2,7 @@
 
 mod false_findings;
 mod hidden_clients;
+mod laws;
 
 use crate::project::Project;
 
