@@ -74,11 +74,7 @@ fn only_new_findings_are_reported() {
         b"",
     );
     assert_eq!(within.status, 1);
-    assert!(
-        within.err.contains("compared with ") && within.err.contains("0 findings were already present"),
-        "{}",
-        within.err
-    );
+    assert!(within.err.contains("compared with ") && !within.err.contains("finding"), "{}", within.err);
     let absolute = repository.0.path().join("old.properties");
     assert_eq!(repository.regressions(&[absolute.to_str().unwrap()]).len(), 1);
 }

@@ -24,7 +24,7 @@ use super::{
 use crate::{
     analysis::report::Baseline,
     analysis::rows::ListedClient,
-    base::text::{join_and, pluralize_with_verb},
+    base::text::join_and,
     engine::lint::{
         Error, NoNotices, Notices,
         pass::{
@@ -166,8 +166,7 @@ impl OldFindings<'_> {
     fn suppress(&mut self, base: &BasePass, mut is_old: Vec<bool>, run: &mut Run, notices: &mut dyn Notices) {
         self.uncovered.reopen(self.baselines, base, &self.request.lookup, run, &mut is_old);
         Baseline::suppress(&mut run.report, &is_old);
-        let known = is_old.iter().filter(|is_old| **is_old).count();
-        note_comparison(&base.commit, base.uses_current_config, known, notices);
+        note_comparison(&base.commit, base.uses_current_config, notices);
     }
 }
 
@@ -216,14 +215,13 @@ fn check_removed_applications(
 /// Marks every finding, gap and exception as old, because no input differs from `commit`.
 fn accept_unchanged(commit: &str, pass: &mut Pass, notices: &mut dyn Notices) {
     let report = &mut pass.run.report;
-    note_comparison(commit, false, report.findings.len(), notices);
+    note_comparison(commit, false, notices);
     let all = vec![true; report.findings.len()];
     Baseline::suppress(report, &all);
 }
 
-fn note_comparison(commit: &str, uses_current_config: bool, known: usize, notices: &mut dyn Notices) {
+fn note_comparison(commit: &str, uses_current_config: bool, notices: &mut dyn Notices) {
     let with = if uses_current_config { " using the current configuration" } else { "" };
     let short = commit.get(..9).unwrap_or(commit);
-    let known = pluralize_with_verb(known, "finding");
-    notices.note(&format!("compared with {short}{with}: {known} already present"));
+    notices.note(&format!("compared with {short}{with}"));
 }
