@@ -88,3 +88,17 @@ fn a_comparison_finds_the_opt_out_under_the_prefix_of_a_framework() {
         assert_eq!(report["findings"][0]["help"], format!("set {key}=all"));
     }
 }
+
+#[test]
+fn a_downgrade_to_the_default_bug_offers_the_line_that_keeps_idempotence() {
+    let file = "bootstrap.servers=k:9092\nacks=all\n";
+    let project = super::staged(
+        &[super::CLIENT, ("producer.properties", file)],
+        &[("ackward.toml", "client = '3.0.0'")],
+    );
+    let help = project.json(super::HOOK)["findings"][0]["help"].to_string();
+    assert!(help.contains("go back to kafka-clients 3.9.1, or set enable.idempotence=true;"), "{help}");
+
+    project.write("producer.properties", format!("{file}enable.idempotence=true\n"));
+    project.run_line(super::HOOK).assert_status(0);
+}

@@ -34,7 +34,7 @@ use crate::{
         client::{FileSpan, describe_declared_environments},
         document::{Gap, describe_environments},
     },
-    kafka::{DeliveryGuarantee, Role},
+    kafka::{DeliveryGuarantee, Role, key},
     model::resolve::Basis,
     workspace::project::preset::Edition,
 };
@@ -274,10 +274,24 @@ impl<'a> Loss<'a> {
             (Some(line), _) if lines.is_new(&line.at) => UNDO_LINE.into(),
             (_, Some(_)) => "restore the deleted setting".into(),
             _ if before.releases != now.releases && !now.releases.is_empty() => {
-                format!("go back to {}", before.releases.format_with_library())
+                let or_setting = self.idempotence_setting().map(|line| format!(", or set {line}"));
+                format!(
+                    "go back to {}{}",
+                    before.releases.format_with_library(),
+                    or_setting.unwrap_or_default()
+                )
             }
             _ => "undo this change".into(),
         }
+    }
+
+    /// Returns the line that restores idempotence, if the client only lost that as a default.
+    fn idempotence_setting(&self) -> Option<&'a str> {
+        let is_idempotence = |cell: &&ListedGuarantee| cell.answer.key == key::ENABLE_IDEMPOTENCE;
+        self.cell().filter(is_idempotence)?;
+
+        let mut remedies = self.change.client.now.lines.remedies.iter();
+        remedies.find(|(name, _)| *name == key::ENABLE_IDEMPOTENCE.name()).map(|(_, line)| line.as_str())
     }
 
     fn accepting_file(&self, report: &LossReport<'_>) -> Option<FileId> {
