@@ -123,7 +123,8 @@ fn format_name(rows: &[&ListedClient]) -> String {
     let row = rows[0];
     let role = row.role.or(row.unread_role).map_or("client", Role::name);
     let mut words = vec![format!("{}: {role}", row.identity.service)];
-    words.extend(row.identity.full_name(row.inner.clone()));
+    // The client of `producer.properties` is named after that file.
+    words.extend(row.identity.full_name(row.inner.clone()).filter(|name| name != role));
     let environments: Vec<&str> = rows.iter().flat_map(|row| &row.environments).map(String::as_str).collect();
     if !matches!(environments[..], [] | ["default"]) {
         words.push(format!("[{}]", environments.join(", ")));

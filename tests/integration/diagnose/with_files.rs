@@ -47,3 +47,14 @@ fn every_part_of_an_answer_sees_standard_input() {
     let run = Project::new().pipe(producer, &["explain", "do I have exactly-once?", "-"]);
     assert!(run.out.contains("transactional-without-idempotence"), "{}{}", run.out, run.err);
 }
+
+#[test]
+fn a_client_that_is_named_like_its_role_is_named_once() {
+    let project = crate::project::Project::repository(&[
+        ("pom.xml", "<project><artifactId>berths</artifactId></project>"),
+        ("src/main/resources/producer.properties", "bootstrap.servers=k:9092\nacks=1\n"),
+    ]);
+
+    let output = project.run(&["explain", "duplicates", "."]).out;
+    assert!(output.contains("berths: producer ("), "{output}");
+}
