@@ -3,11 +3,12 @@
 use anstyle::AnsiColor;
 
 use super::messages;
+use crate::analysis::finding::Severity;
 use crate::render::escaped;
 use crate::txn_window::{
     advice::{Advice, Solution},
     answer::Answer,
-    assessment::Assessment,
+    assessment::{Assessment, TimeoutProblem},
     driver::Driver,
     headroom::Headroom,
     inputs::{InputName, Inputs},
@@ -64,19 +65,7 @@ pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
         [advised, window].into_iter().chain(fitting_row(solution)).chain([critical]).collect();
     rows.extend(broker_file_row(answer));
     if let Some(present) = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_))) {
-        let problems: Vec<String> =
-            present.flaws.iter().map(|problem| messages::describe_problem(problem, answer)).collect();
-        let reason = if problems.is_empty() {
-            describe_headroom(present.timeout, answer)
-        } else {
-            problems.join("; ")
-        };
-        // The statement has the value already.
-        let reason = reason.replace(&format!("{} is ", present.timeout), "");
-        rows.push(
-            current_timeout_row(present, reason)
-                .with_verdict(messages::headline_with_advice(answer, advice), verdict_colour(answer, advice)),
-        );
+        rows.push(objection_row(present, answer, advice));
     }
     if let Some(([setting, verdict, instead], poll)) =
         messages::poll_interval_problem(answer).zip(answer.poll)
@@ -85,6 +74,41 @@ pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
         rows.push(SummaryRow::new(setting, reason).with_verdict(verdict, AnsiColor::Red));
     }
     rows
+}
+
+/// Returns the row that says why the current timeout must change.
+fn objection_row(present: &Assessment, answer: &Answer, advice: Advice) -> SummaryRow {
+    let colour = verdict_colour(answer, advice);
+    if let Some(reason) = describe_rejected_default(present, answer) {
+        return current_timeout_row(present, reason).with_verdict("too long", colour);
+    }
+
+    let problems: Vec<String> =
+        present.flaws.iter().map(|problem| messages::describe_problem(problem, answer)).collect();
+    let reason = match answer.notes.iter().find(|note| note.severity == Severity::Error) {
+        _ if !problems.is_empty() => problems.join("; "),
+        // The error follows in full, with its consequence.
+        Some(error) => escaped(error.message.split(": ").next().unwrap_or_default()).into_owned(),
+        None => describe_headroom(present.timeout, answer),
+    };
+
+    // The statement has the value already.
+    let reason = reason.replace(&format!("{} is ", present.timeout), "");
+    current_timeout_row(present, reason).with_verdict(messages::headline_with_advice(answer, advice), colour)
+}
+
+/// Describes Flink's default of one hour if the broker rejects it. How long it would block consumers is then of no use.
+fn describe_rejected_default(present: &Assessment, answer: &Answer) -> Option<String> {
+    let is_default =
+        matches!(answer.origin(InputName::Timeout), Some(Origin::Default(_) | Origin::Release(_)));
+    let is_rejected =
+        present.flaws.iter().any(|problem| matches!(problem, TimeoutProblem::AboveBrokerMax(_)));
+    if !(answer.abort_loses_records() && is_default && is_rejected) {
+        return None;
+    }
+
+    let default = if answer.is_maximum_assumed() { "default " } else { "" };
+    Some(format!("Flink's default; above the broker's {default}maximum of {}", answer.inputs.broker_max))
 }
 
 /// Returns the summary rows when the commit interval is unknown. `answer` was solved with the shortest

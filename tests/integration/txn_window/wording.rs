@@ -32,3 +32,26 @@ fn a_timeout_that_does_not_fit_is_never_recommended_or_kept() {
         );
     }
 }
+
+#[test]
+fn the_row_of_the_current_timeout_gives_one_cause() {
+    let sink = "CREATE TABLE payouts (id STRING) WITH ('connector' = 'kafka', 'topic' = 'payouts',\n\
+                'properties.bootstrap.servers' = 'k:9092', 'sink.delivery-guarantee' = 'exactly-once',\n\
+                'sink.transactional-id-prefix' = 'payouts');\nINSERT INTO payouts SELECT * FROM source;\n";
+    let producer = "bootstrap.servers=k:9092\ntransactional.id=a\nmessage.timeout.ms=300000\n";
+    let project =
+        crate::project::Project::repository(&[("job.sql", sink), ("producer.properties", producer)]);
+
+    for (arguments, cause) in [
+        ("job.sql --visibility 8m", "too long: Flink's default; above the broker's default maximum of 900 s"),
+        ("job.sql --broker-max 600s", "too long: Flink's default; above the broker's maximum of 600 s"),
+        (
+            "producer.properties --client librdkafka-2.6.1",
+            "will not work: message.timeout.ms (300000) exceeds",
+        ),
+    ] {
+        let line = format!("txn-window {arguments} --commit-interval 1s --commit-latency 2s --restart 5s");
+        let output = crate::project::unwrapped(&project.run_line(&line).out);
+        assert!(output.contains(cause), "{output}");
+    }
+}
