@@ -55,7 +55,7 @@ pub(super) fn section(report: &ClientReport, windows: &[ClientWindow]) -> Sectio
             rows.push([vec![Name(row.service().into()), Note(client)]].into_iter().chain(cells).collect());
         }
     }
-    let introduction = "A timeout must outlast a commit interval, a commit and a restart, within the limits of consumers and the broker.";
+    let introduction = "A timeout must outlast a commit interval, a commit and a pause (for Flink, a restart), within the limits of consumers and the broker.";
     Section::new("Transaction windows", introduction, &["Client", "Timeout", "Window", "Verdict"], rows)
 }
 

@@ -191,7 +191,7 @@ pub fn describe_shortfall(answer: &Answer) -> Option<String> {
     }
 }
 
-/// Formats a remedy as an instruction, such as `shorten the restart from 720 s to 193 s`.
+/// Formats a remedy as an instruction, such as `shorten the pause or restart from 720 s to 193 s`.
 #[must_use]
 pub fn describe_remedy(remedy: &Remedy, answer: &Answer) -> String {
     remedy.describe(&answer.inputs, answer.driver)
@@ -283,7 +283,7 @@ mod tests {
         );
         assert_eq!(
             describe_remedy(&none.mends[0], &none),
-            "shorten the restart from 720 s to 193 s (--restart 193s)"
+            "shorten the pause or restart from 720 s to 193 s (--restart 193s)"
         );
         assert!(
             describe_remedy(&none.mends[1], &none).contains("to 1524000, which requires a rolling restart")
