@@ -161,21 +161,34 @@ fn prompt_for_client(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let mut prompter = Prompter::new(terminal)?;
+    let choices: Vec<_> = clients.iter().filter(|client| !repeats_base_settings(client, clients)).collect();
     let titles: Vec<_> =
-        clients.iter().map(|client| overview::title(&client.listed)).chain(["none".into()]).collect();
-    let index = if clients.len() == 1 {
+        choices.iter().map(|client| overview::title(&client.listed)).chain(["none".into()]).collect();
+    let index = if choices.len() == 1 {
         writeln!(prompter.terminal.err(), "Sizing the transaction timeout of {}", escaped(&titles[0]))?;
         Some(0)
     } else {
         list_clients(args, clients, undecided, prompter.terminal)?;
         prompter.choose("size which client's timeout?", &titles)?
     };
-    let Some(chosen) = index.and_then(|index| clients.get(index)) else { return Ok(Status::Clean) };
+    let Some(chosen) = index.and_then(|index| choices.get(index)) else { return Ok(Status::Clean) };
     let shares_file = |other: &SizedClient| {
         other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
     };
     Session { args, sizing, prompter, found: Some(&chosen.listed) }
         .run(chosen.newest().clone(), clients.iter().any(shares_file))
+}
+
+/// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.
+fn repeats_base_settings(client: &SizedClient, all: &[SizedClient]) -> bool {
+    if client.listed.profile.is_empty() {
+        return false;
+    }
+    let Ok(own) = Overview::of(client) else { return false };
+
+    let bases =
+        all.iter().filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
+    bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &own))
 }
 
 /// Prints each client's window or overview.

@@ -51,6 +51,20 @@ pub(crate) fn write_text(
     Ok(())
 }
 
+/// Whether a list shows the windows of two clients as one.
+pub(crate) fn are_merged(one: &Overview, other: &Overview) -> bool {
+    let text = |overview| {
+        let mut body = Vec::new();
+        write_text_body(overview, TextStyle::default(), &mut body).ok().map(|()| body)
+    };
+
+    match (&one.solution, &other.solution) {
+        (Some(one), Some(other)) => merge_equal_windows([one, other], false).len() == 1,
+        (None, None) => text(one) == text(other),
+        _ => false,
+    }
+}
+
 /// Renders the overviews that have no solution, and returns each distinct text with the titles of its clients.
 fn merge_unsolved(
     overviews: &[Overview],

@@ -388,3 +388,18 @@ fn the_command_after_two_refusals_keeps_the_file() {
         assert!(project.read("producer.properties").contains("transaction.timeout.ms=450000"));
     }
 }
+
+#[test]
+fn profiles_with_the_window_of_their_base_are_one_choice() {
+    let channel = "kafka.bootstrap.servers=k:9092\nmp.messaging.outgoing.a.connector=smallrye-kafka\n\
+                   mp.messaging.outgoing.a.transactional.id=a\n%dev.mp.messaging.outgoing.a.linger.ms=5\n";
+
+    for (production, first_question) in
+        [("linger.ms=7", "Sizing the"), ("transaction.timeout.ms=9000", "size which")]
+    {
+        let text = format!("{channel}%prod.mp.messaging.outgoing.a.{production}\n");
+        let project = Project::repository(&[("src/main/resources/application.properties", &text)]);
+
+        start_session(&project, &["."]).exp_string(first_question).unwrap();
+    }
+}
