@@ -17,6 +17,8 @@ pub(super) struct RiskStatement {
     steps: String,
     /// The steps that remain for the readers once they have those settings.
     remaining: Vec<RemainingStep>,
+    /// The list of the readers' places, under `-v`.
+    places: Option<String>,
 }
 
 impl RiskStatement {
@@ -44,7 +46,10 @@ impl RiskStatement {
         let commits = all().take(limit).any(|reader| reader.commits_automatically);
         let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
         let preset = if found.can_be_paired { "" } else { " under preset 2027.4" };
+        let places: Vec<_> = all().flat_map(|reader| &reader.places).collect();
+
         Self {
+            places: is_verbose.then(|| list_names(places.into_iter(), limit)),
             risk: format!(
                 "{writers} {verb} in transactions, but consumers in {readers} read aborted records too"
             ),
@@ -59,13 +64,18 @@ impl RiskStatement {
 
     pub(super) fn sentences(&self) -> Vec<String> {
         let advice = [format!("{}.", self.risk), format!("If {}.", self.steps)];
-        advice.into_iter().chain(self.remaining.iter().map(|step| step.sentence())).collect()
+        let places = self.places.iter().map(|places| format!("Those consumers are at {places}."));
+
+        advice.into_iter().chain(self.remaining.iter().map(|step| step.sentence())).chain(places).collect()
     }
 
     /// Returns the statement as one note, for a format without a summary.
     pub(super) fn as_note(&self) -> String {
         let advice = format!("{}; if {}", self.risk, self.steps);
-        self.remaining.iter().fold(advice, |text, step| format!("{text}; {}", step.clause()))
+        let with_steps =
+            self.remaining.iter().fold(advice, |text, step| format!("{text}; {}", step.clause()));
+
+        self.places.iter().fold(with_steps, |text, places| format!("{text}; those consumers are at {places}"))
     }
 }
 

@@ -116,3 +116,13 @@ fn a_writer_that_is_paired_with_another_service_no_longer_counts() {
         assert_eq!(count_sentences(&project, ""), 0, "{preset}");
     }
 }
+
+#[test]
+fn verbose_output_gives_the_place_of_each_reader() {
+    let has_place =
+        |line| printed(&pair().run_line(line)).contains("consumers are at recon/consumer.properties:2");
+
+    let concise = "ledger/producer.properties recon/consumer.properties -v --format concise";
+
+    assert_eq!(["check", "check -v", concise].map(has_place), [false, true, true]);
+}

@@ -13,7 +13,10 @@ use super::{
 use crate::{
     analysis::rows::{ListedClient, ListedGuarantee, Requirement, rows_to_show},
     analysis::rule::{ConcernedClients, RemainingStep},
-    base::{sort::group_by_key, stage::Stage},
+    base::{
+        sort::{group_by_key, sorted_unique},
+        stage::Stage,
+    },
     engine::lint::{
         load::{inventory::Inventory, loaded::ClientId},
         request::lookup::Lookup,
@@ -42,6 +45,8 @@ pub(crate) struct ReadersAtRisk {
 
 pub(crate) struct ReaderAtRisk {
     pub(crate) service: String,
+    /// The file and line of each of its readers.
+    pub(crate) places: Vec<String>,
     pub(crate) commits_automatically: bool,
     /// The steps that remain once auto-commit is off.
     pub(crate) steps: Vec<RemainingStep>,
@@ -117,6 +122,7 @@ impl ReaderAtRisk {
 
         Self {
             service: service.into(),
+            places: sorted_unique(rows.iter().map(|row| row.location())),
             commits_automatically: !automatic.is_empty(),
             steps: steps.collect(),
             connect_prefix,
