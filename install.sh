@@ -13,6 +13,10 @@ Usage: install.sh [--dir DIR] [--base-url URL] [--version VERSION] [--target TAR
   --target TARGET    the Rust target of the archive (default: that of this machine)
   --no-build         do not build the clone if the archive is unavailable
 
+A download needs curl or wget, and sha256sum or shasum. On Windows, run this in Git Bash.
+A wrong or absent checksum installs nothing. The checksum comes from the same server as the
+archive, so use an HTTPS server that you trust.
+
 Exit status: 0 installed, 1 failed, 2 invalid arguments, 3 no archive and nothing to build.
 END
 }
