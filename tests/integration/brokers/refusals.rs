@@ -132,6 +132,8 @@ fn the_largest_timeout_never_expires_from_4_1_on() {
                 let state = if open { "Ongoing" } else { "CompleteAbort" };
                 assert_eq!(row.states[ahead], state, "{timeout} on {broker} {ahead}");
             }
+            assert_eq!(row.states["replaced"], "Empty", "a replacement ends the transaction on {broker}");
+
             if let Some(timeout) = row.timeout_ms {
                 let file = format!("transactional.id=t\ntransaction.timeout.ms={timeout}\n");
                 let fired =

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 final class Expiry {
     static final String QUESTION =
         "transactions of a client of the broker's own release, left open on a broker with transaction.max.timeout.ms=2147483647, whose wall clock is then set forward by so much: "
-        + "state told by DescribeTransactions; two_phase: the producer has transaction.two.phase.commit.enable=true and no timeout";
+        + "state told by DescribeTransactions; two_phase: the producer has transaction.two.phase.commit.enable=true and no timeout; "
+        + "replaced: after a producer with the same id and a timeout of 60 s has called initTransactions()";
     private static final Map<String, Long> AHEAD = new LinkedHashMap<>();
 
     static {
@@ -49,6 +50,10 @@ final class Expiry {
                 for (String timeout : timeouts) {
                     states.get(timeout).put(ahead.getKey(), observer.transaction("expiry-" + timeout).state().toString());
                 }
+            }
+            for (String timeout : timeouts) {
+                senders.add(Transactions.open(broker, client, "expiry-" + timeout, Map.of("transaction.timeout.ms", "60000")));
+                states.get(timeout).put("replaced", observer.transaction("expiry-" + timeout).state().toString());
             }
             for (String timeout : timeouts) {
                 boolean twoPhase = timeout.equals("two_phase");
