@@ -1,4 +1,15 @@
 //! Normalises and formats paths without accessing the file system.
+//!
+//! Patterns, baselines and caches compare paths as text, so a path gets one spelling where it enters: in
+//! `cli/path_arguments`, the editor's URIs, git's listings and the file names in `ackward.toml`.
+//!
+//! - `normalize_path` gives a path the native separator and an upper-case drive.
+//! - `DiskCase` gives each name the case that the disk stores.
+//! - `PathSpeller` also replaces a link above the project, and keeps links inside it.
+//! - Output uses `slash_path`.
+//!
+//! A map that decides a result may be keyed by a path's bytes only if its keys come from `normalize_path`. On
+//! Windows, `join("a/b")` gives other bytes for the same path.
 
 use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf, Prefix};
 

@@ -8,7 +8,11 @@
 //! | Is a file a test? | `source_set`, `test_paths` |
 //! | What does a module depend on? | `dependencies`, from `maven_project` and `gradle_dependencies` |
 //!
-//! `pom`, `catalog`, `script` and `statements` parse build files. Release detection adds only the choice of versions.
+//! `pom`, `catalog`, `script` and `statements` parse build files. Release detection adds only the choice of versions,
+//! so a build is interpreted once. A test keeps the names of build files out of other modules.
+//!
+//! The engine finds the files to check in a walk of its own, which also applies git's ignore rules. Readers do not
+//! apply them, because an ignored file can still configure an application.
 
 mod artifact;
 mod build_files;

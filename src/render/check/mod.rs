@@ -48,6 +48,8 @@ pub use crate::analysis::report::{Report, ReportedFile, Secrets, SecretsCache};
 pub use crate::compat::renamed::render_check::*;
 
 /// An output format for findings.
+// This enum is public and exhaustive, so a new variant would break the API. To add a format, first give it a private
+// successor that `--format` parses, and keep `Format` in `src/compat` with a conversion.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Format {
