@@ -64,8 +64,9 @@ fn a_reader_is_the_writers_input_unless_both_start_as_applications() {
         }
 
         let expected = i32::from(applications.len() < 2);
-        let statuses = ["check", "txn-window --check"].map(|line| project.run_line(line).status);
-        assert_eq!(statuses, [expected; 2], "{applications:?}");
+        let by_reader = format!("txn-window {READER} --pipeline books --check");
+        let statuses = ["check", "txn-window --check", &by_reader].map(|line| project.run_line(line).status);
+        assert_eq!(statuses, [expected; 3], "{applications:?}");
         assert_eq!(
             project.run_line(&format!("txn-window --pipeline books --check --consumer {READER}")).status,
             1

@@ -121,7 +121,8 @@ impl Sizer<'_> {
             add(None, path, &mut participants)?;
         }
 
-        let has_named_consumer = participants.iter().any(|part| part.role == Role::Consumer);
+        let has_named_consumer = participants.iter().any(|part| part.role == Role::Consumer)
+            && !self.names_only_readers(located, paths);
         for (role, path) in files_by_role(&located.pipeline) {
             if let Some(path) = path.filter(|_| participants.iter().all(|part| part.role != role)) {
                 add(Some(role), &located.directory.join(path), &mut participants)?;
@@ -131,6 +132,17 @@ impl Sizer<'_> {
             participants.retain(|part| part.role != Role::Consumer);
         }
         Ok(participants)
+    }
+
+    /// Whether the command line has only the pipeline's own readers as paths. That does not make one the writer's input.
+    fn names_only_readers(&self, located: &LocatedPipeline, paths: &[PathBuf]) -> bool {
+        if self.flags.consumer.is_some() || paths.is_empty() {
+            return false;
+        }
+
+        let readers = located.pipeline.members().filter(|(role, _)| *role == Role::Consumer);
+        let readers: Vec<_> = readers.map(|(_, path)| normalize_path(located.directory.join(path))).collect();
+        paths.iter().all(|path| readers.contains(&normalize_path(self.lookup.here.join(path))))
     }
 
     /// Whether a pipeline's consumer only reads the writer's output, because each starts as an application of its own.
