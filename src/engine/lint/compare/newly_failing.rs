@@ -72,7 +72,7 @@ impl Uncovered {
             let help = match effects.of_predecessor(finding, matched) {
                 Some(Effect::InBaseline) => {
                     self.findings.insert((finding.file, FindingKey::of(finding)));
-                    "the baseline no longer covers this old finding; to accept it again, use --write-baseline"
+                    "the baseline no longer covers this old finding; to accept every finding that blocks, use --write-baseline with --diff-base"
                 }
                 Some(Effect::BelowThreshold) if run.is_failed_by(finding) => {
                     "this finding is old, but only now meets the `fail-on` threshold"
