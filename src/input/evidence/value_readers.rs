@@ -6,7 +6,10 @@ use super::{
     comments::without_comments,
     names::{guarantee_key, words},
 };
-use crate::base::source::{Source, Span};
+use crate::base::{
+    source::{Source, Span, file_name},
+    vfs::FileSystem,
+};
 
 /// The delimiters of an expression in the templates of Go, Jinja and ERB.
 const EXPRESSIONS: [(&str, &str); 2] = [("{{", "}}"), ("<%", "%>")];
@@ -25,7 +28,7 @@ pub(crate) struct ValueReaders {
 impl ValueReaders {
     /// Adds the names in the expressions of a template, or the variables of a Terraform file.
     pub(crate) fn add_file(&mut self, source: &Source) {
-        let is_terraform = Path::new(source.name()).extension().is_some_and(|extension| extension == "tf");
+        let is_terraform = is_terraform(Path::new(source.name()));
         if !is_terraform && !source.contains_any(&EXPRESSIONS.map(|(open, _)| open)) {
             return;
         }
@@ -58,6 +61,24 @@ impl ValueReaders {
         is_one_of(&TEMPLATE_INPUTS) && self.in_templates.contains(&name)
             || is_one_of(&TERRAFORM_INPUTS) && self.in_terraform.contains(&name)
     }
+}
+
+/// Returns the files of the Terraform module in a directory.
+pub(crate) fn terraform_files(directory: &Path, files: &dyn FileSystem) -> Vec<Source> {
+    let paths = files.list(directory).unwrap_or_default().into_iter().map(|entry| entry.path);
+    let own = paths.filter(|path| is_terraform(path));
+
+    own.filter_map(|path| Some(Source::new(file_name(&path), files.read(&path).ok()?))).collect()
+}
+
+/// Whether a Terraform file has a `module` block, through which its variables may reach another module.
+pub(crate) fn calls_module(source: &Source) -> bool {
+    let text = without_comments(source.file_name(), source.bytes());
+    text.lines().any(|line| line.split_whitespace().next() == Some("module"))
+}
+
+fn is_terraform(path: &Path) -> bool {
+    path.extension().is_some_and(|extension| extension == "tf")
 }
 
 /// Returns a name without the path to it: `acks` for `.Values.kafka.acks`. A key such as `isolation.level` stays whole.

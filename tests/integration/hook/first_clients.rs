@@ -132,6 +132,11 @@ fn values_for_an_existing_chart_are_not_for_a_first_client() {
             ("envs/eu/fees.yaml", "kafka:\n  brokers: eu:9092\n  acks: 1\n"),
             ("envs/eu/fees.yaml", "kafka:\n  topic: fees-eu\n  acks: 1\n"),
             ("helmfile.yaml", helmfile),
+            // With Kafka's own names, the file also looks like a client.
+            (
+                "envs/eu/fees.yaml",
+                "kafka:\n  bootstrap.servers: eu:9092\n  acks: 1\n  enable.idempotence: false\n",
+            ),
         ] {
             assert!(blocks(&borrowed(&base), &[added]), "{added:?} for {base:?}");
         }
@@ -165,4 +170,40 @@ fn a_new_chart_has_values_of_its_own() {
     let new = chart("gauges", ".Values.kafka.acks", "  acks: 1\n");
 
     assert!(!outcome(&borrowed(&old), &borrowed(&new)).contains("guarantee-lost"));
+}
+
+#[test]
+fn a_new_terraform_module_has_variables_of_its_own_unless_it_calls_another() {
+    let running = format!("services:\n{}", compose("indexer", "acme/indexer:4", &[ADDRESS]));
+    let reader = "locals {\n  level = var.kafka_acks\n}\n";
+    let caller = "module \"fees\" {\n  source = \"../fees\"\n  kafka_acks = var.kafka_acks\n}\n";
+    let base = [("compose.yaml", &*running), ("fees/main.tf", reader)];
+    let variables = ("gauges/terraform.tfvars", "kafka_brokers = \"eu:9092\"\nkafka_acks = \"1\"\n");
+
+    let results = [reader, caller].map(|module| blocks(&base, &[("gauges/main.tf", module), variables]));
+    assert_eq!(results, [false, true]);
+}
+
+#[test]
+fn a_map_with_the_names_of_kafka_is_a_new_client_if_no_chart_reads_them() {
+    let base = chart("fees", ".Values.kafka.level", "  level: all\n");
+    let added = "kafka:\n  bootstrap.servers: eu:9092\n  acks: 1\n  enable.idempotence: false\n";
+
+    assert!(!blocks(&borrowed(&base), &[("tools/gauges.yaml", added)]));
+}
+
+#[test]
+fn inline_values_of_argo_cd_and_flux_count_if_a_chart_reads_their_name() {
+    let argo = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata:\n  name: fees-eu\nspec:\n  source:\n    \
+                path: charts/fees\n    helm:\n      valuesObject:\n        kafka:\n          acks: 1\n";
+    let flux = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata:\n  name: fees-eu\nspec:\n  \
+                values:\n    kafka:\n      brokers: eu:9092\n      acks: 1\n";
+
+    for resource in [argo, flux] {
+        let results = ["acks", "level"].map(|name| {
+            let base = chart("fees", &format!(".Values.kafka.{name}"), &format!("  {name}: all\n"));
+            blocks(&borrowed(&base), &[("clusters/eu/fees.yaml", resource)])
+        });
+        assert_eq!(results, [true, false], "{resource}");
+    }
 }

@@ -28,6 +28,7 @@ use crate::{
         sort::group_by_key,
         source::{Source, Span},
         stage::leaves_development,
+        vfs::FileSystem,
     },
     engine::lint::load::coverage::{WeakValue, changes_spring_client, weak_evidence},
     input::{
@@ -66,13 +67,14 @@ pub(super) fn report_added_values(
     base: &BasePass,
     compared: &HashSet<(String, usize)>,
     bases: &[OldFiles<'_>],
+    current_files: &dyn FileSystem,
     report: &mut LossReport<'_>,
 ) {
     if values.is_empty() {
         return;
     }
     let rows = OldRows::new(&base.pass.clients, &bases[0]);
-    let users = KafkaUsers::new(base, &bases[0]);
+    let users = KafkaUsers::new(base, &bases[0], current_files);
     let values = values.iter().filter(|value| !bases[0].splits.may_be_weaker(&value.file));
     for (name, values) in group_by_key(values.map(|value| (&*value.file, value))) {
         let Some((_, source)) = report.peek(name).filter(|_| report.includes(name, Edition::V2026_4)) else {
@@ -90,6 +92,9 @@ pub(super) fn report_added_values(
             let is_added = added.iter().all(|spans| spans.contains(&value.span))
                 && !compared.contains(&(name.to_owned(), source.line_at(value.span.start)));
             if !is_added || !rows.may_lose(value, old[0].is_none(), has_own_clients) {
+                continue;
+            }
+            if value.needs_reader && !users.may_read(value, &text) {
                 continue;
             }
             if !users.is_first_client(value, &text) {

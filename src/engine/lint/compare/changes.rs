@@ -117,7 +117,8 @@ impl Changes {
         let clients = self.clients.iter().chain(removed).chain(&self.newly_listed);
         report_changes(clients, lines, &|setting| gained.get(setting).cloned(), &|| *has_moved, &mut report);
 
-        report_added_values(&weak_values, old, &self.compared_lines, lines.bases, &mut report);
+        let current_files = &*request.lookup.file_system;
+        report_added_values(&weak_values, old, &self.compared_lines, lines.bases, current_files, &mut report);
         for window in self.windows {
             window.report(&mut report);
         }

@@ -8,13 +8,16 @@ use std::{
 
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
-    base::source::{Source, file_name},
+    base::{
+        source::{Source, file_name},
+        vfs::FileSystem,
+    },
     engine::lint::load::coverage::WeakValue,
     input::{
         evidence::{
             connections::{Connections, Container},
             is_searched,
-            value_readers::ValueReaders,
+            value_readers::{ValueReaders, calls_module, terraform_files},
         },
         layout::{is_module_file, is_source_code},
         overlays::{MANIFEST, OWN_VALUES},
@@ -24,6 +27,7 @@ use crate::{
 /// The owners that used Kafka in the base revision.
 pub(super) struct KafkaUsers<'a> {
     base: &'a BasePass,
+    current_files: &'a dyn FileSystem,
     /// The files with a row or a gap, and the directories above them.
     paths: HashSet<PathBuf>,
     /// The image and the name of each container, with whether one of those containers had an address, a group or a
@@ -53,7 +57,7 @@ impl ChangedText {
 }
 
 impl<'a> KafkaUsers<'a> {
-    pub(super) fn new(base: &'a BasePass, files: &OldFiles<'_>) -> Self {
+    pub(super) fn new(base: &'a BasePass, files: &OldFiles<'_>, current_files: &'a dyn FileSystem) -> Self {
         let rows = &base.pass.clients;
         let gaps = base.pass.run.report.not_checked.iter().map(|gap| &gap.path);
         let names = rows.iter().map(|row| &row.path).chain(gaps);
@@ -62,6 +66,7 @@ impl<'a> KafkaUsers<'a> {
         let paths: Vec<_> = names.flat_map(|name| files.current_paths(name)).collect();
         Self {
             base,
+            current_files,
             paths: paths.iter().flat_map(|path| path.ancestors()).map(Path::to_owned).collect(),
             containers: OnceCell::new(),
             value_readers: OnceCell::new(),
@@ -84,13 +89,27 @@ impl<'a> KafkaUsers<'a> {
             return false;
         }
         // A file of values has no client of its own. An address in it only replaces that of an existing one.
-        if value.scopes.is_empty()
-            && !value.has_row
-            && self.value_readers().may_read(&text.source, value.span)
-        {
+        if value.scopes.is_empty() && !value.has_row && self.may_read(value, text) {
             return false;
         }
         text.now.has_any()
+    }
+
+    /// Whether a chart, a template or a Terraform module of the base may get a value's file, and reads its name.
+    pub(super) fn may_read(&self, value: &WeakValue, text: &ChangedText) -> bool {
+        self.value_readers().may_read(&text.source, value.span)
+            && !self.is_in_new_terraform_module(&text.path)
+    }
+
+    /// Whether a file is in a new Terraform module that calls no other, and so keeps its variables to itself.
+    fn is_in_new_terraform_module(&self, path: &Path) -> bool {
+        let Some(directory) = path.parent() else { return false };
+        if !terraform_files(directory, &*self.base.request.lookup.file_system).is_empty() {
+            return false;
+        }
+
+        let own = terraform_files(directory, self.current_files);
+        !own.is_empty() && !own.iter().any(calls_module)
     }
 
     fn is_first_in_container(&self, container: &Container, text: &ChangedText) -> bool {

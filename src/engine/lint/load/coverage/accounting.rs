@@ -564,7 +564,7 @@ impl Searched<'_> {
     }
 }
 
-fn is_inferred(part: &Document) -> bool {
+pub(super) fn is_inferred(part: &Document) -> bool {
     part.client().is_some_and(|client| client.inference.is_some() && !client.is_unattached())
 }
 

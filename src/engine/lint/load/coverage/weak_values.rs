@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::listed::Listed;
+use super::{accounting::is_inferred, listed::Listed};
 use crate::{
     base::source::{Source, Span, file_name},
     engine::lint::load::{
@@ -11,6 +11,7 @@ use crate::{
     },
     input::{
         assembly::Files,
+        document::Gap,
         evidence::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
         layout::is_source_code,
         overlays::charts_around,
@@ -28,6 +29,9 @@ pub(crate) struct WeakValue {
     pub(crate) scopes: Vec<PathBuf>,
     /// Whether a row has it. It then counts only if that row is new and overrides one of the `scopes`.
     pub(crate) has_row: bool,
+    /// Whether it counts only if a chart or a template reads its name. Otherwise it is for a client of its own, or for a
+    /// program from elsewhere.
+    pub(crate) needs_reader: bool,
     /// Whether it is an environment variable, which any program may read.
     pub(crate) is_variable: bool,
 }
@@ -50,30 +54,37 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
     let files = &inventory.files;
     let cache = &inventory.cache;
     let is_searched = |file: &&LoadedFile| {
-        let source = file.document.source();
-        let has_weak_value = || evidence_in(source, cache).iter().any(|one| one.weakening().is_some());
         file.interest != Interest::Excluded
-            && !inventory.renders.replaced.contains(&cache.path(source))
-            && if is_source_code(source.file_name()) {
-                !file.document.gaps().is_empty()
-            } else {
-                has_weak_value()
-            }
+            && !inventory.renders.replaced.contains(&cache.path(file.document.source()))
+            && (has_weak_line(file, cache) || has_gitops_values(file))
             && !file.task.is_test(&file.task.applied.project.here)
     };
     let searched: Vec<_> = files.iter().filter(is_searched).collect();
     if searched.is_empty() {
         return Vec::new();
     }
+
     let listed = Listed::new(files, searched.iter().map(|file| file.document.source().name()), cache);
     let mut values = Vec::new();
     for file in searched {
         let source = file.document.source();
+        let has_only_gitops_values = !has_weak_line(file, cache);
         for evidence in weak_evidence(source) {
+            if has_only_gitops_values {
+                values.extend(as_chart_value(&evidence, file, inventory));
+                continue;
+            }
+
             let has_row = listed.has_row_for(source, evidence.span);
             let overlaid = overlaid_modules(file, evidence.span);
             let is_candidate = if has_row { may_override(&evidence, source, cache) } else { is_unread(file) };
             if !is_candidate && overlaid.is_empty() {
+                // An inferred row rests on names alone, and a chart's values may have the same names.
+                if has_row && file.parts().iter().all(is_inferred) {
+                    values.extend(
+                        as_chart_value(&evidence, file, inventory).filter(|own| own.scopes.is_empty()),
+                    );
+                }
                 continue;
             }
             if inventory.renders.file(&file.document).is_none() {
@@ -87,6 +98,30 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
         }
     }
     values
+}
+
+/// Whether a file may have a weak value that reaches a client which does not show it.
+fn has_weak_line(file: &LoadedFile, cache: &Files) -> bool {
+    let source = file.document.source();
+    if is_source_code(source.file_name()) {
+        return !file.document.gaps().is_empty();
+    }
+    evidence_in(source, cache).iter().any(|one| one.weakening().is_some())
+}
+
+/// Whether Argo CD or Flux takes values from a file. The search reports such a resource as a whole, without its lines.
+fn has_gitops_values(file: &LoadedFile) -> bool {
+    file.document.gaps().iter().any(|gap| gap.kind == Gap::GITOPS)
+}
+
+/// Returns a value that can only reach an existing client through a chart or a template.
+fn as_chart_value(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Option<WeakValue> {
+    if inventory.renders.file(&file.document).is_some() {
+        return None;
+    }
+
+    let value = WeakValue::new(evidence, file.document.source(), false, &inventory.cache)?;
+    Some(WeakValue { needs_reader: true, ..value })
 }
 
 /// Returns the modules whose containers mount the application file in which a manifest has the setting at `span`.
@@ -149,6 +184,7 @@ impl WeakValue {
             weakening,
             scopes,
             has_row,
+            needs_reader: false,
             is_variable,
         })
     }
