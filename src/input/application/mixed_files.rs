@@ -30,9 +30,13 @@ pub(crate) fn is_mixed_file(file: &Document) -> bool {
     {
         return false;
     }
-    if file.last(key::BOOTSTRAP_SERVERS.name()).is_none()
-        || !file.entries().any(|entry| is_framework_key(entry.key))
-    {
+    // The console tools take the address from their command line, so their files often lack it.
+    let is_named_for_role =
+        ["producer", "consumer"].iter().any(|role| name.to_ascii_lowercase().contains(role));
+    if file.last(key::BOOTSTRAP_SERVERS.name()).is_none() && !is_named_for_role {
+        return false;
+    }
+    if !file.entries().any(|entry| is_framework_key(entry.key)) {
         return false;
     }
 

@@ -23,6 +23,16 @@ fn a_frameworks_key_does_not_hide_the_bare_keys_and_is_not_called_ignored() {
 }
 
 #[test]
+fn a_file_without_an_address_keeps_its_bare_keys_if_it_is_named_for_a_role() {
+    for line in ["spring.kafka.consumer.group-id=parcels", "mp.messaging.outgoing.parcels.topic=parcels"] {
+        let text = format!("linger.ms=5\nacks=1\n{line}\n");
+        let project = Project::repository(&[CLIENT, ("producer.properties", &text)]);
+
+        assert_eq!(failing(&project, "check"), [WARNING], "{line}");
+    }
+}
+
+#[test]
 fn the_bare_keys_do_not_hide_a_frameworks_weak_value() {
     let channel =
         "mp.messaging.outgoing.parcels.connector=smallrye-kafka\nmp.messaging.outgoing.parcels.acks=1";
