@@ -141,7 +141,7 @@ impl Sizer<'_> {
         }
 
         let readers = located.pipeline.members().filter(|(role, _)| *role == Role::Consumer);
-        let readers: Vec<_> = readers.map(|(_, path)| normalize_path(located.directory.join(path))).collect();
+        let readers: Vec<_> = readers.map(|(_, path)| located.absolute(path)).collect();
         paths.iter().all(|path| readers.contains(&normalize_path(self.lookup.here.join(path))))
     }
 
