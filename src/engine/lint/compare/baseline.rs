@@ -169,16 +169,17 @@ impl Baselines {
         run: &mut Run,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let files = &if self.write { files_for_writing(lookup) } else { Arc::clone(&lookup.file_system) };
+        let file_system =
+            if self.write { files_for_writing(lookup) } else { Arc::clone(&lookup.file_system) };
         let working_dir = &lookup.here;
         let baselines = self.paths_to_read(lookup, run);
         for path in baselines.iter().filter(|_| lookup.gate.tracked_only) {
             let file = normalize_path(working_dir.join(path));
-            if Disk.is_file(&file) && !files.is_file(&file) {
+            if Disk.is_file(&file) && !file_system.is_file(&file) {
                 notices.note(&format!("--tracked hides {}; add it to git", slash_path(path)));
             }
         }
-        let files = BaselineFiles { file_system: Arc::clone(files), working_dir };
+        let files = BaselineFiles { file_system, working_dir };
         let ran = coverage.fully_checked_rules(run);
         if baselines.is_empty() {
             return Ok(());
