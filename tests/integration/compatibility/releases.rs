@@ -14,7 +14,7 @@ pub(super) struct Release {
 }
 
 /// Every release, the oldest first.
-pub(super) static RELEASES: [Release; 11] = [
+pub(super) static RELEASES: [Release; 12] = [
     Release {
         commit: "f210034",
         preset: "2026.1",
@@ -33,6 +33,7 @@ pub(super) static RELEASES: [Release; 11] = [
     Release { commit: "cd7e404", preset: "2027.2", missed: &[] },
     Release { commit: "20151c2", preset: "2027.3", missed: &[] },
     Release { commit: "ade3002", preset: "2027.4", missed: &[] },
+    Release { commit: "ab7e85f", preset: "2027.4", missed: &[] },
 ];
 
 impl Release {
