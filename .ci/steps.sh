@@ -11,9 +11,13 @@ check() {
     cat "$log" && rm "$log"
     return "$status"
 }
-# need COMMAND PACKAGE: installs what the machine lacks.
+# need COMMAND PACKAGE: installs what the machine lacks, in CI or as root. Elsewhere it prints the command, and fails.
 need() {
     command -v "$1" >/dev/null && return
+    if [ "${CI:-false}" = false ] && [ "$(id -u)" != 0 ]; then
+        echo "$1 is missing; install it with: sudo apt-get install $2" >&2
+        return 1
+    fi
     $(command -v sudo) apt-get install -qy --no-install-recommends "$2" || {
         $(command -v sudo) apt-get update -q && $(command -v sudo) apt-get install -qy --no-install-recommends "$2"
     }
