@@ -3,6 +3,7 @@
 
 // Shared helpers.
 mod generated;
+mod poms;
 mod project;
 mod sample;
 mod single_file;
@@ -18,7 +19,6 @@ mod containers;
 mod declared;
 mod diagnose;
 mod families;
-mod finding_owners;
 mod fix;
 mod formats;
 mod guarantees;

@@ -178,3 +178,17 @@ pub(crate) const PRODUCER: &str = "bootstrap.servers=broker-1:9092\n\
 
 /// A producer configuration with a misspelt key.
 pub(crate) const MISSPELT: &str = "bootstrap.servers=broker-1:9092\nacks=all\nenable.idempotent=true\n";
+
+pub(crate) const SERIALIZER: &str = "org.apache.kafka.common.serialization.StringSerializer";
+
+/// Returns the errors and warnings of a command as `rule file:line`.
+pub(crate) fn failing(project: &Project, line: &str) -> Vec<String> {
+    let report = project.json(line);
+    let findings = report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] != "info");
+
+    let describe = |one: &Value| {
+        let file = one["path"].as_str().unwrap().rsplit('/').next().unwrap();
+        format!("{} {file}:{}", one["rule"].as_str().unwrap(), one["line"])
+    };
+    findings.map(describe).collect()
+}

@@ -7,6 +7,8 @@ mod false_errors;
 mod help;
 mod limits;
 mod mistakes;
+mod mixed_files;
+mod profile_conditions;
 mod recorded;
 mod running;
 mod settings_files;

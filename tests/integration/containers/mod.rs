@@ -7,6 +7,7 @@ mod generate;
 mod images;
 mod kubernetes;
 mod workers;
+mod workloads;
 
 use std::collections::BTreeSet;
 

@@ -225,3 +225,24 @@ fn a_console_or_a_consumer_is_not_an_unread_producer() {
         assert_eq!(project(REQUIRE, &[(name, &text)]).run_line("check").status, expected, "{text}");
     }
 }
+
+#[test]
+fn a_setting_without_a_client_fails_only_the_requirements_of_its_role() {
+    let options =
+        |name| format!("from kit import options\nKAFKA = [options.Choice(\"{name}\", help=\"for Kafka\")]\n");
+
+    for (setting, guarantee, status) in [
+        ("isolation.level", "idempotent", 0),
+        ("isolation.level", "read-committed", 1),
+        ("enable.idempotence", "idempotent", 1),
+        ("enable.idempotence", "read-committed", 0),
+    ] {
+        let project = Project::repository(&[("ferry/kafka_choices.py", &options(setting))]);
+
+        assert_eq!(
+            project.run_line(&format!("check --require {guarantee}")).status,
+            status,
+            "{setting}, {guarantee}"
+        );
+    }
+}

@@ -14,6 +14,7 @@ mod old_findings;
 mod pasted_steps;
 mod property;
 mod review;
+mod several_clients;
 mod shared_ids;
 mod split_files;
 mod weaker_lines;

@@ -7,6 +7,7 @@ mod examples;
 mod fencing;
 mod flink;
 mod frameworks;
+mod loaded_files;
 mod own_commits;
 mod programs;
 mod recorded_frameworks;

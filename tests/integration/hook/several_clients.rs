@@ -3,10 +3,9 @@
 use proptest::{collection::vec, prelude::*, sample::select};
 use rayon::prelude::*;
 
-use super::{BOOT_POM, SERIALIZER, failing};
+use super::HOOK;
 use crate::{
-    hook::{CLIENT, HOOK},
-    project::Project,
+    project::{Project, failing},
     sample::{generated_cases, sample_size},
 };
 
@@ -222,101 +221,5 @@ fn a_strong_line_blocks_only_if_a_plain_run_gains_a_finding() {
             expect_none(&format!("with {line:?} for client {index}, the hook"), &blocking)?;
         }
         Ok(())
-    });
-}
-
-#[test]
-fn an_unrelated_line_ends_no_warning_of_a_main_check_without_a_gap() {
-    let mistakes = [
-        ("3.9.1", "acks=1", "idempotence-silently-off"),
-        ("3.0.0", "acks=all", "idempotence-default-not-applied"),
-        ("3.9.1", "max.in.flight.requests.per.connection=10", "idempotence-silently-off-by-in-flight"),
-        ("3.9.1", "group.id=dues\nisolation.level=read_committed", "read-committed-with-auto-commit"),
-    ];
-    let serializers = format!("kafka.key.serializer={SERIALIZER}\nkafka.value.serializer={SERIALIZER}");
-    let unrelated = [
-        "spring.kafka.consumer.group-id=parcels",
-        "spring.cloud.stream.kafka.binder.brokers=k:9092",
-        "spring.application.name=depot",
-        "mp.messaging.outgoing.parcels.topic=parcels",
-        "quarkus.kafka.health.enabled=true",
-        "audit.kafka.bootstrap.servers=other:9092\naudit.kafka.group.id=audit",
-        &serializers,
-    ];
-    let path = "conf/kafka.properties";
-    let application = ("src/main/resources/application.properties", "spring.kafka.producer.acks=all\n");
-
-    let cases = mistakes.iter().flat_map(|mistake| unrelated.iter().map(move |line| (mistake, line)));
-    cases.collect::<Vec<_>>().into_par_iter().for_each(|((release, mistake, rule), line)| {
-        for surroundings in [&[CLIENT][..], &[("pom.xml", BOOT_POM), application]] {
-            let project = Project::repository(surroundings);
-            let is_told = |lines: &str| {
-                project.write(path, format!("bootstrap.servers=k:9092\n{mistake}\n{lines}\n"));
-                let report = project.json(&format!("check --client {release}"));
-                let all = |field: &str| report[field].as_array().cloned().unwrap_or_default().into_iter();
-                all("findings")
-                    .any(|one| one["path"] == path && one["rule"] == *rule && one["severity"] != "info")
-                    || !lines.is_empty() && all("not_checked").any(|gap| gap["path"] == path)
-            };
-
-            assert!(is_told(""), "{mistake} has no warning");
-            assert!(is_told(line), "{line} hides {mistake} beside {surroundings:?}");
-        }
-    });
-}
-
-#[test]
-fn no_finding_names_a_profile_in_which_its_client_does_not_exist() {
-    let conditions = [
-        ("!local", &["prod", "staging"][..]),
-        ("prod", &["prod"]),
-        ("local | staging", &["local", "staging"]),
-    ];
-    let profiles = ["local", "prod", "staging"];
-    let cases = conditions.iter().flat_map(|condition| {
-        profiles.iter().flat_map(move |active| (0..8_u8).map(move |cured| (condition, active, cured)))
-    });
-
-    cases.collect::<Vec<_>>().into_par_iter().for_each(|((condition, running), active, cured)| {
-        let factory = format!(
-            "import java.util.Map;\nimport org.springframework.boot.autoconfigure.kafka.KafkaProperties;\n\
-             import org.springframework.context.annotation.*;\nimport org.springframework.kafka.core.*;\n\
-             @Configuration @Profile(\"{condition}\") public class Writers {{\n\
-             @Bean public ProducerFactory<String, Object> writers(KafkaProperties boot) {{\n\
-             Map<String, Object> settings = boot.buildProducerProperties(null);\n\
-             settings.put(\"value.serializer\", \"io.confluent.kafka.serializers.KafkaAvroSerializer\");\n\
-             return new DefaultKafkaProducerFactory<>(settings);\n}} }}\n"
-        );
-        let base = format!("spring.profiles.active={active}\nspring.kafka.bootstrap-servers=k:9092\n");
-        let project = Project::repository(&[
-            ("pom.xml", BOOT_POM),
-            ("src/main/java/Writers.java", &factory),
-            ("src/main/resources/application.properties", &base),
-        ]);
-
-        // Each bit of `cured` gives one profile the setting that the serializer needs.
-        let is_cured = |profile: &str| {
-            profiles.iter().position(|one| *one == profile).is_some_and(|bit| cured >> bit & 1 == 1)
-        };
-        for profile in profiles {
-            let line = if is_cured(profile) {
-                "spring.kafka.properties.schema.registry.url=https://schemas.test"
-            } else {
-                "server.port=8081"
-            };
-            project.write(&format!("src/main/resources/application-{profile}.properties"), line);
-        }
-
-        let report = project.json("check --select serializer-setting-missing");
-        let messages: Vec<_> = report["findings"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(|one| one["message"].as_str().unwrap())
-            .collect();
-        let case = format!("{condition}, {active} active, cured {cured:03b}: {messages:?}");
-        let mut named = messages.iter().filter_map(|message| Some(message.split_once("under profile ")?.1));
-        assert!(named.all(|profile| running.contains(&profile)), "{case}");
-        assert_eq!(messages.is_empty(), running.iter().all(|profile| is_cured(profile)), "{case}");
     });
 }

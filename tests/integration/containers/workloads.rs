@@ -1,31 +1,10 @@
-//! A finding needs a client that runs, and that really has the mistake.
+//! A workload's variables can show that a finding is harmless.
 
-use super::{BOOT_POM, failing, pom};
-use crate::{hook::CLIENT, project::Project};
-
-#[test]
-fn a_line_is_ignored_only_if_no_client_of_its_file_reads_it() {
-    let class = |name: &str, creation: &str| {
-        format!(
-            "import java.util.*;\nimport org.apache.kafka.clients.admin.*;\nimport org.apache.kafka.clients.producer.*;\n\
-             import org.apache.kafka.streams.*;\nclass {name} {{ Object open() throws Exception {{\nvar all = new Properties();\n\
-             all.load({name}.class.getResourceAsStream(\"/depot.properties\"));\n{creation}\n}} }}\n"
-        )
-    };
-    let streams = "all.put(\"application.id\", \"tally\");\nreturn new KafkaStreams(Graph.build(), all);";
-
-    for other in ["return Admin.create(all);", "return new KafkaProducer<>(all, keys, values);"] {
-        let project = Project::repository(&[
-            ("pom.xml", &pom("kafka-streams")),
-            ("src/main/resources/depot.properties", "bootstrap.servers=k:9092\nreplication.factor=3\n"),
-            ("src/main/java/Other.java", &class("Other", other)),
-        ]);
-        assert_eq!(failing(&project, "check"), ["topic-key-in-client depot.properties:2"], "{other}");
-
-        project.write("src/main/java/Tally.java", class("Tally", streams));
-        assert_eq!(project.json("check")["findings"], serde_json::json!([]), "{other}");
-    }
-}
+use crate::{
+    hook::CLIENT,
+    poms::BOOT_POM,
+    project::{Project, failing},
+};
 
 /// Returns a Deployment of the image `dues`, whose container ends with `rest`.
 fn workload(name: &str, rest: &str) -> String {
@@ -103,25 +82,4 @@ fn a_name_in_a_config_map_is_no_misspelt_key_if_it_becomes_a_variable() {
 
     project.write("deploy/dues.yaml", workload("dues", "envFrom: [{ configMapRef: { name: bus } }]"));
     assert_eq!(failing(&project, "check"), [""; 0]);
-}
-
-#[test]
-fn a_setting_without_a_client_fails_only_the_requirements_of_its_role() {
-    let options =
-        |name| format!("from kit import options\nKAFKA = [options.Choice(\"{name}\", help=\"for Kafka\")]\n");
-
-    for (setting, guarantee, status) in [
-        ("isolation.level", "idempotent", 0),
-        ("isolation.level", "read-committed", 1),
-        ("enable.idempotence", "idempotent", 1),
-        ("enable.idempotence", "read-committed", 0),
-    ] {
-        let project = Project::repository(&[("ferry/kafka_choices.py", &options(setting))]);
-
-        assert_eq!(
-            project.run_line(&format!("check --require {guarantee}")).status,
-            status,
-            "{setting}, {guarantee}"
-        );
-    }
 }

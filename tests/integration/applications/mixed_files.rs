@@ -1,0 +1,117 @@
+//! A framework's keys and Kafka's own keys in one file do not hide each other.
+
+use rayon::prelude::*;
+
+use crate::{
+    hook::CLIENT,
+    poms::BOOT_POM,
+    project::{Project, SERIALIZER, failing},
+};
+
+const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
+const WARNING: &str = "idempotence-silently-off producer.properties:2";
+
+#[test]
+fn a_frameworks_key_does_not_hide_the_bare_keys_and_is_not_called_ignored() {
+    for line in [
+        "spring.kafka.consumer.group-id=parcels",
+        "spring.kafka.producer.acks=all",
+        "spring.kafka.properties.bootstrap.servers=k:9092",
+        "mp.messaging.outgoing.parcels.topic=parcels",
+        "quarkus.kafka.health.enabled=true",
+    ] {
+        let project = Project::repository(&[CLIENT, ("producer.properties", &format!("{WEAK}{line}\n"))]);
+
+        assert_eq!(failing(&project, "check"), [WARNING], "{line}");
+        assert_eq!(failing(&project, "check producer.properties"), [WARNING], "{line}");
+    }
+}
+
+#[test]
+fn a_file_without_an_address_keeps_its_bare_keys_if_it_is_named_for_a_role() {
+    for line in ["spring.kafka.consumer.group-id=parcels", "mp.messaging.outgoing.parcels.topic=parcels"] {
+        let text = format!("linger.ms=5\nacks=1\n{line}\n");
+        let project = Project::repository(&[CLIENT, ("producer.properties", &text)]);
+
+        assert_eq!(failing(&project, "check"), [WARNING], "{line}");
+    }
+}
+
+#[test]
+fn the_bare_keys_do_not_hide_a_frameworks_weak_value() {
+    let channel =
+        "mp.messaging.outgoing.parcels.connector=smallrye-kafka\nmp.messaging.outgoing.parcels.acks=1";
+    for lines in ["spring.kafka.producer.acks=1", channel] {
+        let text = format!("bootstrap.servers=k:9092\nacks=all\n{lines}\n");
+        let project = Project::repository(&[CLIENT, ("kafka.properties", &text)]);
+
+        project
+            .run_line("check --require acks-all --select requirement-not-met,requirement-not-proved")
+            .assert_status(1);
+    }
+}
+
+#[test]
+fn bare_keys_that_only_fill_placeholders_are_no_client() {
+    let text = "bootstrap.servers=k:9092\nacks=1\nspring.kafka.producer.properties.level=${acks}\n";
+    let project = Project::repository(&[CLIENT, ("shared.properties", text)]);
+
+    assert_eq!(failing(&project, "check"), [""; 0]);
+}
+
+#[test]
+fn bare_keys_in_an_imported_file_fail_a_requirement_only_if_they_are_weak() {
+    for (acks, status) in [("all", 0), ("1", 1)] {
+        let imported = format!("bootstrap.servers=k:9092\nacks={acks}\nspring.kafka.producer.acks=all\n");
+        let project = Project::repository(&[
+            ("pom.xml", BOOT_POM),
+            (
+                "src/main/resources/application.properties",
+                "spring.config.import=classpath:kafka.properties\n",
+            ),
+            ("src/main/resources/kafka.properties", &imported),
+        ]);
+
+        project.run_line("check --require acks-all").assert_status(status);
+    }
+}
+
+#[test]
+fn an_unrelated_line_ends_no_warning_of_a_main_check_without_a_gap() {
+    let mistakes = [
+        ("3.9.1", "acks=1", "idempotence-silently-off"),
+        ("3.0.0", "acks=all", "idempotence-default-not-applied"),
+        ("3.9.1", "max.in.flight.requests.per.connection=10", "idempotence-silently-off-by-in-flight"),
+        ("3.9.1", "group.id=dues\nisolation.level=read_committed", "read-committed-with-auto-commit"),
+    ];
+    let serializers = format!("kafka.key.serializer={SERIALIZER}\nkafka.value.serializer={SERIALIZER}");
+    let unrelated = [
+        "spring.kafka.consumer.group-id=parcels",
+        "spring.cloud.stream.kafka.binder.brokers=k:9092",
+        "spring.application.name=depot",
+        "mp.messaging.outgoing.parcels.topic=parcels",
+        "quarkus.kafka.health.enabled=true",
+        "audit.kafka.bootstrap.servers=other:9092\naudit.kafka.group.id=audit",
+        &serializers,
+    ];
+    let path = "conf/kafka.properties";
+    let application = ("src/main/resources/application.properties", "spring.kafka.producer.acks=all\n");
+
+    let cases = mistakes.iter().flat_map(|mistake| unrelated.iter().map(move |line| (mistake, line)));
+    cases.collect::<Vec<_>>().into_par_iter().for_each(|((release, mistake, rule), line)| {
+        for surroundings in [&[CLIENT][..], &[("pom.xml", BOOT_POM), application]] {
+            let project = Project::repository(surroundings);
+            let is_told = |lines: &str| {
+                project.write(path, format!("bootstrap.servers=k:9092\n{mistake}\n{lines}\n"));
+                let report = project.json(&format!("check --client {release}"));
+                let all = |field: &str| report[field].as_array().cloned().unwrap_or_default().into_iter();
+                all("findings")
+                    .any(|one| one["path"] == path && one["rule"] == *rule && one["severity"] != "info")
+                    || !lines.is_empty() && all("not_checked").any(|gap| gap["path"] == path)
+            };
+
+            assert!(is_told(""), "{mistake} has no warning");
+            assert!(is_told(line), "{line} hides {mistake} beside {surroundings:?}");
+        }
+    });
+}

@@ -1,0 +1,92 @@
+//! The findings of a properties file that code loads.
+
+use crate::{
+    hook::CLIENT,
+    poms::pom,
+    project::{Project, SERIALIZER, failing},
+};
+
+const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
+const WARNING: &str = "idempotence-silently-off producer.properties:2";
+
+/// Returns a module whose code loads `producer.properties`, runs `statement`, and creates a producer.
+fn loading_module(file: &str, statement: &str) -> Project {
+    let code = format!(
+        "import java.util.*;\nimport org.apache.kafka.clients.producer.*;\nclass Dues {{ Object open() throws Exception {{\n\
+         var settings = new Properties();\nsettings.load(Dues.class.getResourceAsStream(\"/producer.properties\"));\n\
+         {statement}\nreturn new KafkaProducer<>(settings, keys, values);\n}} }}\n"
+    );
+    Project::repository(&[
+        ("pom.xml", &pom("kafka-clients")),
+        ("src/main/resources/producer.properties", file),
+        ("src/main/java/Dues.java", &code),
+    ])
+}
+
+#[test]
+fn a_prefix_with_both_serializers_is_a_client_unless_code_passes_the_whole_file() {
+    let text = format!(
+        "bootstrap.servers=k:9092\nkafka.acks=1\nkafka.key.serializer={SERIALIZER}\nkafka.value.serializer={SERIALIZER}\n"
+    );
+    let ignored = ["prefixed-key-ignored producer.properties:2"];
+
+    let alone = Project::repository(&[CLIENT, ("producer.properties", &text)]);
+    assert_eq!(failing(&alone, "check"), [WARNING]);
+
+    let loaded = loading_module(&text, "");
+    assert_eq!(failing(&loaded, "check"), ignored);
+    assert_eq!(failing(&loaded, "check src/main/resources/producer.properties"), ignored);
+
+    alone.write("producer.properties", text.replace("kafka.value.serializer", "own.format"));
+    assert_eq!(failing(&alone, "check"), ignored);
+}
+
+#[test]
+fn a_default_in_code_applies_only_if_the_file_lacks_the_key() {
+    for default in [
+        "settings.put(\"acks\", settings.getProperty(\"acks\", \"VALUE\"));",
+        "settings.put(\"acks\", settings.getOrDefault(\"acks\", \"VALUE\"));",
+        "settings.putIfAbsent(\"acks\", \"VALUE\");",
+        "if (!settings.containsKey(\"acks\")) settings.put(\"acks\", \"VALUE\");",
+    ] {
+        let findings =
+            |file, value| failing(&loading_module(file, &default.replace("VALUE", value)), "check");
+        let address = "bootstrap.servers=k:9092\n";
+
+        assert_eq!(findings(WEAK, "all"), [WARNING], "{default}");
+        assert_eq!(findings(address, "1"), ["idempotence-silently-off Dues.java:6"], "{default}");
+        assert_eq!(findings(address, "all"), [""; 0], "{default}");
+        assert_eq!(findings("bootstrap.servers=k:9092\nacks=all\n", "1"), [""; 0], "{default}");
+    }
+}
+
+#[test]
+fn the_default_of_another_source_replaces_the_files_value() {
+    let project = loading_module(WEAK, "settings.put(\"acks\", System.getProperty(\"acks\", \"all\"));");
+
+    assert_eq!(failing(&project, "check"), [""; 0]);
+}
+
+#[test]
+fn a_line_is_ignored_only_if_no_client_of_its_file_reads_it() {
+    let class = |name: &str, creation: &str| {
+        format!(
+            "import java.util.*;\nimport org.apache.kafka.clients.admin.*;\nimport org.apache.kafka.clients.producer.*;\n\
+             import org.apache.kafka.streams.*;\nclass {name} {{ Object open() throws Exception {{\nvar all = new Properties();\n\
+             all.load({name}.class.getResourceAsStream(\"/depot.properties\"));\n{creation}\n}} }}\n"
+        )
+    };
+    let streams = "all.put(\"application.id\", \"tally\");\nreturn new KafkaStreams(Graph.build(), all);";
+
+    for other in ["return Admin.create(all);", "return new KafkaProducer<>(all, keys, values);"] {
+        let project = Project::repository(&[
+            ("pom.xml", &pom("kafka-streams")),
+            ("src/main/resources/depot.properties", "bootstrap.servers=k:9092\nreplication.factor=3\n"),
+            ("src/main/java/Other.java", &class("Other", other)),
+        ]);
+        assert_eq!(failing(&project, "check"), ["topic-key-in-client depot.properties:2"], "{other}");
+
+        project.write("src/main/java/Tally.java", class("Tally", streams));
+        assert_eq!(project.json("check")["findings"], serde_json::json!([]), "{other}");
+    }
+}
