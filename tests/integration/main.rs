@@ -9,6 +9,7 @@ mod sample;
 mod single_file;
 
 mod applications;
+mod baselines;
 mod boundary;
 mod brokers;
 mod build_tools;

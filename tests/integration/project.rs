@@ -192,3 +192,12 @@ pub(crate) fn failing(project: &Project, line: &str) -> Vec<String> {
     };
     findings.map(describe).collect()
 }
+
+/// Encodes `text` as Windows PowerShell 5 saves it: UTF-16LE with a byte order mark and CRLF line endings.
+pub(crate) fn encode_utf16(text: &str) -> Vec<u8> {
+    "\u{feff}"
+        .encode_utf16()
+        .chain(text.replace('\n', "\r\n").encode_utf16())
+        .flat_map(u16::to_le_bytes)
+        .collect()
+}

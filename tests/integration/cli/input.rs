@@ -8,7 +8,7 @@ use ackward::{
     vfs::{DirEntry, FileKind, FileSystem, Memory},
 };
 
-use crate::project::{MISSPELT, PRODUCER, Project, Run};
+use crate::project::{MISSPELT, PRODUCER, Project, Run, encode_utf16};
 
 const CLIENT: [&str; 2] = ["--client", "3.9.1"];
 
@@ -128,15 +128,6 @@ fn a_utf16_properties_file_is_reported() {
     }
 }
 
-/// Encodes `text` as Windows PowerShell 5 saves it: UTF-16LE with a byte order mark and CRLF line endings.
-fn encode_utf16(text: &str) -> Vec<u8> {
-    "\u{feff}"
-        .encode_utf16()
-        .chain(text.replace('\n', "\r\n").encode_utf16())
-        .flat_map(u16::to_le_bytes)
-        .collect()
-}
-
 const LOG: &str = include_str!("../../../fixtures/logs/3.0.0.log");
 const SQL: &str = include_str!("../../../fixtures/secrets/flink-sql/job.sql");
 const JAVA: &str = include_str!("../../../fixtures/secrets/source-code/Sender.java");
@@ -203,18 +194,6 @@ fn explain_reads_utf16() {
     let trace = "org.apache.kafka.common.errors.ProducerFencedException: fenced\n\tat a.B.c(B.java:1)\n";
     let run = Project::new().pipe(&encode_utf16(trace), &["explain", "-"]);
     assert!(run.status == 0 && run.out.starts_with("producer-fenced"), "{}", run.err);
-}
-
-#[test]
-fn a_baseline_may_have_a_byte_order_mark() {
-    let project = Project::with(&[("a.properties", MISSPELT)]);
-    check(&project, &["--write-baseline", "known.json"]);
-    let text = fs::read_to_string(project.path().join("known.json")).unwrap();
-    for bytes in [format!("\u{feff}{text}").into_bytes(), encode_utf16(&text)] {
-        project.write("known.json", &bytes);
-        assert_eq!(check(&project, &["--baseline", "known.json"]).status, 0);
-        assert_eq!(check(&project, &["--baseline", "known.json", "--write-baseline"]).status, 0);
-    }
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! End-to-end tests that run the real binary in temporary directories and check its output and exit status.
 #![allow(clippy::format_collect, reason = "generating the files is not measured")]
 
-mod baseline;
 mod blank_values;
 mod build_files;
 mod check;

@@ -1,6 +1,6 @@
 //! Tests that reasons and help name what the user can change.
 
-use crate::project::{PRODUCER, Project, unwrapped};
+use crate::project::{Project, unwrapped};
 
 const BINDINGS: &str = "spring.cloud.stream.kafka.binder.brokers=kafka\n\
                         spring.cloud.stream.bindings.orders-out-0.destination=orders\n\
@@ -39,15 +39,6 @@ fn help_for_a_replication_factor_names_the_variable() {
                    KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://kafka:9092\n";
     let text = output("compose.yaml", compose, "check");
     assert!(text.contains("help: set KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR to 1"), "{text}");
-}
-
-#[test]
-fn a_missing_baseline_names_the_command_that_writes_it() {
-    let project = Project::with(&[("ackward.toml", "baseline = 'known.json'"), ("a.properties", PRODUCER)]);
-    let run = project.run(&[]);
-    assert!(run.status == 2 && run.err.contains("--write-baseline"), "{}", run.err);
-    project.run(&["--write-baseline"]);
-    project.run(&[]).assert_status(0);
 }
 
 #[test]

@@ -111,21 +111,6 @@ fn a_known_finding_is_new_if_it_affects_another_profile_or_function() {
 }
 
 #[test]
-fn findings_are_matched_by_profile_unless_the_baseline_omits_it() {
-    let base = ("application.properties", "spring.kafka.bootstrap-servers=k:1\n");
-    let project =
-        project_with_changes(&[base, ("application-dev.properties", "spring.kafka.producer.acks=1\n")], &[]);
-    project.run_line("check --write-baseline");
-    let mut baseline: serde_json::Value =
-        serde_json::from_str(&project.read("ackward-baseline.json")).unwrap();
-    assert!(baseline["findings"][0].as_object_mut().unwrap().remove("profiles").is_some(), "{baseline}");
-    project.write("old.json", baseline.to_string());
-    project.run_line("check --baseline old.json").assert_status(0);
-    project.git(&["mv", "application-dev.properties", "application-prod.properties"]);
-    assert_eq!(findings(&project, "--diff-base HEAD", "idempotence-silently-off").len(), 1);
-}
-
-#[test]
 fn a_submodule_is_compared_with_its_own_old_commit() {
     let project = Project::with(&[("lib/producer.properties", "bootstrap.servers=k:1\nacks=1\n")]);
     for args in [&["init", "-q"][..], &["add", "."], &["commit", "-qm", "x"]] {

@@ -13,14 +13,14 @@ mod nothing_worse;
 mod old_findings;
 mod pasted_steps;
 mod property;
-mod review;
+pub(crate) mod review;
 mod several_clients;
 mod shared_ids;
 mod split_files;
 mod weaker_lines;
 mod written_losses;
 
-use crate::project::Project;
+use crate::project::{Project, Run};
 
 pub(crate) const HOOK: &str = "check --tracked --diff-base HEAD";
 pub(crate) const CLIENT: (&str, &str) = ("ackward.toml", "client = '3.9.1'\n");
@@ -65,4 +65,19 @@ pub(crate) fn java(statements: &str) -> String {
     format!(
         "import org.apache.kafka.clients.producer.*;\nclass A {{ Object open() {{ var p = new java.util.Properties();\np.put(\"bootstrap.servers\", \"k:1\");\n{statements}\nreturn new KafkaProducer<>(p, a, b); }} }}\n"
     )
+}
+
+pub(crate) fn run_hook(project: &Project, flags: &str) -> Run {
+    let line = format!("{HOOK} --quiet {flags}");
+    let arguments: Vec<_> = line.split_whitespace().collect();
+    Run::of(project.command(&arguments).env("COLUMNS", "80"), b"")
+}
+
+/// Runs the command on the last line of a blocked change's output, and stages what it writes.
+pub(crate) fn paste_command(project: &Project, flags: &str) {
+    let run = run_hook(project, flags);
+    run.assert_status(1);
+    let command = run.out.lines().last().unwrap().trim().strip_prefix("ackward ").expect(&run.out);
+    project.run_line(&command.replace('"', "")).assert_status(0);
+    project.git(&["add", "."]);
 }

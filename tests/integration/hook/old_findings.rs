@@ -44,32 +44,6 @@ fn a_finding_that_already_failed_may_move() {
 }
 
 #[test]
-fn a_stale_entry_blocks_although_another_finding_of_its_rule_already_failed() {
-    let project = staged(&[("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\n"), (OLD, WEAK)], &[]);
-    project.run_line("--write-baseline").assert_status(0);
-    project.write("audit/producer.properties", WEAK.replace("clicks", "audit"));
-    project.commit();
-    project.git(&["mv", "clicks", "views"]);
-    let report = project.json(HOOK);
-    let paths: Vec<_> =
-        report["findings"].as_array().unwrap().iter().map(|finding| &finding["path"]).collect();
-    assert_eq!(paths, ["views/producer.properties"]);
-}
-
-#[test]
-fn the_entry_of_an_old_finding_does_not_cover_its_copy() {
-    let with_typos =
-        |count| format!("bootstrap.servers=k:9092\nacks=all\n{}", "linger.mss=5\n".repeat(count));
-    let config = ("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\nignore = ['duplicate-key']\n");
-    let project = staged(&[config, (OLD, &with_typos(1))], &[]);
-    project.run_line("--write-baseline").assert_status(0);
-    project.commit();
-    project.write(OLD, with_typos(2));
-    project.run_line("check").assert_status(1);
-    project.run_line(HOOK).assert_status(1);
-}
-
-#[test]
 fn a_strong_line_leaves_a_mistake_old() {
     let producer =
         |lines: &str| format!("bootstrap.servers=k:9092\nkey.serializer=a.B\nvalue.serializer=a.B\n{lines}");

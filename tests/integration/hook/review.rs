@@ -3,25 +3,25 @@
 use crate::guarantees::PRODUCER;
 use crate::project::{Project, Run};
 
-const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
-const FILE: &str = "pay/producer.properties";
+pub(crate) const REQUIRE: &str = "[[require]]\nguarantees = ['idempotent']\n";
+pub(crate) const FILE: &str = "pay/producer.properties";
 const UNREAD: &str = "import { Kafka } from 'kafkajs';\nconst kafka = new Kafka({ brokers: ['k:1'] });\n\
                       export const producer = kafka.producer();\n";
 
-fn committed(config: &str) -> Project {
+pub(crate) fn committed(config: &str) -> Project {
     let project = Project::with(&[("ackward.toml", config), (FILE, PRODUCER)]);
     project.commit();
     project
 }
 
 /// Returns both output streams of a passing comparison with the last commit.
-fn output(project: &Project, format: &str) -> String {
+pub(crate) fn output(project: &Project, format: &str) -> String {
     let run = project.run_line(&format!("check --client 3.9.1 --diff-base HEAD --format {format}"));
     assert_eq!(run.status, 0, "{}{}", run.out, run.err);
     run.out + &run.err
 }
 
-fn assert_shows(project: &Project, format: &str, expected: &str) {
+pub(crate) fn assert_shows(project: &Project, format: &str, expected: &str) {
     let text = output(project, format);
     assert!(text.contains(expected) && !text.contains("nothing to report"), "{expected}\n{text}");
 }
@@ -133,23 +133,6 @@ fn a_comment_is_listed_once_by_the_change_that_adds_it() {
     project.commit();
     project.git(&["mv", "pay", "books"]);
     assert_shows(&project, "markdown", "### ackward: no new findings\n");
-}
-
-#[test]
-fn a_baseline_entry_is_an_exception_but_an_old_finding_is_not() {
-    let project = committed(&format!("client = '3.9.1'\nbaseline = 'ackward-baseline.json'\n{REQUIRE}"));
-    project.run_line("check --write-baseline");
-    project.write(FILE, format!("{PRODUCER}enable.idempotence=false\n"));
-    project.commit();
-    assert!(!output(&project, "concise --show-suppressed").contains("suppressed["));
-    project.run_line("check --write-baseline");
-    assert_shows(&project, "markdown", "| in the baseline |");
-    project.commit();
-    assert_shows(&project, "markdown", "### ackward: no new findings\n");
-    assert_shows(&project, "concise --show-suppressed", "suppressed[requirement-not-met]");
-    let json = project.json("check --show-suppressed");
-    assert_eq!(json["suppressed"][0]["by"], "baseline");
-    assert_eq!(json["summary"]["suppressed"], json["suppressed"].as_array().unwrap().len());
 }
 
 #[test]

@@ -1,8 +1,8 @@
-//! Baselines, which record accepted findings so that only new ones are reported.
+//! Writing, reading and pruning a baseline file.
 
 use std::fs;
 
-use crate::project::{MISSPELT, Project, Run};
+use crate::project::{MISSPELT, PRODUCER, Project, Run, encode_utf16};
 
 const BROKEN: &str = "acks=1\nssl.key.pasword=hunter2\nlinger.ms=1s\n";
 
@@ -260,4 +260,25 @@ fn a_baseline_covers_further_profiles_only_for_a_literal_outside_them() {
         let run = project.run_line("--client 3.9.1 --baseline baseline.json");
         assert_eq!(run.status, status, "{base}: {}", run.out);
     }
+}
+
+#[test]
+fn a_baseline_may_have_a_byte_order_mark() {
+    let project = Project::with(&[("a.properties", MISSPELT)]);
+    run(&project, &["--write-baseline", "known.json"]);
+    let text = fs::read_to_string(project.path().join("known.json")).unwrap();
+    for bytes in [format!("\u{feff}{text}").into_bytes(), encode_utf16(&text)] {
+        project.write("known.json", &bytes);
+        assert_eq!(run(&project, &["--baseline", "known.json"]).status, 0);
+        assert_eq!(run(&project, &["--baseline", "known.json", "--write-baseline"]).status, 0);
+    }
+}
+
+#[test]
+fn a_missing_baseline_names_the_command_that_writes_it() {
+    let project = Project::with(&[("ackward.toml", "baseline = 'known.json'"), ("a.properties", PRODUCER)]);
+    let run = project.run(&[]);
+    assert!(run.status == 2 && run.err.contains("--write-baseline"), "{}", run.err);
+    project.run(&["--write-baseline"]);
+    project.run(&[]).assert_status(0);
 }

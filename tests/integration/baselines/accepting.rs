@@ -1,0 +1,83 @@
+//! The baseline command that the hook prints.
+
+use crate::hook::{CLIENT, paste_command, run_hook, staged};
+
+#[test]
+fn the_closing_command_repairs_a_stale_baseline() {
+    let weak = "bootstrap.servers=k:9092\nclient.id=clicks\nacks=1\n";
+    let configured = ("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\n");
+    for (config, flags) in
+        [(configured, ""), (configured, "--require idempotent"), (CLIENT, "--baseline b.json")]
+    {
+        let project = staged(&[config, ("clicks/producer.properties", weak)], &[]);
+        let plain = if flags.starts_with("--baseline") { "" } else { flags };
+        project.run_line(&format!("{plain} --write-baseline=b.json")).assert_status(0);
+        project.commit();
+        project.git(&["mv", "clicks", "views"]);
+        paste_command(&project, flags);
+        run_hook(&project, flags).assert_status(0);
+        let run = project.run_line(&format!("check {flags}"));
+        run.assert_status(0);
+        assert!(!run.err.contains("stale"), "{}", run.err);
+    }
+}
+
+#[test]
+fn the_closing_command_writes_only_the_baseline_of_the_finding() {
+    let weak = |id| format!("bootstrap.servers=k:9092\nclient.id={id}\nacks=1\n");
+    let config = "client = '3.9.1'\nbaseline = 'b.json'\n";
+    let files = [
+        ("shop/ackward.toml", config),
+        ("shop/clicks/producer.properties", &weak("clicks")),
+        ("bank/ackward.toml", config),
+        ("bank/producer.properties", &weak("bank")),
+    ];
+    let project = staged(&files, &[]);
+    for directory in ["shop", "bank"] {
+        project.run(&[directory, "--write-baseline"]).assert_status(0);
+    }
+    project.commit();
+    project.git(&["mv", "shop/clicks", "shop/views"]);
+    project.git(&["mv", "bank/producer.properties", "bank/audit-producer.properties"]);
+    assert!(run_hook(&project, "").out.lines().last().unwrap().contains("--add-suppressions"));
+    project.git(&["mv", "bank/audit-producer.properties", "bank/producer.properties"]);
+    let run = run_hook(&project, "");
+    let command = run.out.lines().last().unwrap().trim().strip_prefix("ackward ").expect(&run.out);
+    project.run_line(command).assert_status(0);
+    project.run_line("check").assert_status(0);
+    assert!(!project.read("shop/b.json").contains("bank"));
+}
+
+#[test]
+fn the_closing_command_accepts_only_what_blocked_and_loses_no_entry() {
+    let weak = |id| format!("bootstrap.servers=k:9092\nclient.id={id}\nacks=1\n");
+    let config = ("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\n");
+    let project = staged(&[config, ("clicks/producer.properties", &weak("clicks"))], &[]);
+    project.write("local/producer.properties", weak("local"));
+    project.run_line("--write-baseline").assert_status(0);
+    project.write("late/producer.properties", weak("late"));
+    project.git(&["add", "b.json", "late"]);
+    project.git(&["commit", "-qm", "a finding that nobody accepted"]);
+
+    project.write("draft/producer.properties", weak("draft"));
+    project.git(&["mv", "clicks", "views"]);
+    paste_command(&project, "");
+
+    let baseline: serde_json::Value = serde_json::from_str(&project.read("b.json")).unwrap();
+    let paths: Vec<_> = baseline["findings"].as_array().unwrap().iter().map(|entry| &entry["path"]).collect();
+    assert_eq!(paths, ["local/producer.properties", "views/producer.properties"]);
+}
+
+#[test]
+fn a_baseline_of_tracked_files_keeps_the_entries_of_the_others() {
+    let weak = |id| format!("bootstrap.servers=k:9092\nclient.id={id}\nacks=1\n");
+    let project = staged(&[CLIENT, ("clicks/producer.properties", &weak("clicks"))], &[]);
+    project.write("local/producer.properties", weak("local"));
+    project.run_line("--write-baseline=b.json").assert_status(0);
+    let before = project.read("b.json");
+
+    project.write("draft/producer.properties", weak("draft"));
+    project.run_line("check --tracked --write-baseline=b.json").assert_status(0);
+
+    assert_eq!(project.read("b.json"), before);
+}
