@@ -4,6 +4,8 @@
 pub(crate) mod line_diff;
 pub(crate) mod placeholder;
 pub(crate) mod rule_id;
+#[cfg(test)]
+pub(crate) mod sample;
 pub(crate) mod sort;
 pub mod source;
 pub(crate) mod spelling;

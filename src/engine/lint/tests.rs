@@ -6,10 +6,13 @@ use std::{fs, path::Path, sync::Arc};
 use serde::Deserialize;
 
 use super::{Check, NoNotices, Scope, load::inventory::Inventory, request::file_request::FileRequest};
-use crate::base::vfs::Disk;
 use crate::input::{
     evidence::{Outline, find_assignments, for_each_name, without_comments},
     ownership::OwnedLine,
+};
+use crate::{
+    base::sample::{assert_recorded, is_sampled},
+    base::vfs::Disk,
 };
 
 const BOOT: &str = "<parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>\
@@ -116,8 +119,11 @@ fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read()
     let lines: Lines = toml::from_str(&fs::read_to_string(directory.join("lines.toml")).unwrap()).unwrap();
     let mut grid = Vec::new();
     let mut wrong = Vec::new();
-    for line in &lines.line {
-        for (way, variable, value) in WAYS {
+    for (index, line) in lines.line.iter().enumerate() {
+        for (column, (way, variable, value)) in WAYS.into_iter().enumerate() {
+            if !is_sampled(index, column, WAYS.len()) {
+                continue;
+            }
             let root = tempfile::tempdir().unwrap();
             let here = root.path().canonicalize().unwrap();
             write_project(&here, value, (&line.path, &line.text.replace("NAME", variable)));
@@ -132,9 +138,6 @@ fn a_weak_line_fails_and_a_harmless_one_passes_whichever_way_the_value_is_read()
             }
         }
     }
-    snapbox::assert_data_eq!(
-        grid.concat(),
-        snapbox::Data::read_from(&directory.join("grid.txt"), None).raw()
-    );
+    assert_recorded(&grid.concat(), &directory.join("grid.txt"));
     assert!(wrong.is_empty(), "{wrong:#?}");
 }

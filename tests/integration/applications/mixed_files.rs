@@ -6,6 +6,7 @@ use crate::{
     hook::CLIENT,
     poms::BOOT_POM,
     project::{Project, SERIALIZER, failing},
+    sample::one_in,
 };
 
 const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
@@ -98,7 +99,7 @@ fn an_unrelated_line_ends_no_warning_of_a_main_check_without_a_gap() {
     let application = ("src/main/resources/application.properties", "spring.kafka.producer.acks=all\n");
 
     let cases = mistakes.iter().flat_map(|mistake| unrelated.iter().map(move |line| (mistake, line)));
-    cases.collect::<Vec<_>>().into_par_iter().for_each(|((release, mistake, rule), line)| {
+    one_in(4, cases).collect::<Vec<_>>().into_par_iter().for_each(|((release, mistake, rule), line)| {
         for surroundings in [&[CLIENT][..], &[("pom.xml", BOOT_POM), application]] {
             let project = Project::repository(surroundings);
             let is_told = |lines: &str| {

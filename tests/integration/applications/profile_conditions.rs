@@ -2,7 +2,7 @@
 
 use rayon::prelude::*;
 
-use crate::{poms::BOOT_POM, project::Project};
+use crate::{poms::BOOT_POM, project::Project, sample::one_in};
 
 #[test]
 fn no_finding_names_a_profile_in_which_its_client_does_not_exist() {
@@ -16,7 +16,7 @@ fn no_finding_names_a_profile_in_which_its_client_does_not_exist() {
         profiles.iter().flat_map(move |active| (0..8_u8).map(move |cured| (condition, active, cured)))
     });
 
-    cases.collect::<Vec<_>>().into_par_iter().for_each(|((condition, running), active, cured)| {
+    one_in(7, cases).collect::<Vec<_>>().into_par_iter().for_each(|((condition, running), active, cured)| {
         let factory = format!(
             "import java.util.Map;\nimport org.springframework.boot.autoconfigure.kafka.KafkaProperties;\n\
              import org.springframework.context.annotation.*;\nimport org.springframework.kafka.core.*;\n\

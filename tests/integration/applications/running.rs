@@ -31,7 +31,7 @@ struct Client {
 
 #[test]
 fn every_real_client_has_a_row_without_a_wrong_cell() {
-    let step = if is_updating() { 1 } else { sample_size(5, 1) };
+    let step = if is_updating() { 1 } else { sample_size(11, 1) };
     let mut by_profile: BTreeMap<String, Vec<Recording>> = BTreeMap::new();
     for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/wiring")).unwrap() {
         let path = file.unwrap().path();

@@ -12,7 +12,7 @@ use serde::Deserialize;
 use super::{AT_RISK, boundary_findings, printed};
 use crate::{
     project::{Project, Run},
-    sample::one_in,
+    sample::{one_in, sample_size},
 };
 
 #[derive(Deserialize)]
@@ -157,7 +157,7 @@ fn require(holds: bool, describe: impl FnOnce() -> String) -> Result<(), String>
 
 #[test]
 fn a_pipeline_reports_exactly_the_readers_of_aborted_records_whichever_file_is_named() {
-    assert_for_cases(13, |case| {
+    assert_for_cases(29, |case| {
         let project = case.project(true);
         let whole = project.run_line("--format json").completed();
         let findings = boundary_findings(&whole);
@@ -183,7 +183,7 @@ fn a_pipeline_reports_exactly_the_readers_of_aborted_records_whichever_file_is_n
 
 #[test]
 fn the_summary_names_exactly_the_readers_by_default_and_each_step_ends_it() {
-    assert_for_cases(17, |case| {
+    assert_for_cases(37, |case| {
         let output = printed(&case.project(false).run(&[]).completed());
         let is_at_risk = case.uses_transactions && case.isolation == "default";
         require(output.contains(AT_RISK) == is_at_risk, || output.clone())?;
@@ -207,7 +207,7 @@ fn a_fix_a_comment_and_a_baseline_each_end_the_finding_of_every_reader() {
     let grid = Grid::load();
     let cases = grid.cases();
     let mut fixed = 0;
-    for case in cases.iter().filter(|case| case.is_broken() && case.writer.name == "Spring") {
+    for case in one_in(7, cases.iter().filter(|case| case.is_broken() && case.writer.name == "Spring")) {
         let context = case.describe();
         let remaining = |project: &Project, line: &str| {
             let run = project.run_line(&format!("{line} --format json")).completed();
@@ -227,7 +227,7 @@ fn a_fix_a_comment_and_a_baseline_each_end_the_finding_of_every_reader() {
             fixed += 1;
         }
     }
-    assert!(fixed >= 8, "only {fixed} readers have a fix");
+    assert!(fixed >= sample_size(1, 8), "only {fixed} readers have a fix");
 }
 
 #[test]
@@ -256,7 +256,7 @@ fn plain_pairs_keep_the_findings_of_the_previous_preset() {
     let cases = grid.cases();
     let is_plain = |client: &Client| client.name.starts_with("plain") || client.name == "declared";
     let mut compared = 0;
-    for case in cases.iter().filter(|case| is_plain(case.writer) && is_plain(case.reader)) {
+    for case in one_in(7, cases.iter().filter(|case| is_plain(case.writer) && is_plain(case.reader))) {
         let project = case.project(true);
         let now = boundary_findings(&project.run_line("--client all --format json"));
         project.write("ackward.toml", format!("preset = '2027.3'\n{}", project.read("ackward.toml")));
@@ -268,17 +268,18 @@ fn plain_pairs_keep_the_findings_of_the_previous_preset() {
         );
         compared += now.len();
     }
-    assert!(compared >= 6, "only {compared} findings were compared");
+    assert!(compared >= sample_size(1, 6), "only {compared} findings were compared");
 }
 
 const INPUTS: &str = "--commit-interval 1s --commit-latency 1s --restart 1s --visibility 14m";
 
-/// Runs `check` on each writer of the grid, and reports all failures at once.
+/// Runs `check` on a sample of the grid's writers, and reports all failures at once.
 fn assert_for_writers(check: impl Fn(Case<'_>) -> Result<(), String> + Sync) {
     let grid = Grid::load();
     let describe = |case: Case<'_>| Some(format!("{}: {}", case.describe(), check(case).err()?));
 
-    let failures: Vec<_> = grid.sound_cases().into_par_iter().filter_map(describe).collect();
+    let cases: Vec<_> = one_in(10, grid.sound_cases()).collect();
+    let failures: Vec<_> = cases.into_par_iter().filter_map(describe).collect();
     assert!(failures.is_empty(), "{} writers fail:\n{}", failures.len(), failures.join("\n"));
 }
 

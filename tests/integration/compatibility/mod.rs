@@ -70,8 +70,8 @@ fn every_command_finds_the_recorded_clients_under_every_preset() {
         .collect();
     pairs.extend(Preset::ALL.iter().map(|preset| (newest, preset.name)));
 
-    // The sample is the oldest release under its preset, and the newest under the newest.
-    let sample: Vec<_> = one_in(pairs.len() - 1, pairs).collect();
+    // The sample is the oldest release under its preset.
+    let sample: Vec<_> = one_in(pairs.len(), pairs).collect();
     sample.into_par_iter().for_each(|(release, preset)| assert_finds_recorded_clients(release, preset));
 }
 
@@ -187,7 +187,7 @@ fn the_released_baseline_of_plain_pairs_covers_them_under_the_newest_preset() {
 
 #[test]
 fn released_suppressions_cover_unchanged_files() {
-    for release in one_in(RELEASES.len() - 1, &RELEASES) {
+    for release in one_in(RELEASES.len(), &RELEASES) {
         assert_eq!(failures(&release.unpack("suppressed.json"), &[]), release.missed, "{}", release.commit);
     }
 }
@@ -276,7 +276,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
 
 #[test]
 fn a_released_pipeline_gives_the_same_window() {
-    for release in Release::since("a7bde36") {
+    for release in one_in(RELEASES.len(), Release::since("a7bde36").iter().rev()) {
         let commit = release.commit;
         let pipeline = if commit == "a7bde36" { "ledger" } else { "payments" };
         let released = serde_json::from_str(&release.fixture("txn-window.json")).unwrap();

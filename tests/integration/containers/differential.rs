@@ -30,7 +30,7 @@ type ResolvedServices = Option<BTreeSet<(String, BTreeMap<String, String>)>>;
 #[test]
 fn recorded_projects_agree_with_compose() {
     let recording = fs::read_to_string(RECORDING).unwrap();
-    let (seeds, count) = sample_size((0..150, 150), (RECORDED_SEEDS, usize::MAX));
+    let (seeds, count) = sample_size((0..50, 50), (RECORDED_SEEDS, usize::MAX));
     let answers = recording.lines().take(count).map(|line| serde_json::from_str(line).unwrap()).collect();
     assert_matches_compose(&write_projects(seeds.clone()), seeds, answers);
 }

@@ -49,7 +49,7 @@ fn write_baseline(project: &Project, selection: &str, file: &str) -> BTreeSet<Ac
 
 #[test]
 fn a_baseline_is_rewritten_for_the_checked_clients_and_kept_for_the_others() {
-    let (mut mixed, mut wrong, cases) = (0, Vec::new(), sample_size(16, 160));
+    let (mut mixed, mut wrong, cases) = (0, Vec::new(), sample_size(8, 160));
     for (seed, (selection, is_checked)) in (0..cases).zip(SELECTIONS.into_iter().cycle()) {
         let dice = &mut Dice::new(seed);
         let config = format!("{BLOCK}{}", dice.pick(&["", REQUIREMENT]));
@@ -85,7 +85,7 @@ fn a_baseline_is_rewritten_for_the_checked_clients_and_kept_for_the_others() {
 #[test]
 fn a_baseline_is_rewritten_for_the_selected_profile_and_kept_for_the_others() {
     const VALUES: [Values; 4] = [Values::Mistaken, Values::Mistaken, Values::Strong, Values::Unset];
-    let cases = sample_size(10, 100);
+    let cases = sample_size(3, 100);
     let mut with_others = 0;
     let mut wrong = Vec::new();
     for seed in 0..cases {

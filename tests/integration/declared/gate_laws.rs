@@ -48,7 +48,7 @@ fn assert_hook_blocks_red_changes(
 
 #[test]
 fn a_change_that_passes_the_hook_keeps_a_plain_run_green() {
-    assert_hook_blocks_red_changes(sample_size(45, 450), |seed| {
+    assert_hook_blocks_red_changes(sample_size(15, 450), |seed| {
         let dice = &mut Dice::new(seed);
         let block = dice.pick(&["", BLOCK, BLOCK, &format!("{BLOCK}environments = LIST\n")]).to_owned();
         let config = block + dice.pick(&["", REQUIREMENT, &format!("{REQUIREMENT}profiles = ['prod']\n")]);
@@ -100,7 +100,7 @@ fn stage_on_green_base(before: &Monorepo, after: &Monorepo) -> Option<Project> {
 
 #[test]
 fn the_hook_keeps_a_plain_run_green_under_any_baseline_and_policy() {
-    assert_hook_blocks_red_changes(sample_size(40, 400), |seed| {
+    assert_hook_blocks_red_changes(sample_size(9, 400), |seed| {
         let dice = &mut Dice::new(seed);
         let before = Monorepo::new(dice);
         let after = before.changed(dice);
@@ -125,7 +125,7 @@ fn the_hook_keeps_a_plain_run_green_under_any_baseline_and_policy() {
 
 #[test]
 fn declaring_complete_files_does_not_change_the_verdict_on_production() {
-    let cases = sample_size(20, 250);
+    let cases = sample_size(8, 250);
     // Returns whether the hook blocks the undeclared files, and the case if declaring them changes that.
     let trial = |seed| {
         let dice = &mut Dice::new(seed);

@@ -108,7 +108,7 @@ fn answer(project: &Project, (command, fields): (&str, &str)) -> Vec<String> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: sample_size(8, 96), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default()
+        cases: sample_size(3, 96), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default()
     })]
 
     #[test]

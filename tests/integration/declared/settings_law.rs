@@ -41,7 +41,7 @@ fn verdict(texts: &BTreeMap<String, String>) -> (i32, BTreeMap<String, bool>) {
 
 #[test]
 fn a_declared_client_has_the_settings_of_its_module() {
-    let cases = sample_size(20, 200);
+    let cases = sample_size(8, 200);
     let mut failing = 0;
     let mut differing = Vec::new();
     for seed in 0..cases {

@@ -246,7 +246,7 @@ fn explain_recognizes_every_recorded_error() {
         .collect();
     assert!(errors.len() > 40);
     let project = Project::repository(&[]);
-    for error in one_in(7, errors.values()) {
+    for error in one_in(17, errors.values()) {
         assert_eq!(project.run(&["explain", error]).status, 0, "{error}");
     }
 }

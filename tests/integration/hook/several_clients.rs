@@ -111,7 +111,7 @@ fn check_law(seed: u64, law: impl Fn(&Case) -> Result<(), String> + Sync) {
         },
     );
 
-    let cases = generated_cases(seed, sample_size(12, 60), &cases);
+    let cases = generated_cases(seed, sample_size(3, 60), &cases);
     let failures: Vec<_> =
         cases.par_iter().filter_map(|case| Some(format!("{}: {case:?}", law(case).err()?))).collect();
     assert!(failures.is_empty(), "{} of {} cases:\n{}", failures.len(), cases.len(), failures.join("\n"));

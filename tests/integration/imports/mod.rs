@@ -11,6 +11,7 @@ use import_graph::{Edge, ImportGraph};
 const ORDER: &[&str] = &[
     "base/placeholder",
     "base/rule_id",
+    "base/sample",
     "base/sort",
     "base/stage",
     "base/spelling",

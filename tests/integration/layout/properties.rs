@@ -83,7 +83,7 @@ fn assert_same_in_directory(name: &str, build: (&str, &str), neighbour: &str) {
 }
 
 proptest! {
-    #![proptest_config(Config { cases: sample_size(12, 64), rng_seed: RngSeed::Fixed(2026), failure_persistence: None, ..Config::default() })]
+    #![proptest_config(Config { cases: sample_size(4, 64), rng_seed: RngSeed::Fixed(2026), failure_persistence: None, ..Config::default() })]
 
     #[test]
     fn a_comment_in_a_build_file_changes_no_guarantee(

@@ -39,7 +39,7 @@ fn arbitrary_producers() -> impl Strategy<Value = Vec<Producer>> {
     let settings = |max_len| vec(select(&SETTINGS[..]), 0..=max_len);
     let producer = (settings(2), settings(3), vec(settings(3), 4))
         .prop_map(|(before_merge, after_merge, arguments)| Producer { before_merge, after_merge, arguments });
-    vec(producer, 40)
+    vec(producer, sample_size(8, 40))
 }
 
 fn java_source(name: &str, producer: &Producer, argument: Option<&Settings>) -> String {

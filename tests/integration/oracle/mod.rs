@@ -33,7 +33,7 @@ use crate::sample::one_in;
 fn predictions_match_the_recorded_clients() {
     let (lines, defaults) = (recorded_lines(), RecordedDefaults::read());
     assert!(lines.len() > 5000, "only {} scenarios are recorded", lines.len());
-    let differences: Vec<Difference> = one_in(5, &lines)
+    let differences: Vec<Difference> = one_in(13, &lines)
         .collect::<Vec<_>>()
         .into_par_iter()
         .flat_map_iter(|(file, line)| find_differences(file, line, &defaults))

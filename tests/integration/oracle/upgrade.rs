@@ -32,6 +32,7 @@ use super::{
         scenario::Scenario,
     },
 };
+use crate::sample::sample_size;
 
 /// Pairs of distant releases, tested in addition to adjacent ones such as 3.0.0 and 3.0.1.
 const DISTANT_PAIRS: [(&str, &str); 4] =
@@ -58,21 +59,19 @@ fn for_each_scenario(
     ) -> Vec<(ReleasePair, String)>
     + Sync,
 ) {
-    /// A quick run tests one in this many configurations.
-    const SAMPLE_INTERVAL: usize = 7;
+    let step = sample_size(37, 7);
     let pairs = release_pairs();
     let all = env::var_os("ACKWARD_EVERY_MOVE").is_some();
     let (lines, defaults) = (recorded_lines(), RecordedDefaults::read());
     let mismatches: Vec<String> = lines
         .par_iter()
         .enumerate()
-        .filter(|(index, _)| all || index % SAMPLE_INTERVAL == 0)
+        .filter(|(index, _)| all || index % step == 0)
         .flat_map_iter(|(index, (_, line))| {
             let line = &ScenarioRecording::parse(line, &defaults);
             let document = properties_document(&line.scenario, &[]);
             let classification = classify_as(&document, line.scenario.role, "the scenario says so");
-            let selected_pairs =
-                if all { pairs.clone() } else { vec![pairs[(index / SAMPLE_INTERVAL) % pairs.len()]] };
+            let selected_pairs = if all { pairs.clone() } else { vec![pairs[(index / step) % pairs.len()]] };
             verify(line, &document, &classification, &selected_pairs)
                 .into_iter()
                 .map(|((from, to), item)| format!("{from} to {to}: {item}\n  {}", line.scenario))

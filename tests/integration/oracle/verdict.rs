@@ -177,7 +177,7 @@ fn the_warning_lists_every_cause_and_its_remedies_restore_idempotence() {
             *is_idempotent.entry((class(&real.scenario), *release)).or_insert(true) &= real.is_idempotent();
         }
     }
-    one_in(7, all.iter().filter(|real| real.is_silently_non_idempotent()))
+    one_in(23, all.iter().filter(|real| real.is_silently_non_idempotent()))
         .collect::<Vec<_>>()
         .into_par_iter()
         .for_each(|real| {

@@ -9,7 +9,7 @@ use ackward::{
     version::Version,
 };
 
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 /// Returns the names that result from one slip in `key`, each with the rule that reports it.
 fn slips(key: &str) -> Vec<(String, &'static str)> {
@@ -65,6 +65,7 @@ fn every_slip_in_every_key_is_reported() {
         let expected: BTreeSet<_> =
             keys.iter().flat_map(|key| slips(key)).filter(|(name, _)| !keys.contains(&&**name)).collect();
         assert!(expected.len() > 20, "{role}");
+        let expected: BTreeSet<_> = one_in(7, expected).collect();
         let lines =
             |form: &str| expected.iter().map(|(name, _)| form.replace("NAME", name)).collect::<String>();
         let project = Project::with(&[("a.properties", &(lines("NAME=1\n") + "clusters=a,b\n"))]);

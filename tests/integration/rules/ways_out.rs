@@ -6,6 +6,7 @@ use serde_json::Value;
 use toml::Table;
 
 use super::example::{Example, WayOut, alternatives, read_rule_file};
+use crate::sample::sampled_rules;
 
 /// The helps whose way out starts Helm or Kustomize. The tests in `config_repositories` follow them.
 const NEED_A_RENDERER: [&str; 2] = [
@@ -15,7 +16,8 @@ const NEED_A_RENDERER: [&str; 2] = [
 
 #[test]
 fn every_way_out_ends_its_finding_and_adds_no_warning() {
-    let failures: Vec<_> = rules().par_iter().flat_map_iter(follow_helps_of_rule).collect();
+    let failures: Vec<_> =
+        sampled_rules(23, &[]).into_par_iter().flat_map_iter(follow_helps_of_rule).collect();
     let tried: usize = rules().iter().map(count_tried_ways_out).sum();
 
     assert!(failures.is_empty(), "of {tried} ways out:\n{}", failures.join("\n"));

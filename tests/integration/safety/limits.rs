@@ -3,7 +3,7 @@
 use std::{fs, path::Path};
 
 use super::{INVALID, check, field_values};
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 #[test]
 fn an_oversized_file_fails_the_run_only_if_it_has_settings() {
@@ -100,6 +100,9 @@ fn large_source_code_fails_the_run_only_if_it_imports_a_client_library() {
     for (name, text, status) in cases {
         let project = Project::with(&[(name, &format!("{text}\n{}", " ".repeat(1 << 20)))]);
         assert_eq!(check(&project, &[]).status, status, "{text}");
+    }
+    for (name, text, status) in one_in(5, cases) {
+        let project = Project::with(&[(name, &format!("{text}\n{}", " ".repeat(1 << 20)))]);
         let file = fs::File::options().write(true).open(project.path().join(name)).unwrap();
         file.set_len((16 << 20) + 1).unwrap();
         assert_eq!(check(&project, &[]).status, status, "over 16 MiB: {text}");

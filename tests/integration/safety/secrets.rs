@@ -148,7 +148,7 @@ fn no_output_contains_a_planted_secret() {
     let paths: BTreeSet<&str> = planter.planted.iter().map(|(_, path)| path.as_str()).collect();
     let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
 
-    let commands = COMMANDS[..2].iter().chain(one_in(5, &COMMANDS[2..])).copied();
+    let commands = COMMANDS[..2].iter().chain(one_in(7, &COMMANDS[2..])).copied();
     let commands: Vec<&str> = [formats.as_str()].into_iter().chain(commands).collect();
     let run_on_all_files = |command: &str| {
         let run =
@@ -162,7 +162,7 @@ fn no_output_contains_a_planted_secret() {
     project.write("clean/kcat.conf", b"bootstrap.servers=kafka:9092\n");
     project.write("clean/producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\n");
     let originals: Vec<&str> =
-        one_in(8, paths.iter().copied().filter(|path| path.starts_with("0/"))).collect();
+        one_in(16, paths.iter().copied().filter(|path| path.starts_with("0/"))).collect();
     for command in one_in(4, SINGLE_FILE_COMMANDS) {
         let run_on_file = |path: &&str| {
             let run = run_with_log(&project, &command.split(' ').chain([*path]).collect::<Vec<_>>());

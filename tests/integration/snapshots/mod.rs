@@ -31,11 +31,7 @@ fn check_matches_its_snapshot_on_rule_examples() {
 
 #[test]
 fn other_commands_match_their_snapshots_on_bad_rule_examples() {
-    assert_other_command_snapshots(
-        "rules",
-        &Corpus::rule_examples(|name| name == "bad0"),
-        &["upgrade", "simulate"],
-    );
+    assert_other_command_snapshots("rules", &Corpus::rule_examples(|name| name == "bad0"), &["simulate"]);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::{collections::BTreeMap, env, fs, path::PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 type Settings = BTreeMap<String, String>;
 
@@ -43,7 +43,8 @@ fn replay(name: &str) {
     let fixtures = || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("fixtures/code-frameworks");
     let path = env::var_os("ACKWARD_RECORDINGS").map_or_else(fixtures, PathBuf::from).join(name);
     let text = fs::read_to_string(path).unwrap();
-    let programs: Vec<Program> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let programs: Vec<Program> =
+        one_in(4, text.lines()).map(|line| serde_json::from_str(line).unwrap()).collect();
     let project = Project::repository(&[]);
     for (index, program) in programs.iter().enumerate() {
         program.files.iter().for_each(|(path, text)| project.write(&format!("{index}/{path}"), text));

@@ -290,7 +290,7 @@ fn serious_rules(project: &Project) -> Vec<Value> {
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: sample_size(6, 64), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default()
+        cases: sample_size(3, 64), rng_seed: RngSeed::Fixed(1), failure_persistence: None, max_shrink_iters: 0, ..ProptestConfig::default()
     })]
 
     #[test]

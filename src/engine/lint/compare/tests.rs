@@ -6,6 +6,7 @@ use std::{fmt::Write as _, fs, path::Path, process::Command, sync::Arc};
 use super::{base_pass::History, client_pairs::pair_revisions};
 use crate::{
     analysis::finding::Severity,
+    base::sample::{assert_recorded, is_sampled},
     base::sort::sorted_unique,
     base::vfs::Disk,
     engine::lint::request::file_request::FileRequest,
@@ -72,10 +73,13 @@ fn splits_merges_and_moves_have_the_recorded_results() {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/hook");
     let layouts = fs::read_to_string(directory.join("layouts.txt")).unwrap();
     let mut results = Vec::new();
-    for (before, after) in layouts.lines().filter_map(|line| line.split_once(" -> ")) {
+    for (row, (before, after)) in layouts.lines().filter_map(|line| line.split_once(" -> ")).enumerate() {
         let mut grid = format!("{before} -> {after}\n");
-        for (ids, id) in [("one id", "client.id=shop\n"), ("no id", "")] {
-            for [edit, plain, edited] in EDITS {
+        for (first_column, ids, id) in [(0, "one id", "client.id=shop\n"), (EDITS.len(), "no id", "")] {
+            for (column, [edit, plain, edited]) in (first_column..).zip(EDITS) {
+                if !is_sampled(row, column, 2 * EDITS.len()) {
+                    continue;
+                }
                 let root = tempfile::tempdir().unwrap();
                 let here = root.path().canonicalize().unwrap();
                 git(&here, "init -q");
@@ -92,8 +96,5 @@ fn splits_merges_and_moves_have_the_recorded_results() {
         }
         results.push(grid);
     }
-    snapbox::assert_data_eq!(
-        results.concat(),
-        snapbox::Data::read_from(&directory.join("grid.txt"), None).raw()
-    );
+    assert_recorded(&results.concat(), &directory.join("grid.txt"));
 }

@@ -6,6 +6,7 @@ use super::shapes::SHAPES;
 use crate::{
     analysis::fix::FixLevel,
     analysis::report::{BaselineRoot, retain_regressions},
+    base::sample::is_sampled,
     base::source::{Source, steps},
     engine::lint::{Baselines, Check, FixOptions, GateOptions, NoNotices, Run, Scope},
     render::{
@@ -23,7 +24,10 @@ fn work_scales_linearly_with_file_size() {
     // Steps and allocations are counted per thread, so all parallel work must run on the counting one.
     let pool = rayon::ThreadPoolBuilder::new().num_threads(1).build().unwrap();
     let mut found = Vec::new();
-    for shape in &SHAPES {
+    for (index, shape) in SHAPES.iter().enumerate() {
+        if !is_sampled(index, 0, 7) {
+            continue;
+        }
         // The first run builds the lazy tables that no other test has built yet.
         let [_, once, twice] =
             [100, 100, 200].map(|lines| pool.install(|| measure_work(shape.file, &shape.text(lines))));

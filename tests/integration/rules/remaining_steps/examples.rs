@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use ackward::rule::{Rule, rules};
+use ackward::rule::Rule;
 use rayon::prelude::*;
 
 use super::{
@@ -10,14 +10,18 @@ use super::{
     effects::{Effect, State},
     judge_help, judge_title,
 };
-use crate::rules::example::{Example, read_rule_file};
+use crate::{
+    rules::example::{Example, read_rule_file},
+    sample::sampled_rules,
+};
 
 #[test]
 fn the_advice_of_every_rule_example_names_its_steps() {
     let trials_of_rule = |rule: &Rule| -> Vec<Trial> {
         Example::all_bad(&read_rule_file(rule)).filter_map(|example| follow(rule, &example)).collect()
     };
-    let trials: Vec<Trial> = rules().par_iter().flat_map_iter(trials_of_rule).collect();
+    let rules = sampled_rules(29, &["group-id-empty", "application-id-no-topic-name"]);
+    let trials: Vec<Trial> = rules.into_par_iter().flat_map_iter(trials_of_rule).collect();
 
     assert_law(&trials, &[Effect::AutoCommitOff, Effect::NewGroup, Effect::NewApplicationId]);
 }

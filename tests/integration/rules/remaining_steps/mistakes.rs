@@ -8,7 +8,7 @@ use super::{
     effects::{Effect, State},
     judge_help, judge_title,
 };
-use crate::project::Project;
+use crate::{project::Project, sample::one_in_row};
 
 const ADDRESS: &str = "bootstrap.servers=k:9092";
 const STREAMS: &str = "bootstrap.servers=k:9092\napplication.id=totals";
@@ -80,7 +80,7 @@ fn mistakes(line: &str) -> Vec<String> {
 
 #[test]
 fn the_advice_for_every_mistake_names_its_steps() {
-    let trials_of_setting = |(file, others, line): (&str, &str, &str)| -> Vec<Trial> {
+    let trials_of_setting = |(row, (file, others, line)): (usize, (&str, &str, &str))| -> Vec<Trial> {
         let args = ["--client", "3.9.1", file].map(str::to_owned);
         let with_first_line = |first: &str| Project::with(&[(file, &format!("{first}\n{others}\n"))]);
         let key = line.split('=').next().unwrap();
@@ -90,10 +90,10 @@ fn the_advice_for_every_mistake_names_its_steps() {
             at_worst: State::of(&with_first_line(riskiest_line), &args),
         };
 
-        let mistaken = mistakes(line).into_iter().filter(|mistake| mistake != line);
+        let mistaken = one_in_row(8, row, mistakes(line)).filter(|mistake| mistake != line);
         mistaken.flat_map(|mistake| follow(&mistake, &with_first_line(&mistake), &args, &corrected)).collect()
     };
-    let trials: Vec<Trial> = SETTINGS.into_par_iter().flat_map_iter(trials_of_setting).collect();
+    let trials: Vec<Trial> = SETTINGS.into_par_iter().enumerate().flat_map_iter(trials_of_setting).collect();
 
     let all = [
         Effect::AutoCommitOff,

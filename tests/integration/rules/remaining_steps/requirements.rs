@@ -8,7 +8,7 @@ use super::{
     effects::{Effect, State},
     judge_help, judge_title,
 };
-use crate::project::Project;
+use crate::{project::Project, sample::one_in_row};
 
 const GUARANTEES: [&str; 6] =
     ["acks-all", "idempotent", "ordered", "transactional", "read-committed", "manual-commit"];
@@ -47,8 +47,8 @@ const CLIENTS: [(&str, &str, &str); 14] = [
 #[test]
 fn the_advice_of_every_requirement_names_its_steps() {
     let trials_of_client =
-        |client| GUARANTEES.into_iter().filter_map(move |guarantee| follow(client, guarantee));
-    let trials: Vec<Trial> = CLIENTS.into_par_iter().flat_map_iter(trials_of_client).collect();
+        |(row, client)| one_in_row(2, row, GUARANTEES).filter_map(move |guarantee| follow(client, guarantee));
+    let trials: Vec<Trial> = CLIENTS.into_par_iter().enumerate().flat_map_iter(trials_of_client).collect();
 
     assert_law(&trials, &[Effect::AutoCommitOff, Effect::TransactionalId, Effect::ExactlyOnce]);
 }

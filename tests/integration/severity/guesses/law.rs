@@ -4,7 +4,7 @@ use std::fs;
 
 use toml::Table;
 
-use crate::project::Project;
+use crate::{project::Project, sample::sample_size};
 
 /// A setting that would end a finding: its key, the constant for the key, and a value.
 type Setting = (&'static str, &'static str, &'static str);
@@ -72,14 +72,14 @@ enum Place {
 
 const PLACES: [Place; 3] = [Place::AfterResource, Place::AfterPath, Place::OtherClass];
 
-/// Returns the bad examples of a rule that are one plain file.
+/// Returns the bad examples of a rule that are one plain file. The sample is the first.
 fn examples_of(name: &str) -> Vec<Example> {
     let file: Table = fs::read_to_string(format!("rules/{name}.toml")).unwrap().parse().unwrap();
     let plain = file["bad"].as_array().unwrap().iter().filter_map(|example| {
         let role = ["producer", "consumer"].into_iter().find(|role| example.get(role).is_some())?;
         Some(Example::new(name, example["client"].as_str()?, role, example[role].as_str()?))
     });
-    plain.collect()
+    plain.take(sample_size(1, usize::MAX)).collect()
 }
 
 impl Example {
