@@ -135,3 +135,32 @@ impl Solution {
         self.raised.as_ref().unwrap_or(&self.requested)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::txn_window::testing::solve_example;
+
+    const CEILING: Millis = Millis::seconds(470);
+
+    #[test]
+    fn the_ceiling_is_kept_if_no_timeout_has_the_headroom() {
+        let advice_for = |timeout| {
+            Advice::of(&solve_example(&[(InputName::CommitInterval, 60), (InputName::Timeout, timeout)]))
+        };
+
+        assert_eq!(advice_for(470), Advice::Keep(CEILING));
+        assert_eq!(advice_for(469), Advice::Set(CEILING));
+        assert_eq!(advice_for(471), Advice::Set(CEILING));
+    }
+
+    #[test]
+    fn one_timeout_fits_at_the_critical_commit_interval() {
+        let range_for = |interval| {
+            Solution::new(solve_example(&[(InputName::CommitInterval, interval)]), None).fitting_range()
+        };
+
+        assert_eq!(range_for(43), Some([CEILING, CEILING]));
+        assert_eq!(range_for(44), None);
+    }
+}

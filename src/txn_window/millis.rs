@@ -274,6 +274,13 @@ mod tests {
     }
 
     #[test]
+    fn a_number_after_a_unit_needs_its_own_unit() {
+        for text in ["7m30", "1h 30", "2s500"] {
+            assert_eq!(parse_duration(text), Err(DurationError::Malformed), "{text}");
+        }
+    }
+
+    #[test]
     fn rejects_invalid_durations() {
         for text in [
             "", "  ", "-", "s", "30s7m", "30s30s", "1.2.3s", ".5s", "5.s", "1e3", "30 30", "+5s", "٣s",

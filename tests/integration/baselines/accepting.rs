@@ -1,6 +1,6 @@
 //! The baseline command that the hook prints.
 
-use crate::hook::{CLIENT, paste_command, run_hook, staged};
+use crate::hook::{CLIENT, HOOK, paste_command, run_hook, staged};
 
 #[test]
 fn the_closing_command_repairs_a_stale_baseline() {
@@ -80,4 +80,18 @@ fn a_baseline_of_tracked_files_keeps_the_entries_of_the_others() {
     project.run_line("check --tracked --write-baseline=b.json").assert_status(0);
 
     assert_eq!(project.read("b.json"), before);
+}
+
+#[test]
+fn a_new_finding_that_does_not_block_is_accepted_only_if_none_does() {
+    let file = ("producer.properties", "bootstrap.servers=k:9092\nacks=1\ntransaction.timeout.ms=5000\n");
+
+    for (threshold, accepts_info) in [("warning", false), ("never", true)] {
+        let project = staged(&[CLIENT], &[file]);
+        project.run_line(&format!("{HOOK} --fail-on {threshold} --write-baseline=b.json")).assert_status(0);
+
+        let baseline = project.read("b.json");
+        assert!(baseline.contains("idempotence-silently-off"), "{baseline}");
+        assert_eq!(baseline.contains("transaction.timeout.ms"), accepts_info, "{baseline}");
+    }
 }

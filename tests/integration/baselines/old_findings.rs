@@ -7,6 +7,7 @@ use crate::{
         review::{FILE, REQUIRE, assert_shows, committed, output},
         staged,
     },
+    project::failing,
 };
 
 const WEAK: &str = "bootstrap.servers=k:9092\nclient.id=clicks\nacks=1\n";
@@ -67,4 +68,25 @@ fn a_baseline_entry_is_an_exception_but_an_old_finding_is_not() {
     let json = project.json("check --show-suppressed");
     assert_eq!(json["suppressed"][0]["by"], "baseline");
     assert_eq!(json["summary"]["suppressed"], json["suppressed"].as_array().unwrap().len());
+}
+
+#[test]
+fn an_entry_that_fits_an_old_and_a_new_finding_covers_the_old_one() {
+    let config = (
+        "ackward.toml",
+        "client = '3.9.1'\nbaseline = 'b.json'\n[[require]]\nguarantees = ['read-committed']\n",
+    );
+    let channel = |name| format!("mp.messaging.incoming.{name}.connector=smallrye-kafka\n");
+    let path = "application.properties";
+    let project = staged(&[config, (path, &channel("tolls"))], &[]);
+    project.run_line("--write-baseline").assert_status(0);
+
+    // Before 0.10.1, entries did not name their clients.
+    let mut baseline: serde_json::Value = serde_json::from_str(&project.read("b.json")).unwrap();
+    assert!(baseline["findings"][0].as_object_mut().unwrap().remove("clients").is_some(), "{baseline}");
+    project.write("b.json", baseline.to_string());
+    project.commit();
+
+    project.write(path, channel("fines") + &channel("tolls"));
+    assert_eq!(failing(&project, HOOK), ["requirement-not-met application.properties:1"]);
 }

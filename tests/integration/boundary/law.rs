@@ -284,7 +284,7 @@ fn assert_for_writers(check: impl Fn(Case<'_>) -> Result<(), String> + Sync) {
 }
 
 /// Returns the distinct timeouts that `txn-window` has sized.
-fn sized_timeouts(run: &Run) -> BTreeSet<u64> {
+pub(super) fn sized_timeouts(run: &Run) -> BTreeSet<u64> {
     let report: serde_json::Value = serde_json::from_str(&run.out).unwrap_or_default();
     let answers = report["answers"].as_array().cloned().unwrap_or_else(|| vec![report]);
     answers.iter().filter_map(|answer| answer["inputs"]["timeout_ms"].as_u64()).collect()

@@ -1,6 +1,6 @@
 //! The commands agree about the members of a pipeline, and say when it checks less.
 
-use super::{boundary_findings, printed};
+use super::{boundary_findings, law::sized_timeouts, printed};
 use crate::{
     hook::{HOOK, staged},
     project::Project,
@@ -142,6 +142,31 @@ fn a_window_keeps_a_producer_that_is_seen_to_use_transactions() {
         let report = project.run_line(&format!("txn-window --pipeline books {INPUTS} --format json")).json();
         assert_eq!(report["answers"].as_array().map_or(1, Vec::len), expected, "{call}: {report}");
     }
+}
+
+#[test]
+fn a_window_keeps_a_producer_with_a_written_timeout() {
+    let project = services_with_writer_in_code();
+    project.write(WRITER, format!("{ADDRESS}spring.kafka.producer.properties.transaction.timeout.ms=9000\n"));
+    project.write(
+        "ledger/src/main/java/Outbox.java",
+        "@org.springframework.stereotype.Component\nclass Outbox { org.springframework.kafka.core.KafkaTemplate<String, String> template; }",
+    );
+
+    let run = project.run_line(&format!("txn-window --pipeline books {INPUTS} --format json"));
+    assert_eq!(sized_timeouts(&run), [7000, 9000].into(), "{}", printed(&run));
+}
+
+#[test]
+fn a_window_leaves_out_a_producer_in_tests_beside_a_real_one() {
+    let project = services(TRANSACTIONS, COMMITTED, "");
+    project.write(
+        "ledger/src/test/resources/application-it.properties",
+        "spring.kafka.producer.properties.transaction.timeout.ms=1000\n",
+    );
+
+    let run = project.run_line(&format!("txn-window --pipeline books {INPUTS} --format json"));
+    assert_eq!(sized_timeouts(&run), [60_000].into(), "{}", printed(&run));
 }
 
 #[test]

@@ -103,6 +103,17 @@ fn code_that_is_seen_to_commit_needs_no_step() {
 }
 
 #[test]
+fn one_commit_call_does_not_count_for_two_consumers() {
+    let code = java(
+        "p.put(\"group.id\", \"dues\");\nvar first = new KafkaConsumer<>(p, a, b);\nfirst.poll(100);\nfirst.commitSync();\n\
+         p.put(\"auto.commit.enable\", \"false\");\nvar second = new KafkaConsumer<>(p, a, b);\nsecond.poll(100);",
+    );
+    let help = help(&[("A.java", &code)], "", "old-client-name");
+
+    assert!(help.contains(COMMIT) && help.contains(WITHHELD), "{help}");
+}
+
+#[test]
 fn code_that_sends_in_transactions_still_needs_its_own_id() {
     for (call, step) in [
         ("q.beginTransaction();", "each instance needs its own id"),

@@ -1,7 +1,10 @@
 //! An old finding blocks only if its mistake changes, or if it would now fail a plain run.
 
 use super::{CLIENT, DELETED, HOOK, edit, outcome, staged};
-use crate::project::unwrapped;
+use crate::{
+    poms::pom,
+    project::{failing, unwrapped},
+};
 
 const WEAK: &str = "bootstrap.servers=k:9092\nclient.id=clicks\nacks=1\n";
 const OLD: &str = "clicks/producer.properties";
@@ -54,6 +57,27 @@ fn a_strong_line_leaves_a_mistake_old() {
     assert_eq!(
         edit(OLD, &old, &producer(&(in_flight(50) + "acks=all\n"))),
         "idempotence-silently-off-by-in-flight producer.properties:4"
+    );
+}
+
+#[test]
+fn a_mistake_beside_a_strong_line_is_new_if_its_severity_rises() {
+    let settings = "bootstrap.servers=k:9092\ngroup.id=dues\nisolation.level=read_committed\n";
+    let code = |statement| {
+        format!(
+            "import org.apache.kafka.clients.consumer.*;\nclass A {{ Object open(java.io.Reader in) throws Exception {{\n\
+             var p = new java.util.Properties();\np.load(in);\n{statement}\nreturn new KafkaConsumer<>(p, a, b); }} }}\n"
+        )
+    };
+    let before = [
+        ("pom.xml", &*pom("kafka-clients")),
+        ("conf/consumer.properties", settings),
+        ("src/main/java/A.java", &code("p.put(\"enable.auto.commit\", System.getenv(\"AUTO\"));")),
+    ];
+
+    assert_eq!(
+        failing(&staged(&before, &[("src/main/java/A.java", &code(""))]), HOOK),
+        ["read-committed-with-auto-commit consumer.properties:3"]
     );
 }
 
