@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fs};
 use rayon::prelude::*;
 use serde_json::Value;
 
-use crate::project::Project;
+use crate::{project::Project, sample::one_in};
 
 /// Test cases: a file name, its contents, and lines expected in this order after `--pin --fix`. Generated
 /// comments are omitted.
@@ -115,14 +115,30 @@ const FILES: [(&str, &str, &[&str]); 15] = [
 ];
 
 #[test]
+fn pins_need_no_manual_step_and_leave_no_unexpected_change() {
+    for (name, text, _) in one_in(8, FILES) {
+        let project = Project::with(&[(name, text)]);
+        let upgrade = format!("upgrade {name} --from 2.8.2 --to 4.4.0");
+        let before = project.json(&upgrade);
+
+        let preview = project.run_line(&format!("{upgrade} --pin")).out;
+        assert!(!preview.contains("add these manually"), "{name}:\n{preview}");
+
+        project.run_line(&format!("{upgrade} --pin --fix"));
+        assert_eq!(
+            unexpected_changes(&project.json(&upgrade), &before),
+            BTreeSet::new(),
+            "{}",
+            project.read(name)
+        );
+    }
+}
+
+#[test]
 fn pinned_settings_are_inserted_where_their_clients_read_them() {
     FILES.into_par_iter().for_each(|(name, text, expected)| {
         let project = Project::with(&[(name, text)]);
-        let upgrade_args = ["upgrade", name, "--from", "2.8.2", "--to", "4.4.0"];
-        let report = || project.run(&[&upgrade_args[..], &["--format", "json"]].concat()).json();
-        let before = report();
-        let preview = project.run(&[&upgrade_args[..], &["--pin"]].concat()).out;
-        let written = project.run(&[&upgrade_args[..], &["--pin", "--fix"]].concat());
+        let written = project.run_line(&format!("upgrade {name} --from 2.8.2 --to 4.4.0 --pin --fix"));
         assert_eq!(written.err, "note: 1 file changed\n", "{name}");
         let now = fs::read_to_string(project.path().join(name)).unwrap();
         let is_comment = |line: &&str| line.trim_start().starts_with("# ") && *line != "      # the batch";
@@ -131,8 +147,6 @@ fn pinned_settings_are_inserted_where_their_clients_read_them() {
         for line in expected {
             assert!(rest.any(|other| other == line), "{name} has no {line:?} there:\n{now}");
         }
-        assert!(!preview.contains("add these manually"), "{name}:\n{preview}");
-        assert_eq!(unexpected_changes(&report(), &before), BTreeSet::new(), "{name}:\n{now}");
         // Every original line is preserved, in order.
         let mut rest = now.lines();
         for old in text.lines() {

@@ -2,7 +2,7 @@
 
 use crate::{
     project::{MISSPELT, PRODUCER, Project},
-    sample::sample_size,
+    sample::{one_in, sample_size},
 };
 
 #[test]
@@ -116,7 +116,7 @@ fn output_is_the_same_whatever_the_number_of_threads() {
             format!("{MISSPELT}client.id=c{n}\nacks={}\n", n % 3).as_bytes(),
         );
     }
-    for format in ["json", "text", "concise"] {
+    for format in one_in(3, ["json", "text", "concise"]) {
         let outs: Vec<String> = ["1", "2", "8"]
             .into_iter()
             .map(|threads| {

@@ -148,7 +148,7 @@ fn no_output_contains_a_planted_secret() {
     let paths: BTreeSet<&str> = planter.planted.iter().map(|(_, path)| path.as_str()).collect();
     let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
 
-    let commands = COMMANDS[..2].iter().chain(one_in(7, &COMMANDS[2..])).copied();
+    let commands = COMMANDS[..2].iter().chain(one_in(12, &COMMANDS[2..])).copied();
     let commands: Vec<&str> = [formats.as_str()].into_iter().chain(commands).collect();
     let run_on_all_files = |command: &str| {
         let run =

@@ -90,7 +90,7 @@ fn the_advice_for_every_mistake_names_its_steps() {
             at_worst: State::of(&with_first_line(riskiest_line), &args),
         };
 
-        let mistaken = one_in_row(8, row, mistakes(line)).filter(|mistake| mistake != line);
+        let mistaken = one_in_row(6, row, mistakes(line)).filter(|mistake| mistake != line);
         mistaken.flat_map(|mistake| follow(&mistake, &with_first_line(&mistake), &args, &corrected)).collect()
     };
     let trials: Vec<Trial> = SETTINGS.into_par_iter().enumerate().flat_map_iter(trials_of_setting).collect();

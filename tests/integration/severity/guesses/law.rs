@@ -72,14 +72,19 @@ enum Place {
 
 const PLACES: [Place; 3] = [Place::AfterResource, Place::AfterPath, Place::OtherClass];
 
-/// Returns the bad examples of a rule that are one plain file. The sample is the first.
+/// Returns the bad examples of a rule that are one plain file.
 fn examples_of(name: &str) -> Vec<Example> {
     let file: Table = fs::read_to_string(format!("rules/{name}.toml")).unwrap().parse().unwrap();
     let plain = file["bad"].as_array().unwrap().iter().filter_map(|example| {
         let role = ["producer", "consumer"].into_iter().find(|role| example.get(role).is_some())?;
         Some(Example::new(name, example["client"].as_str()?, role, example[role].as_str()?))
     });
-    plain.take(sample_size(1, usize::MAX)).collect()
+    plain.collect()
+}
+
+/// Returns the examples of a main check. The sample is the first.
+fn sampled_examples_of(name: &str) -> Vec<Example> {
+    examples_of(name).into_iter().take(sample_size(1, usize::MAX)).collect()
 }
 
 impl Example {
@@ -182,7 +187,7 @@ fn compare_with_noise(example: &Example, setting: (&str, &str, &str), failures: 
 fn text_that_writes_nothing_changes_no_main_check() {
     let mut failures = Vec::new();
     for (rule, setting) in MAIN_CHECKS {
-        for example in examples_of(rule) {
+        for example in sampled_examples_of(rule) {
             compare_with_noise(&example, setting, &mut failures);
         }
     }
@@ -210,7 +215,8 @@ fn a_write_lowers_a_main_check_exactly_if_it_cures_it_in_any_spelling() {
         let weak = (cure == MANUAL_COMMIT).then_some(((key, constant, "true"), true));
         for (setting, stays) in [(cure, false)].into_iter().chain(weak) {
             let statements = WRITES.map(|(language, write)| (language, fill(write, setting)));
-            for (example, place) in examples_of(rule).iter().flat_map(|one| PLACES.map(|place| (one, place)))
+            for (example, place) in
+                sampled_examples_of(rule).iter().flat_map(|one| PLACES.map(|place| (one, place)))
             {
                 // A file's own wrong line stays a warning unless the client is known to load that file.
                 let stays = stays || example.text.contains(key) && place != Place::AfterResource;
