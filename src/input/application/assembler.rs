@@ -7,7 +7,8 @@ use std::{
 };
 
 use super::{
-    detect, mixed_files,
+    detect,
+    mixed_files::{FileUse, Loading},
     module::{Application, application_files},
     served::{config_repository_of, repository_for_client, served_roots},
 };
@@ -101,9 +102,6 @@ impl Applications {
             // A server also loads the shared files in its `config` directory, but they are for its clients.
             clients.retain(|client| config_repository_of(&files.path(&client.file), files).is_none());
         }
-        // A file that no application is seen to load may also be given to a client as it is.
-        let lone_file = application.layout.single_file.as_ref().and_then(|path| files.document(path).ok());
-        clients.extend(lone_file.and_then(|file| mixed_files::plain_client(&file)));
 
         let used = used_lines(&clients);
         let members = application.members.iter().filter(|(_, file)| is_own(file.document.source()));
@@ -222,7 +220,8 @@ fn is_standalone_config(path: &Path, has_standard_name: bool, files: &Files) -> 
                 || detect::framework_from_properties(&[&file]).is_some_and(|framework| {
                     has_standard_name
                         || detect::configures_kafka(&file)
-                            && (framework.host() != Host::Spring || !detect::is_plain_client(&file))
+                            && (framework.host() != Host::Spring
+                                || FileUse::of(&file.document, Loading::NotSeen) == FileUse::Framework)
                 })
         })
 }

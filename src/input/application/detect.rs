@@ -1,10 +1,14 @@
 //! Detects which framework reads a set of configuration files.
 
+use std::{path::Path, sync::Arc};
+
+use super::mixed_files::is_framework_key;
 use crate::{
-    base::source::Source,
-    input::assembly::InputKind,
-    input::config_source::{AppFramework, ConfigFile, Versions, relaxed_name},
-    input::document::Entry,
+    base::source::{Source, file_name},
+    input::assembly::{Files, InputKind},
+    input::config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
+    input::document::{Document, Entry, Syntax},
+    input::layout::is_source_code,
     input::micronaut::Micronaut,
     input::quarkus::Quarkus,
     input::spring::Spring,
@@ -91,9 +95,20 @@ pub(super) fn has_prefix(file: &ConfigFile, prefixes: &[&str]) -> bool {
     })
 }
 
-/// Whether a client reads the file directly, in which case any framework properties in it are mistakes.
-pub(super) fn is_plain_client(file: &ConfigFile) -> bool {
-    file.document.entries().any(|entry| KeyId::named(entry.key).is_some())
+/// Returns the properties or YAML file at `path`, if it has both a framework's Kafka keys and Kafka's own.
+pub(crate) fn file_with_both_kinds_of_keys(path: &Path, files: &Files) -> Option<Arc<Document>> {
+    if is_source_code(file_name(path)) || !may_have_framework_properties(&files.scan(path).ok()?) {
+        return None;
+    }
+
+    let file = if is_yaml(path) {
+        Arc::clone(&files.load(path, true).ok()?.document)
+    } else {
+        files.document(path).ok().filter(|file| file.syntax() == Syntax::Properties)?
+    };
+    let has_both = file.entries().any(|entry| is_framework_key(entry.key))
+        && file.entries().any(|entry| KeyId::named(entry.key).is_some());
+    has_both.then_some(file)
 }
 
 pub(super) fn mentions_any(source: &Source, words: &[&str]) -> bool {

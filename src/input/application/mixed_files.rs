@@ -1,61 +1,112 @@
-//! Recognises a plain client's file that also has keys of Spring or Quarkus, such as a pasted line.
+//! Decides whether a file is a plain client's, a framework's, or both.
+//!
+//! A *bare* key has one of Kafka's own names, such as `acks`. Beside a framework's keys, it may be part of a plain client
+//! whose file has a pasted line. It may also be the application's own setting, as `batch.size` often is.
 
 use std::collections::HashSet;
 
 use super::has_application_file_name;
 use crate::{
     base::placeholder,
-    input::{
-        client::{ClientLayer, LayeredClient},
-        document::{Document, Syntax},
-    },
-    kafka::{KeyId, key},
+    input::document::{Document, Syntax},
+    kafka::{DeliveryUse, KeyId, key},
 };
 
 /// The starts of the Kafka keys of Spring and Quarkus. `%` starts a profile of Quarkus.
 const FRAMEWORK_PREFIXES: [&str; 6] =
     ["%", "kafka-streams.", "mp.messaging.", "quarkus.kafka", "spring.cloud.stream.", "spring.kafka."];
 
+/// The clients that the keys of a file are for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FileUse {
+    PlainClient,
+    /// The bare keys, if there are any, are the application's own settings.
+    Framework,
+    Both,
+}
+
+/// Whether an application is seen to load a file, or a config server to serve it.
+#[derive(Clone, Copy)]
+pub(crate) enum Loading<'a> {
+    NotSeen,
+    /// The function says whether a placeholder outside the file reads a key.
+    Seen(&'a dyn Fn(&str) -> bool),
+}
+
+impl FileUse {
+    pub(crate) fn of(file: &Document, loading: Loading<'_>) -> Self {
+        let mut bare = bare_keys(file);
+        if let Loading::Seen(is_read_elsewhere) = loading {
+            bare.retain(|key| !is_read_elsewhere(key.name()));
+        }
+        if bare.is_empty() {
+            return Self::Framework;
+        }
+
+        let bare = without_placeholder_values(bare, file);
+        let has_client = match loading {
+            Loading::Seen(_) => bare.iter().copied().any(is_only_for_clients),
+            Loading::NotSeen => {
+                looks_like_client_file(file) && bare.iter().any(|key| *key != key::BOOTSTRAP_SERVERS)
+            }
+        };
+
+        if !file.entries().any(|entry| is_framework_key(entry.key)) {
+            // An application can get all of its Kafka settings from the shared files of a config server.
+            let is_of_application = matches!(loading, Loading::Seen(_))
+                && file.entries().any(|entry| entry.key.starts_with("spring."))
+                && !bare.contains(&key::BOOTSTRAP_SERVERS);
+            return if is_of_application && !has_client { Self::Framework } else { Self::PlainClient };
+        }
+
+        let name = file.file_name();
+        let is_named_for_framework = has_application_file_name(name) || name.starts_with("microprofile-");
+        if is_named_for_framework {
+            return Self::Framework;
+        }
+        if has_client {
+            return Self::Both;
+        }
+
+        // Nothing shows that a framework gets this file, so its keys must not outvote a bare `acks`.
+        if bare.iter().copied().any(is_only_for_clients) { Self::PlainClient } else { Self::Framework }
+    }
+}
+
 /// Whether a key is for the Kafka support of Spring or Quarkus.
 pub(crate) fn is_framework_key(name: &str) -> bool {
     FRAMEWORK_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 
-/// Whether a file has a framework's keys, and its bare keys are a client all the same.
-pub(crate) fn is_mixed_file(file: &Document) -> bool {
-    let name = file.file_name();
-    if file.syntax() != Syntax::Properties
-        || has_application_file_name(name)
-        || name.starts_with("microprofile-")
-    {
-        return false;
-    }
-    // The console tools take the address from their command line, so their files often lack it.
-    let is_named_for_role =
-        ["producer", "consumer"].iter().any(|role| name.to_ascii_lowercase().contains(role));
-    if file.last(key::BOOTSTRAP_SERVERS.name()).is_none() && !is_named_for_role {
-        return false;
-    }
-    if !file.entries().any(|entry| is_framework_key(entry.key)) {
-        return false;
-    }
-
-    // A bare key may only hold the value for one of the framework's.
-    let in_placeholders: HashSet<_> =
-        file.entries().flat_map(|entry| placeholder::names(entry.value)).collect();
-    file.entries().any(|entry| {
-        KeyId::named(entry.key).is_some_and(|own| own != key::BOOTSTRAP_SERVERS)
-            && !in_placeholders.contains(entry.key)
-    })
+/// Whether a file's only address is a bare one, as in a plain client's file with a pasted line.
+pub(super) fn has_only_bare_address(file: &Document) -> bool {
+    let is_address = |name: &str| ["servers", "Servers", ".brokers"].iter().any(|end| name.ends_with(end));
+    file.last(key::BOOTSTRAP_SERVERS.name()).is_some()
+        && !file.entries().any(|entry| is_framework_key(entry.key) && is_address(entry.key))
 }
 
-/// Returns the client that the bare keys of a mixed file form.
-pub(super) fn plain_client(file: &Document) -> Option<LayeredClient> {
-    if !is_mixed_file(file) {
-        return None;
-    }
-    let mut layer = ClientLayer::of(file);
-    layer.settings.retain(|setting| !is_framework_key(&setting.key));
+fn bare_keys(file: &Document) -> Vec<KeyId> {
+    file.entries().filter_map(|entry| KeyId::named(entry.key)).collect()
+}
 
-    Some(LayeredClient::of_files(file, vec![layer]))
+/// Removes the keys that only hold the value for another key of their file.
+fn without_placeholder_values(mut keys: Vec<KeyId>, file: &Document) -> Vec<KeyId> {
+    let in_placeholders: HashSet<_> =
+        file.entries().flat_map(|entry| placeholder::names(entry.value)).collect();
+    keys.retain(|key| !in_placeholders.contains(key.name()));
+    keys
+}
+
+/// Whether an application would not have a setting of this name for itself.
+fn is_only_for_clients(key: KeyId) -> bool {
+    key.name().ends_with("serializer") || key != key::RETRIES && DeliveryUse::Code.includes(key.name())
+}
+
+fn looks_like_client_file(file: &Document) -> bool {
+    // The console tools take the address from their command line, so their files often lack it.
+    let name = file.file_name().to_ascii_lowercase();
+    let is_named_for_role = name.contains("producer") || name.contains("consumer");
+
+    file.syntax() == Syntax::Properties
+        && (is_named_for_role || file.last(key::BOOTSTRAP_SERVERS.name()).is_some())
 }

@@ -20,17 +20,19 @@ mod variables;
 pub(crate) use self::{
     assembler::{Applications, may_use_kafka},
     container::environment_clients,
+    detect::file_with_both_kinds_of_keys,
     embedded::{
         as_application, bind_applications, bind_env_file, clients_with_neighbours, container_from_entries,
     },
     environment::ModuleEnvironment,
-    mixed_files::{is_framework_key, is_mixed_file},
+    mixed_files::{FileUse, Loading, is_framework_key},
+    module::Application,
     name::{application_name, written_names},
     served::config_repository_of,
 };
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::{
-    module::{Application, Scenario, versions_for},
+    module::{Scenario, versions_for},
     unconfigured::unconfigured_clients,
 };
 

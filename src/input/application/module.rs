@@ -12,7 +12,7 @@ use super::{
     variables::{is_application_variable, launch, profile_variable},
 };
 use crate::{
-    base::source::Source,
+    base::{placeholder, source::Source},
     input::assembly::{DeclaredService, Files, InputKind},
     input::camel,
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
@@ -100,6 +100,12 @@ impl Application {
     pub(super) fn own_files<'a>(&'a self, files: &'a Files) -> impl Iterator<Item = &'a Source> {
         let all = self.members.values().map(|file| file.document.source());
         all.filter(|source| !self.layout.is_served(&files.path(source)))
+    }
+
+    /// Whether a placeholder in one of the application's files reads `key`.
+    pub(crate) fn has_placeholder(&self, key: &str) -> bool {
+        let mut entries = self.members.values().flat_map(|file| file.document.entries());
+        entries.any(|entry| placeholder::names(entry.value).any(|name| name == key))
     }
 
     /// Puts the variables that `[[service]]` declares on top of every scenario.

@@ -8,8 +8,15 @@ use std::{
 use foldhash::HashMap;
 use memchr::memmem;
 
-use super::build::{BuildIndex, ModuleListing};
-use crate::{base::source::file_name, input::assembly::Files, input::layout::search_root};
+use super::{
+    build::{BuildIndex, ModuleListing},
+    constants,
+};
+use crate::{
+    base::source::file_name,
+    input::assembly::Files,
+    input::layout::{MAIN_RESOURCES, search_root},
+};
 
 const EXTENSIONS: [&str; 3] = [".properties", ".config", ".conf"];
 const MAX_PATH_LENGTH: usize = 256;
@@ -67,4 +74,19 @@ pub(crate) fn main_code_contains(module: &Path, words: &[&str], files: &Files) -
     let listing = ModuleListing::for_root(&module.join("src"), files);
     let mut sources = listing.entries.iter().filter_map(|entry| listing.shared_file(entry, files));
     sources.any(|file| !file.is_test && file.source.contains_any(words))
+}
+
+/// Whether the module with these main `resources` has a placeholder for `key` in its code, as in `@Value`.
+///
+/// Code that also has Kafka's name for the key hands the value to a client. That counts only if the placeholder
+/// `is_followed` to that client, because otherwise only the file shows the value.
+pub(crate) fn has_placeholder_in_code(resources: &Path, key: &str, is_followed: bool, files: &Files) -> bool {
+    let module = resources.ancestors().nth(3).filter(|_| resources.ends_with(MAIN_RESOURCES));
+    let Some(module) = module else { return false };
+
+    let literal = format!("\"{key}\"");
+    let mut names: Vec<&str> = constants::names_of(key).collect();
+    names.push(&literal);
+    main_code_contains(module, &[&format!("${{{key}}}"), &format!("${{{key}:")], files)
+        && (is_followed || !main_code_contains(module, &names, files))
 }

@@ -43,11 +43,11 @@ mod view;
 
 pub(crate) use self::clients::{
     ApplicationsWithCode, CompletingCode, SourceCode, clients_in_environments, framework_clients,
-    mentions_kafka,
+    is_property_source, mentions_kafka,
 };
 pub(crate) use self::literals::{Fragment, Literals};
 pub(crate) use self::{
-    file_references::{FileReferences, main_code_contains},
+    file_references::{FileReferences, has_placeholder_in_code, main_code_contains},
     keys::is_delivery_key,
 };
 pub(crate) use {build::declares_import, callers::factory_callers};

@@ -2,7 +2,10 @@
 
 use std::{path::Path, sync::Arc};
 
-use super::deployment::{Deployments, Workers};
+use super::{
+    bare_keys::BareKeys,
+    deployment::{Deployments, Workers},
+};
 use crate::{
     base::sort::sorted_unique,
     base::source::Source,
@@ -19,6 +22,7 @@ pub(crate) const ASSEMBLERS: &[&dyn Assembler] = &[
     &crate::input::code::ApplicationsWithCode,
     #[cfg(not(feature = "tree-sitter"))]
     &crate::input::application::Applications,
+    &BareKeys,
     &Deployments,
     &Workers,
     &crate::input::librdkafka::DotnetEnvironments,

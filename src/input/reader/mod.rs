@@ -2,6 +2,7 @@
 //! reader.
 
 mod assemblers;
+mod bare_keys;
 mod deployment;
 mod encoding;
 mod unsupported;

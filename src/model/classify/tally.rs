@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     input::{
-        application::is_mixed_file,
+        application::{FileUse, Loading},
         client::Inference,
         document::{Document, Entry},
     },
@@ -123,7 +123,7 @@ impl<'a> Tally<'a> {
         self.sum(&[KeyMark::Spring, KeyMark::Quarkus]) > 0
             && self.prefix.is_empty()
             && self.document.client_kind().is_none()
-            && is_mixed_file(self.document)
+            && FileUse::of(self.document, Loading::NotSeen) == FileUse::Both
     }
 
     /// Whether the word `kafka` appears anywhere in the file.

@@ -116,3 +116,46 @@ fn an_unrelated_line_ends_no_warning_of_a_main_check_without_a_gap() {
         }
     });
 }
+
+#[test]
+fn a_pasted_line_does_not_make_a_directory_a_config_repository() {
+    let text = "bootstrap.servers=k:9092\nretries=0\nspring.kafka.producer.batch-size=100\n";
+    let project = Project::repository(&[CLIENT, ("conf/mail-producer.properties", text)]);
+
+    assert_eq!(
+        failing(&project, "check"),
+        ["idempotence-silently-off-by-retries mail-producer.properties:2"]
+    );
+}
+
+#[test]
+fn a_bare_weak_value_is_not_outvoted_by_a_line_of_spring() {
+    let lone =
+        Project::repository(&[CLIENT, ("client.properties", "acks=1\nspring.kafka.producer.acks=all\n")]);
+    lone.run_line("--require idempotent").assert_status(1);
+
+    let beside_served_file = Project::repository(&[
+        CLIENT,
+        ("config/application.yml", "spring.kafka.bootstrap-servers: k:9092\n"),
+        ("config/producer.properties", "bootstrap.servers=k:9092\nretries=0\nspring.application.name=dues\n"),
+    ]);
+    beside_served_file.run_line("check").assert_status(1);
+}
+
+#[test]
+fn a_bare_value_that_code_hands_to_a_producer_keeps_its_warning() {
+    let code = "import org.springframework.context.annotation.PropertySource;\nimport org.apache.kafka.clients.producer.*;\n\
+                @PropertySource(\"classpath:producer.properties\") @org.springframework.boot.autoconfigure.SpringBootApplication\n\
+                class App { @Value(\"${acks}\") String level; Object open() { var all = new java.util.Properties();\n\
+                all.put(ProducerConfig.ACKS_CONFIG, level); return new KafkaProducer<>(all, keys, values); } }\n";
+    let project = Project::repository(&[
+        ("pom.xml", BOOT_POM),
+        ("src/main/java/App.java", code),
+        (
+            "src/main/resources/producer.properties",
+            "spring.kafka.producer.acks=all\nbootstrap.servers=k:9092\nacks=1\n",
+        ),
+    ]);
+
+    project.run_line("--select idempotence-silently-off").assert_status(1);
+}

@@ -7,6 +7,7 @@ mod false_errors;
 mod help;
 mod limits;
 mod mistakes;
+mod mixed_file_grid;
 mod mixed_files;
 mod profile_conditions;
 mod recorded;

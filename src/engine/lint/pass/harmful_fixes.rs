@@ -10,10 +10,16 @@ use crate::{
         rule::{ClientPart, Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
-    engine::lint::load::inventory::Inventory,
+    engine::lint::{load::inventory::Inventory, rules::project_text::find_key_use},
     input::{
-        application::config_repository_of, client::ExactlyOnceSink, config_source::is_application_file,
-        document::Document, yaml::UsedAnchors,
+        application::config_repository_of,
+        assembly::Files,
+        client::ExactlyOnceSink,
+        config_source::is_application_file,
+        document::Document,
+        evidence::lookups::KeyUse,
+        layout::{STDIN, is_source_code},
+        yaml::UsedAnchors,
     },
     kafka::key,
 };
@@ -33,7 +39,7 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
                     here,
                 )
             });
-            file.rejection_reason(finding, edit)
+            file.rejection_reason(finding, edit, &inventory.cache)
         });
         if let Some(reason) = reason {
             finding.withhold_fix(reason);
@@ -85,11 +91,15 @@ impl<'a> EditedFile<'a> {
     }
 
     /// Returns the reason why an edit is harmful, or `None` if it is not.
-    fn rejection_reason(&self, finding: &Finding, edit: &Edit) -> Option<&'static str> {
+    fn rejection_reason(&self, finding: &Finding, edit: &Edit, files: &Files) -> Option<&'static str> {
         if self.anchors.affected_anchor_line(edit.span, &edit.text).is_some() {
             Some("other keys use this YAML anchor")
         } else if self.is_referenced(finding, edit) {
             Some("another setting refers to this value")
+        } else if self.removes_key_in_use(edit, files) {
+            Some(
+                "the application reads this key; if it needs the line, change the value or rename the key instead",
+            )
         } else if self.may_lower_flink_timeout(finding, edit) {
             Some(
                 "Flink loses records after an outage longer than its timeout; size it with `ackward txn-window`",
@@ -113,6 +123,25 @@ impl<'a> EditedFile<'a> {
                     .is_some()
             })
         })
+    }
+
+    /// Whether an edit deletes the line that gives a key its value, although the module looks that key up.
+    fn removes_key_in_use(&self, edit: &Edit, files: &Files) -> bool {
+        let source = self.document.source();
+        if !edit.text.is_empty() || source.name() == STDIN || is_source_code(source.file_name()) {
+            return false;
+        }
+        let Some(entry) = self.document.entry_on(source.line_at(edit.span.start)) else { return false };
+        let is_removed = edit.span.start <= entry.key_span.start && entry.key_span.end <= edit.span.end;
+        let is_last =
+            self.document.last_by_raw_key(entry.raw_key()).is_some_and(|last| last.line == entry.line);
+        if !is_removed || !is_last {
+            return false;
+        }
+
+        let path = files.path(source);
+        let found = path.parent().and_then(|directory| find_key_use(directory, entry.raw_key(), files));
+        matches!(found, Some((KeyUse::LookedUp | KeyUse::Copied, _)))
     }
 
     /// Whether an edit may shorten the transaction timeout of a Flink sink. Only a window has the outage

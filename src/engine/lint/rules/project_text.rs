@@ -47,7 +47,7 @@ pub(crate) fn stands_despite_lookups(
 }
 
 /// Returns the strongest use of a key in the module of `directory`, and the name of the file that has it.
-fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, String)> {
+pub(crate) fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, String)> {
     /// The two searches have different results for the same word, so each needs a type of its own.
     struct OfConstant(FileUses);
     let with_key = search_module(

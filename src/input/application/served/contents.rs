@@ -8,7 +8,10 @@ use std::{
 use crate::{
     base::{source::file_name, vfs::FileKind},
     input::{
-        application::detect,
+        application::{
+            detect,
+            mixed_files::{FileUse, Loading},
+        },
         assembly::Files,
         config_source::{
             ConfigFile, ConfigFiles, EXTENSIONS, is_application_file, is_bootstrap_file, is_yaml,
@@ -28,7 +31,8 @@ pub(super) fn has_served_name(path: &Path) -> bool {
 
 /// Loads a file, unless it is a manifest, a plain client's file or a file of another framework.
 pub(super) fn load(path: &Path, files: &Files) -> Option<Arc<ConfigFile>> {
-    load_with_client_keys(path, files).filter(|file| !detect::is_plain_client(file))
+    load_with_client_keys(path, files)
+        .filter(|file| FileUse::of(&file.document, Loading::Seen(&|_| false)) != FileUse::PlainClient)
 }
 
 /// Loads a file, unless it is a manifest or a file of another framework.
@@ -41,9 +45,9 @@ pub(super) fn load_with_client_keys(path: &Path, files: &Files) -> Option<Arc<Co
     (!is_foreign).then_some(file)
 }
 
-/// Finds a key of Kafka's own that starts a line of a properties file, without parsing the file.
+/// Finds a key of Kafka's own that starts a line of a properties file without Spring's keys. It does not parse the file.
 pub(super) fn first_client_key(path: &Path, files: &Files) -> Option<KeyId> {
-    let source = files.scan(path).ok().filter(|_| !is_yaml(path))?;
+    let source = files.scan(path).ok().filter(|text| !is_yaml(path) && !text.contains_any(&["spring."]))?;
     // The line after a backslash may be part of a value.
     let mut lines = str::from_utf8(source.bytes()).ok()?.split('\\').next()?.lines();
     lines.find_map(|line| KeyId::named(line.split_once('=')?.0.trim_ascii()))

@@ -11,6 +11,7 @@ use crate::{
     base::source::file_name,
     input::layout::{MAIN_SOURCES, is_hidden, subdirectories},
     input::{
+        application::mixed_files::has_only_bare_address,
         assembly::Files,
         config_source::{ConfigRepository, SearchLocation, is_application_file},
     },
@@ -81,10 +82,16 @@ pub(super) fn repository(directory: &Path, files: &Files) -> Option<Arc<ConfigRe
         if repository.applications.is_empty() && repository.locations.iter().any(|at| at.profile.is_some()) {
             repository.applications.insert("application".into(), repository.files.keys().next()?.clone());
         }
-        let is_spring = repository.files.keys().any(|path| contents::is_spring_file(path, files));
+        let is_spring = repository.files.keys().any(|path| suggests_config_server(path, files));
         (is_spring && !repository.applications.is_empty()).then(|| Arc::new(repository))
     };
     files.cached(directory, || Inferred(infer())).0.clone()
+}
+
+/// Whether a file is a reason to guess that its directory is served. A line of Spring in a plain client's file is none.
+fn suggests_config_server(path: &Path, files: &Files) -> bool {
+    contents::is_spring_file(path, files)
+        && contents::load(path, files).is_some_and(|file| !has_only_bare_address(&file.document))
 }
 
 /// Whether a directory such as `shared`, in or near `directory`, has an `application` file with a delivery setting.

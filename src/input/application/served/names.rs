@@ -14,13 +14,15 @@ use crate::{
     base::source::file_name,
     base::stage::is_stage,
     input::{
-        application::detect,
+        application::{
+            detect,
+            mixed_files::{FileUse, Loading},
+        },
         assembly::Files,
         config_source::{
             ConfigFile, ConfigRepository, file_stem, is_application_file, profile_of, split_list,
         },
     },
-    kafka::KeyId,
 };
 
 const USUAL_PROFILES: [&str; 6] = ["default", "docker", "k8s", "kubernetes", "live", "perf"];
@@ -98,6 +100,15 @@ impl Names {
 pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files: &Files) {
     let paths = repository.locations.iter().flat_map(|at| contents::candidates(&at.directory, files));
     let load = |path: PathBuf| contents::load_with_client_keys(&path, files).map(|file| (path, file));
+    let is_served = |file: &ConfigFile, placeholders: &BTreeSet<String>| match FileUse::of(
+        &file.document,
+        Loading::Seen(&|key| placeholders.contains(key)),
+    ) {
+        FileUse::Framework => true,
+        FileUse::Both => is_named,
+        FileUse::PlainClient => false,
+    };
+
     // Most files of plain clients need not be parsed.
     let (unparsed, others): (Vec<_>, Vec<_>) = paths
         .map(|path| (contents::first_client_key(&path, files), path))
@@ -105,7 +116,7 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
     let (mut plain, mut loaded): (BTreeMap<PathBuf, Arc<ConfigFile>>, _) = others
         .into_iter()
         .filter_map(|(_, path)| load(path))
-        .partition(|(_, file)| detect::is_plain_client(file));
+        .partition(|(_, file)| !is_served(file, &BTreeSet::new()));
     let mut names = Names::default();
     names.profiles.extend(files.project().profiles().into_iter().flatten().cloned());
     names.applications.extend(repository.clients.iter().flat_map(|(_, names)| names.clone()));
@@ -121,11 +132,7 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
             .into_iter()
             .filter_map(|(key, path)| names.placeholders.contains(key?.name()).then(|| load(path))?),
     );
-    loaded.extend(plain.into_iter().filter(|(_, file)| {
-        file.document
-            .entries()
-            .all(|entry| KeyId::named(entry.key).is_none() || names.placeholders.contains(entry.key))
-    }));
+    loaded.extend(plain.into_iter().filter(|(_, file)| is_served(file, &names.placeholders)));
     let mut marked = BTreeSet::new();
     for (path, file) in &loaded {
         let stem = file_stem(path);

@@ -44,5 +44,5 @@ pub(crate) use self::{
     assembler::SourceCode,
     completion::CompletingCode,
     environments::{clients_in_environments, mentions_kafka},
-    spring::{ApplicationsWithCode, framework_clients},
+    spring::{ApplicationsWithCode, framework_clients, is_property_source},
 };

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     base::sort::sorted_unique,
     base::source::{file_name, normalize_path},
-    input::application::{Application, Applications},
+    input::application::{Application, Applications, file_with_both_kinds_of_keys},
     input::assembly::{Assembler, Assembly, Files},
     input::client::{LayerSetting, LayeredClient},
     input::code::{languages::front_end, module::Module},
@@ -32,7 +32,14 @@ pub(crate) struct ApplicationsWithCode;
 impl Assembler for ApplicationsWithCode {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         if front_end(file_name(path)).is_none_or(|language| !language.dialect.is_jvm) {
-            return Applications.roots(path, files);
+            let mut roots = Applications.roots(path, files);
+            if roots.is_empty()
+                && file_with_both_kinds_of_keys(path, files).is_some()
+                && is_property_source(path, files)
+            {
+                roots.push(path.into());
+            }
+            return roots;
         }
         let module = path.parent().and_then(|directory| module_root(directory, files));
         module
@@ -75,6 +82,12 @@ impl Assembler for ApplicationsWithCode {
         apply_code(&mut assembly.clients, &code, &module, files);
         assembly
     }
+}
+
+/// Whether `@PropertySource` adds a file to the application of its module.
+pub(crate) fn is_property_source(path: &Path, files: &Files) -> bool {
+    let Some(module) = module_root(path, files) else { return false };
+    module_clients(&module, files).usage.hooks.property_sources.iter().any(|added| added == path)
 }
 
 /// The applications of a module, whose clients may get settings from its annotations.

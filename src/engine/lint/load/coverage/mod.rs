@@ -25,7 +25,7 @@ use crate::{
     base::source::Span,
     engine::lint::{parallel, request::file_request::FileRequest},
     input::{
-        application::{is_framework_key, is_mixed_file},
+        application::{FileUse, Loading, is_framework_key},
         assembly::Files,
         document::{Document, Gap},
         evidence::Evidence,
@@ -100,7 +100,7 @@ fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evide
     if !is_plain_client && !file.is_declared {
         return Some(evidence_in(source, cache).to_vec());
     }
-    if file.is_declared || !is_mixed_file(document) {
+    if file.is_declared || FileUse::of(document, Loading::NotSeen) != FileUse::Both {
         return None;
     }
 
