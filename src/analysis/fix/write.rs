@@ -1,9 +1,10 @@
 //! Writes files atomically, so that a file always has either its old or its new contents.
 
 use std::{
-    fs,
+    collections::BTreeSet,
+    fs::{self, File},
     io::{self, Write as _},
-    path::Path,
+    path::{Path, PathBuf},
 };
 
 use tempfile::{Builder, NamedTempFile};
@@ -79,6 +80,15 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
         }
         Err(error) => Err(error.into()),
     }
+}
+
+/// Waits until no other run updates a file in the directories of these files, which may not exist yet.
+///
+/// Where a directory cannot be locked, as on Windows, [`write_over`] and [`create_new`] report a conflict instead.
+pub(crate) fn lock_directories(files: &BTreeSet<PathBuf>) -> Vec<File> {
+    let directories: BTreeSet<_> =
+        files.iter().filter_map(|file| file.parent()?.canonicalize().ok()).collect();
+    directories.iter().flat_map(File::open).filter(|directory| directory.lock().is_ok()).collect()
 }
 
 /// Atomically creates a file. Fails if it exists.

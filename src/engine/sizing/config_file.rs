@@ -1,11 +1,6 @@
 //! Edits an `ackward.toml` without losing what another process writes at the same time.
 
-use std::{
-    collections::BTreeSet,
-    fs::{self, File},
-    io,
-    path::{Path, PathBuf},
-};
+use std::{fs, io, path::Path};
 
 use crate::{
     analysis::fix::{create_new, write_over},
@@ -13,15 +8,6 @@ use crate::{
     engine::lint::Error,
     workspace::{git::display_path, project::Config},
 };
-
-/// Waits until no other save uses the directories of these files. The files themselves may not exist yet.
-///
-/// Where a directory cannot be locked, as on Windows, [`EditedConfig::write`] reports a conflict instead.
-pub(super) fn lock_directories(configs: &BTreeSet<PathBuf>) -> Vec<File> {
-    let directories: BTreeSet<_> =
-        configs.iter().filter_map(|config| config.parent()?.canonicalize().ok()).collect();
-    directories.iter().flat_map(File::open).filter(|directory| directory.lock().is_ok()).collect()
-}
 
 /// A valid new text for an `ackward.toml`, which is not written yet.
 pub(super) struct EditedConfig<'a> {

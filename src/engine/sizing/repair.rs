@@ -2,11 +2,9 @@
 
 use std::path::PathBuf;
 
-use super::{
-    config_file::{EditedConfig, lock_directories},
-    options::Sizing,
-};
+use super::{config_file::EditedConfig, options::Sizing};
 use crate::{
+    analysis::fix::lock_directories,
     base::source::{normalize_path, relative_path},
     engine::lint::{
         MissingFile, Notices,

@@ -7,11 +7,9 @@ use std::{
 
 use strum::VariantArray as _;
 
-use super::{
-    config_file::{EditedConfig, lock_directories},
-    options::Sizing,
-};
+use super::{config_file::EditedConfig, options::Sizing};
 use crate::{
+    analysis::fix::lock_directories,
     base::source::{normalize_path, relative_path, slash_path},
     engine::lint::{
         NoNotices, files, load_clients,

@@ -181,7 +181,7 @@ impl<'a> Outline<'a> {
     }
 
     /// Returns the nearest container or resource around a line, or else its document.
-    pub(super) fn section(&self, index: usize) -> Section {
+    pub(crate) fn section(&self, index: usize) -> Section {
         let own = &self.lines[index];
         let groups = self.path(index).map(|line| self.groups[line.group]);
         let label = groups.clone().find_map(|group| group.label).map(|line| &self.lines[line]);

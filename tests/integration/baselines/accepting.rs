@@ -95,3 +95,39 @@ fn a_new_finding_that_does_not_block_is_accepted_only_if_none_does() {
         assert_eq!(baseline.contains("transaction.timeout.ms"), accepts_info, "{baseline}");
     }
 }
+
+const CONFIG: (&str, &str) = ("ackward.toml", "client = '3.9.1'\nbaseline = 'b.json'\n");
+
+#[test]
+fn the_closing_command_drops_only_the_entry_that_it_replaces() {
+    let producer =
+        |name, acks| format!("{name}.producer.bootstrap.servers=k:9092\n{name}.producer.acks={acks}\n");
+    let before = producer("loans", 0) + &producer("fines", 1);
+
+    for changed in [producer("loans", 1), producer("lending", 0)] {
+        let project = staged(&[CONFIG, ("relay.properties", &before)], &[]);
+        project.run_line("--write-baseline").assert_status(0);
+        project.commit();
+        project.write("relay.properties", changed + &producer("fines", 1));
+        paste_command(&project, "");
+
+        let run = project.run_line("check");
+        assert!(run.status == 0 && !run.err.contains("stale"), "{}{}", run.out, run.err);
+        project.write("relay.properties", &before);
+        project.run_line("check").assert_status(1);
+    }
+}
+
+#[test]
+fn the_command_names_a_screenful_of_what_it_accepts_with_losses_first() {
+    let producer = |id: &str, acks| format!("bootstrap.servers=k:9092\nclient.id={id}\nacks={acks}\n");
+    let project = staged(&[CLIENT, ("mail/producer.properties", &producer("mail", "all"))], &[]);
+    for name in ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "mail"] {
+        project.write(&format!("{name}/producer.properties"), producer(name, "1"));
+    }
+
+    let notes = project.run_line("check --diff-base HEAD --write-baseline").err;
+    let first = notes.lines().find(|line| line.contains("accepted")).expect(&notes);
+    assert!(first.contains("mail/producer.properties:3: accepted guarantee-lost"), "{notes}");
+    assert!(notes.contains("and 2 more findings"), "{notes}");
+}

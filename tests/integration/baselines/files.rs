@@ -282,3 +282,22 @@ fn a_missing_baseline_names_the_command_that_writes_it() {
     project.run(&["--write-baseline"]);
     project.run(&[]).assert_status(0);
 }
+
+/// Windows cannot lock a directory, so the later run fails there instead of waiting.
+#[cfg(unix)]
+#[test]
+fn runs_that_write_one_baseline_at_the_same_time_lose_no_entry() {
+    let project = Project::new();
+    let paths: Vec<_> = (0..12).map(|number| format!("{number}/producer.properties")).collect();
+    for path in &paths {
+        project.write(path, MISSPELT);
+    }
+
+    std::thread::scope(|scope| {
+        for path in &paths {
+            scope.spawn(|| run(&project, &[path, "--write-baseline=b.json"]).assert_status(0));
+        }
+    });
+
+    assert_eq!(read_baseline(&project, "b.json")["findings"].as_array().unwrap().len(), paths.len());
+}

@@ -8,6 +8,7 @@ mod compared_clients;
 mod doubt;
 mod first_clients;
 mod losses;
+mod moved_exactly_once;
 mod new_findings;
 mod nothing_worse;
 mod old_findings;

@@ -128,6 +128,16 @@ impl Baseline {
         }
     }
 
+    /// Returns the entries that the `added` ones replace, and those of deleted files. The report must have all findings
+    /// of its run, including the old and the accepted ones.
+    pub(crate) fn replaced_by(&self, added: &Self, report: &Report, base: &BaselineRoot) -> Vec<Known> {
+        let places: HashSet<_> = added.entries.keys().map(|entry| (&entry.path, &entry.rule)).collect();
+
+        let mut stale = self.compare(report, base, |_| true).stale;
+        stale.retain(|entry| places.contains(&(&entry.path, &entry.rule)) || !base.file_exists(entry));
+        stale
+    }
+
     /// Returns the number of findings in the baseline.
     pub fn len(&self) -> usize {
         self.entries.values().sum()

@@ -6,16 +6,17 @@ use std::{
     sync::Arc,
 };
 
+use super::baseline_files::{BaselineFiles, BaselineUpdate};
 use crate::{
-    analysis::fix::write_new,
-    analysis::report::Report,
-    analysis::report::{Baseline, BaselineRoot, DEFAULT_FILE, Known},
+    analysis::finding::Finding,
+    analysis::report::{Baseline, DEFAULT_FILE, Known, Report, SecretsCache},
     analysis::rule::{RuleSet, rule},
     analysis::suppress::{Suppressed, SuppressedBy},
+    base::rule_id,
     base::sort::sorted_unique,
-    base::source::{Source, normalize_path, slash_path},
+    base::source::{normalize_path, slash_path},
     base::text::pluralize,
-    base::vfs::{Disk, FileSystem, read_unrestricted},
+    base::vfs::{Disk, FileSystem},
     engine::lint::{
         Error, Notices,
         pass::run::{Pass, Run},
@@ -70,6 +71,10 @@ impl Pass {
         // With a named baseline, writing only removes entries.
         let is_adding = baselines.write && baselines.known.is_none() && coverage == Coverage::NewFindings;
 
+        let files = BaselineFiles { file_system: files_for_writing(lookup), working_dir: &lookup.here };
+        let update =
+            is_adding.then(|| files.begin_update(baselines.path_to_write(lookup, run))).transpose()?;
+
         // The baseline needs every finding of a listed file, or it would treat the missing ones as fixed.
         run.report.findings.extend(unaffected.iter().cloned());
         let result = if baselines.write && !is_adding {
@@ -81,7 +86,11 @@ impl Pass {
         run.report.suppressed.retain(|known| !unaffected.contains(&known.finding));
         result?;
 
-        if is_adding { baselines.add_blocking_findings(lookup, run, notices) } else { Ok(()) }
+        if let Some(update) = update {
+            add_blocking_findings(&update, &files, unaffected, run, notices)?;
+            baselines.note_next_step(&update.path, lookup, run, notices);
+        }
+        Ok(())
     }
 }
 
@@ -102,39 +111,6 @@ impl Baselines {
         let path = self.path_to_write(lookup, run);
         let with_target = Self { target: Some(path.clone()), ..self.clone() };
         with_target.apply_in(files_for_writing(lookup), coverage, run, &lookup.here, notices)?;
-
-        self.note_next_step(&path, lookup, run, notices);
-        Ok(())
-    }
-
-    /// Adds the findings that block a change to a baseline, which loses only the entries of deleted files.
-    fn add_blocking_findings(
-        &self,
-        lookup: &Lookup,
-        run: &mut Run,
-        notices: &mut dyn Notices,
-    ) -> Result<(), Error> {
-        let path = self.path_to_write(lookup, run);
-        let files = BaselineFiles { file_system: files_for_writing(lookup), working_dir: &lookup.here };
-
-        let mut is_accepted: Vec<_> = run.report.findings.iter().map(|one| run.is_failed_by(one)).collect();
-        // If nothing blocks, as under `fail-on = "never"`, the user can only mean the findings that are new.
-        if !is_accepted.contains(&true) {
-            is_accepted.fill(true);
-        }
-
-        let root = files.baseline_root(&path);
-        let earlier = files.read(&path)?.unwrap_or_default();
-        let mut of_deleted_files = earlier.compare(&run.report, &root, |_| false).stale;
-        of_deleted_files.retain(|entry| {
-            let file = normalize_path(lookup.here.join(&path).with_file_name(entry.path()));
-            !is_outside_sparse_checkout(&lookup.here, &file)
-        });
-
-        let mut baseline = earlier.without(&of_deleted_files);
-        baseline.add(&run.report, &root, &is_accepted);
-        files.write_and_note(&path, &baseline, notices)?;
-        Baseline::suppress(&mut run.report, &is_accepted);
 
         self.note_next_step(&path, lookup, run, notices);
         Ok(())
@@ -295,57 +271,99 @@ impl Baselines {
         let files = BaselineFiles { file_system, working_dir };
         let ran = coverage.fully_checked_rules(run);
         let report = &mut run.report;
+
+        let target =
+            self.target.as_ref().or(self.known.as_ref()).cloned().unwrap_or_else(|| DEFAULT_FILE.into());
+        let update = self.write.then(|| files.begin_update(target)).transpose()?;
         let known =
             self.known.as_ref().map(|path| files.read(path).map(|known| (path, known))).transpose()?;
-        match known {
-            Some((path, Some(known))) => {
-                let stale = known.apply(report, &files.baseline_root(path), ran);
-                if self.write {
-                    self.write_pruned(&files, path, &known.without(&stale), stale.len(), notices)
-                } else {
-                    report_stale(path, &stale, notices);
-                    Ok(())
-                }
+
+        match (known, update) {
+            (Some((path, Some(known))), None) => {
+                report_stale(path, &known.apply(report, &files.baseline_root(path), ran), notices);
             }
-            Some((path, None)) if !self.write => Err(not_found_error(path)),
-            _ if self.write => {
-                let path = self
-                    .target
-                    .clone()
-                    .or_else(|| self.known.clone())
-                    .unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
-                let base = files.baseline_root(&path);
+            (Some((path, Some(known))), Some(update)) => {
+                let stale = known.apply(report, &files.baseline_root(path), ran);
+                let remaining = known.without(&stale);
+                update.write(&remaining)?;
+
+                let left = pluralize(remaining.len(), "finding");
+                notices.note(&format!("{}: {left} left, {} dropped", slash_path(&update.path), stale.len()));
+            }
+            (_, Some(update)) => {
+                let base = files.baseline_root(&update.path);
                 let mut found = Baseline::of(report, &base);
-                if let Some(earlier) = files.read(&path)? {
+                if let Some(earlier) = files.read(&update.path)? {
                     let (of_checked_rules, of_other_rules) =
                         earlier.split_by_rule(|id| coverage == Coverage::All || ran(id));
                     found =
                         found.with_unchecked_files(&of_checked_rules, report, &base).union(of_other_rules);
                 }
-                files.write_and_note(&path, &found, notices)?;
+                update.write_and_note(&found, notices)?;
                 found.apply(report, &base, ran);
-                Ok(())
             }
-            _ => Ok(()),
+            (Some((path, None)), None) => return Err(not_found_error(path)),
+            (None, None) => {}
         }
+        Ok(())
+    }
+}
+
+/// Adds the findings that block a change to a baseline. It loses the entries that they replace, and those of deleted
+/// files. `unaffected` has the findings that the report leaves out because their clients were not requested.
+fn add_blocking_findings(
+    update: &BaselineUpdate,
+    files: &BaselineFiles<'_>,
+    unaffected: &[Finding],
+    run: &mut Run,
+    notices: &mut dyn Notices,
+) -> Result<(), Error> {
+    let mut is_accepted: Vec<_> = run.report.findings.iter().map(|one| run.is_failed_by(one)).collect();
+    // If nothing blocks, as under `fail-on = "never"`, the user can only mean the findings that are new.
+    if !is_accepted.contains(&true) {
+        is_accepted.fill(true);
     }
 
-    fn write_pruned(
-        &self,
-        files: &BaselineFiles<'_>,
-        path: &Path,
-        remaining: &Baseline,
-        dropped: usize,
-        notices: &mut dyn Notices,
-    ) -> Result<(), Error> {
-        let path = self.target.clone().unwrap_or_else(|| path.to_owned());
-        files.write(&path, remaining)?;
-        notices.note(&format!(
-            "{}: {} left, {dropped} dropped",
-            slash_path(&path),
-            pluralize(remaining.len(), "finding")
-        ));
-        Ok(())
+    let report = &mut run.report;
+    let root = files.baseline_root(&update.path);
+    let mut added = Baseline::default();
+    added.add(report, &root, &is_accepted);
+    let mut baseline = files.read(&update.path)?.unwrap_or_default();
+    baseline.add(report, &root, &is_accepted);
+
+    // An entry is still needed if any finding matches it, including one that this run does not show.
+    let hidden = report.suppressed.iter().map(|one| &one.finding).chain(unaffected);
+    report.findings.extend(hidden.cloned());
+    let mut replaced = baseline.replaced_by(&added, report, &root);
+    report.findings.truncate(is_accepted.len());
+    replaced.retain(|entry| {
+        let file = normalize_path(files.working_dir.join(&update.path).with_file_name(entry.path()));
+        files.file_system.is_file(&file) || !is_outside_sparse_checkout(files.working_dir, &file)
+    });
+
+    update.write_and_note(&baseline.without(&replaced), notices)?;
+    name_accepted_findings(report, &is_accepted, notices);
+    Baseline::suppress(report, &is_accepted);
+    Ok(())
+}
+
+/// Names the accepted findings, losses first. The command also sees unstaged edits, which the hook did not show.
+fn name_accepted_findings(report: &Report, is_accepted: &[bool], notices: &mut dyn Notices) {
+    /// The number of findings that fill a screen.
+    const MAX_NAMED: usize = 10;
+
+    let mut accepted: Vec<_> = report.findings.iter().zip(is_accepted).filter(|(_, is)| **is).collect();
+    accepted.sort_by_key(|(finding, _)| finding.rule != rule_id::GUARANTEE_LOST);
+
+    let mut secrets = SecretsCache::new(report);
+    for (finding, _) in accepted.iter().take(MAX_NAMED) {
+        let source = report.file(finding.file).source();
+        let line = finding.span.map(|span| format!(":{}", source.line_at(span.start))).unwrap_or_default();
+        let message = secrets.file(finding.file).scrub(&finding.message).into_owned();
+        notices.note(&format!("{}{line}: accepted {}: {message}", source.name(), finding.rule));
+    }
+    if accepted.len() > MAX_NAMED {
+        notices.note(&format!("and {}", pluralize(accepted.len() - MAX_NAMED, "more finding")));
     }
 }
 
@@ -390,48 +408,5 @@ fn report_stale(path: &Path, stale: &[Known], notices: &mut dyn Notices) {
     }
     if !stale.is_empty() {
         notices.note("use --write-baseline with --baseline to remove stale entries");
-    }
-}
-
-/// Reads and writes baseline files relative to the working directory.
-struct BaselineFiles<'a> {
-    file_system: Arc<dyn FileSystem>,
-    working_dir: &'a Path,
-}
-
-impl BaselineFiles<'_> {
-    fn baseline_root(&self, path: &Path) -> BaselineRoot {
-        BaselineRoot::in_file_system(Arc::clone(&self.file_system), path, self.working_dir)
-    }
-
-    /// Reads a baseline, or returns `None` if the file does not exist.
-    fn read(&self, path: &Path) -> Result<Option<Baseline>, Error> {
-        let display_name = slash_path(path);
-        match read_unrestricted(&*self.file_system, &normalize_path(self.working_dir.join(path))) {
-            Ok(bytes) => Ok(Some(Baseline::read(&Source::new(display_name, bytes))?)),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(Error::Read { path: display_name, error }),
-        }
-    }
-
-    fn write_and_note(
-        &self,
-        path: &Path,
-        baseline: &Baseline,
-        notices: &mut dyn Notices,
-    ) -> Result<(), Error> {
-        self.write(path, baseline)?;
-        notices.note(&format!("{}: {} written", slash_path(path), pluralize(baseline.len(), "finding")));
-        Ok(())
-    }
-
-    fn write(&self, path: &Path, baseline: &Baseline) -> Result<(), Error> {
-        if !self.file_system.is_on_disk() {
-            return Err(Error::Write { path: path.into(), error: io::ErrorKind::ReadOnlyFilesystem.into() });
-        }
-        let mut bytes = Vec::new();
-        baseline.write(&mut bytes).map_err(|error| Error::Write { path: path.into(), error })?;
-        write_new(&normalize_path(self.working_dir.join(path)), &bytes)
-            .map_err(|error| Error::Mend { path: slash_path(path), error })
     }
 }

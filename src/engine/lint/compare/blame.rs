@@ -4,7 +4,7 @@ use std::ptr;
 
 use super::{
     changed_lines::ChangedLines,
-    exactly_once::ExactlyOnceEnd,
+    exactly_once::{ExactlyOnceEnd, MayHaveMoved},
     guarantee_changes::ChangedClient,
     loss_report::{LossReport, UNDO_LINE},
     release_changes::describe_release_change,
@@ -75,7 +75,7 @@ pub(super) fn report_changes<'a>(
     changed: impl Iterator<Item = &'a ChangedClient>,
     lines: &'a ChangedLines<'a>,
     file_gaining: FileGaining<'_>,
-    adds_exactly_once: &dyn Fn() -> bool,
+    may_have_moved: MayHaveMoved<'_>,
     report: &mut LossReport<'_>,
 ) {
     let mut all = Vec::new();
@@ -87,7 +87,7 @@ pub(super) fn report_changes<'a>(
         let losses = client.guarantees.iter().map(|&guarantee| {
             let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
             let end = (guarantee == DeliveryGuarantee::Transactional)
-                .then(|| ExactlyOnceEnd::find(client, lines, adds_exactly_once));
+                .then(|| ExactlyOnceEnd::find(client, lines, may_have_moved));
             let change = CellChange { client, guarantee, old, now, lines, end: end.flatten() };
             let verdict = change.verdict(has_startup_error);
             let base = client.before.original_path();

@@ -14,10 +14,10 @@ use super::{
     changed_lines::ChangedLines,
     client_pairs::Pairing,
     deleted_logins::deleted_logins,
-    exactly_once::adds_exactly_once,
     guarantee_changes::{ChangedClient, compare, newly_listed_clients},
     line_users::LineUsers,
     loss_report::LossReport,
+    moved_mode::AddedModes,
     observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
@@ -108,14 +108,22 @@ impl Changes {
         pass: &mut Pass,
     ) -> Comparison {
         let weak_values = std::mem::take(&mut pass.weak_values);
+        let writers: Vec<_> =
+            pass.clients.iter().filter(|row| row.lines.mode.is_exactly_once()).cloned().collect();
         let mut report = LossReport::new(pass);
 
         // Few changes need the texts of their files.
         let files = LazyCell::new(|| changed_files(old, lines.base(), request));
         let gained = LazyCell::new(|| gained_settings(&files));
-        let has_moved = LazyCell::new(|| adds_exactly_once(&files));
+        let modes = LazyCell::new(|| AddedModes::of(&files, &writers, request));
         let clients = self.clients.iter().chain(removed).chain(&self.newly_listed);
-        report_changes(clients, lines, &|setting| gained.get(setting).cloned(), &|| *has_moved, &mut report);
+        report_changes(
+            clients,
+            lines,
+            &|setting| gained.get(setting).cloned(),
+            &|client, old_file| modes.may_reach(client, old_file),
+            &mut report,
+        );
 
         let current_files = &*request.lookup.file_system;
         report_added_values(&weak_values, old, &self.compared_lines, lines.bases, current_files, &mut report);

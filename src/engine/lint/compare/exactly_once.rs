@@ -3,18 +3,16 @@
 //! Their `transactional` is often unknown, because checkpoints or further settings are out of view. The changed line
 //! shows the loss all the same.
 
-use std::collections::HashSet;
-
-use super::{
-    changed_files::ChangedFile, changed_lines::ChangedLines, guarantee_changes::ChangedClient,
-    loss_report::UNDO_LINE,
-};
+use super::{changed_lines::ChangedLines, guarantee_changes::ChangedClient, loss_report::UNDO_LINE};
 use crate::{
-    analysis::rows::delivery_mode::DeliveryMode,
+    analysis::rows::{ListedClient, delivery_mode::DeliveryMode},
     base::source::Source,
-    input::{client::FileSpan, evidence::without_comments},
+    input::client::FileSpan,
     kafka::DeliveryGuarantee::Transactional,
 };
+
+/// Says whether a change adds a line for exactly-once that a client may use, given the file of its old line.
+pub(super) type MayHaveMoved<'a> = &'a dyn Fn(&ListedClient, &Source) -> bool;
 
 /// How a change ends exactly-once.
 #[derive(Clone, Copy)]
@@ -26,11 +24,10 @@ pub(super) enum ExactlyOnceEnd<'a> {
 }
 
 impl<'a> ExactlyOnceEnd<'a> {
-    /// `may_have_moved` says whether the change turns exactly-once on anywhere else.
     pub(super) fn find(
         ChangedClient { before, now, .. }: &'a ChangedClient,
         lines: &ChangedLines<'_>,
-        may_have_moved: &dyn Fn() -> bool,
+        may_have_moved: MayHaveMoved<'_>,
     ) -> Option<Self> {
         let DeliveryMode::ExactlyOnce(old) = &before.lines.mode else { return None };
         // A client that did not start, or had no transactions despite the line, has nothing to give up.
@@ -50,7 +47,7 @@ impl<'a> ExactlyOnceEnd<'a> {
         if now.has_guarantee_as_written(Transactional) != Some(false) && !lines.is_gone(old) {
             return None;
         }
-        (!may_have_moved()).then_some(Self::Removed(old))
+        (!may_have_moved(now, &old.source)).then_some(Self::Removed(old))
     }
 
     /// Returns the current line that ends exactly-once.
@@ -84,21 +81,4 @@ impl<'a> ExactlyOnceEnd<'a> {
             Self::Removed(_) => "this change removes exactly-once",
         }
     }
-}
-
-/// Whether a change writes a line that may turn exactly-once on.
-pub(super) fn adds_exactly_once(files: &[ChangedFile]) -> bool {
-    files
-        .iter()
-        .any(|file| !lines_naming_it(file.now.as_ref()).is_subset(&lines_naming_it(file.old.as_ref())))
-}
-
-/// Returns the letters and digits of each line that names exactly-once, in any spelling.
-fn lines_naming_it(source: Option<&Source>) -> HashSet<String> {
-    let text = source.map(|own| without_comments(own.file_name(), own.bytes())).unwrap_or_default();
-    let lines =
-        text.lines().map(|line| line.replace(|char: char| !char.is_alphanumeric(), "").to_lowercase());
-
-    // Flink's checkpoints have a mode of the same name.
-    lines.filter(|line| line.contains("exactlyonce") && !line.contains("checkpoint")).collect()
 }

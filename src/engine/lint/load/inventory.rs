@@ -559,7 +559,7 @@ fn uses_build_release(file: &LoadedFile) -> bool {
         && file.parts().iter().any(inherits_release)
 }
 
-fn file_cache(request: &FileRequest) -> Files {
+pub(crate) fn file_cache(request: &FileRequest) -> Files {
     let lookup = &request.lookup;
     let files = Files::new(
         Arc::clone(&lookup.file_system),

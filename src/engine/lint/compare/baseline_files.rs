@@ -1,0 +1,83 @@
+//! Reads baseline files, and updates one without losing what another run writes at the same time.
+
+use std::{
+    fs::{self, File},
+    io,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use crate::{
+    analysis::fix::{create_new, lock_directories, write_over},
+    analysis::report::{Baseline, BaselineRoot},
+    base::source::{Source, normalize_path, slash_path},
+    base::text::pluralize,
+    base::vfs::{FileSystem, read_unrestricted},
+    engine::lint::{Error, Notices},
+};
+
+/// The baseline files, by their paths relative to the working directory.
+pub(super) struct BaselineFiles<'a> {
+    pub(super) file_system: Arc<dyn FileSystem>,
+    pub(super) working_dir: &'a Path,
+}
+
+/// The right to write a baseline. Take it before reading the entries that the new contents depend on.
+pub(super) struct BaselineUpdate {
+    pub(super) path: PathBuf,
+    absolute: PathBuf,
+    old_bytes: Option<Vec<u8>>,
+    _locks: Vec<File>,
+}
+
+impl BaselineFiles<'_> {
+    pub(super) fn baseline_root(&self, path: &Path) -> BaselineRoot {
+        BaselineRoot::in_file_system(Arc::clone(&self.file_system), path, self.working_dir)
+    }
+
+    /// Reads a baseline, or returns `None` if the file does not exist.
+    pub(super) fn read(&self, path: &Path) -> Result<Option<Baseline>, Error> {
+        let display_name = slash_path(path);
+        match read_unrestricted(&*self.file_system, &normalize_path(self.working_dir.join(path))) {
+            Ok(bytes) => Ok(Some(Baseline::read(&Source::new(display_name, bytes))?)),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            Err(error) => Err(Error::Read { path: display_name, error }),
+        }
+    }
+
+    /// Waits until no other run updates the baseline at `path`.
+    pub(super) fn begin_update(&self, path: PathBuf) -> Result<BaselineUpdate, Error> {
+        if !self.file_system.is_on_disk() {
+            return Err(Error::Write { path, error: io::ErrorKind::ReadOnlyFilesystem.into() });
+        }
+
+        let absolute = normalize_path(self.working_dir.join(&path));
+        let locks = lock_directories(&[absolute.clone()].into());
+        Ok(BaselineUpdate { path, old_bytes: fs::read(&absolute).ok(), absolute, _locks: locks })
+    }
+}
+
+impl BaselineUpdate {
+    pub(super) fn write_and_note(&self, baseline: &Baseline, notices: &mut dyn Notices) -> Result<(), Error> {
+        self.write(baseline)?;
+        notices.note(&format!(
+            "{}: {} written",
+            slash_path(&self.path),
+            pluralize(baseline.len(), "finding")
+        ));
+        Ok(())
+    }
+
+    /// Writes the baseline, unless the file has changed since the update began.
+    pub(super) fn write(&self, baseline: &Baseline) -> Result<(), Error> {
+        let mut bytes = Vec::new();
+        baseline.write(&mut bytes).map_err(|error| Error::Write { path: self.path.clone(), error })?;
+
+        let written = match &self.old_bytes {
+            Some(old) if *old == bytes => Ok(()),
+            Some(old) => write_over(&self.absolute, old, &bytes),
+            None => create_new(&self.absolute, &bytes),
+        };
+        written.map_err(|error| Error::Mend { path: slash_path(&self.path), error })
+    }
+}
