@@ -110,3 +110,33 @@ fn the_default_bug_is_reported_for_a_producer_that_no_line_configures() {
         assert_eq!(run.out.contains("idempotence-default-not-applied"), is_reported, "{preset}: {}", run.out);
     }
 }
+
+#[test]
+fn the_default_bug_is_reported_for_streams_without_exactly_once() {
+    let spring = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.streams.application-id=totals\n";
+    let plain = |line: &str| format!("bootstrap.servers=k:9092\napplication.id=totals\n{line}\n");
+    for (name, text, release, preset, is_reported) in [
+        ("a.properties", plain(""), "3.0.0", "2027.1", true),
+        ("a.properties", plain("producer.acks=all"), "3.1.0", "2027.4", true),
+        ("application.properties", spring.into(), "3.0.0", "2027.4", true),
+        ("a.properties", plain(""), "3.0.0", "2026.6", false),
+        ("a.properties", plain(""), "3.0.1", "2027.4", false),
+        ("a.properties", plain("processing.guarantee=exactly_once_v2"), "3.0.0", "2027.4", false),
+        ("a.properties", plain("processing.guarantee=${MODE}"), "3.0.0", "2027.4", false),
+        ("a.properties", plain("producer.enable.idempotence=true"), "3.0.0", "2027.4", false),
+        ("a.properties", WORKER.into(), "3.0.0", "2027.4", false),
+    ] {
+        let config = format!("client = '{release}'\npreset = '{preset}'\n");
+        let project = Project::with(&[("ackward.toml", &config), (name, &text)]);
+
+        let out = project.run_line("check").out;
+        assert_eq!(
+            out.contains("warning[idempotence-default-not-applied]"),
+            is_reported,
+            "{config}{text}{out}"
+        );
+        if is_reported {
+            project.run_line("--fix --unsafe-fixes").assert_status(0);
+        }
+    }
+}

@@ -144,7 +144,7 @@ fn describe_expected(problem: &ResolverProblem<'_>, definition: &Definition) -> 
             ..,
         ) => "at least".into(),
         _ if !problem.accepted.is_empty() => join_or(problem.accepted),
-        _ if definition.key == property::REQUEST_REQUIRED_ACKS => "all or a number from -1 to 1000".into(),
+        _ if definition.key == property::REQUEST_REQUIRED_ACKS => "0, 1, -1 or all".into(),
         _ if definition.key == property::SASL_MECHANISMS => "exactly one mechanism".into(),
         _ if definition.key == property::BROKER_VERSION_FALLBACK => "0.8.0 or later".into(),
         (_, Type::Double, Validator::Range { min, max }) => format!("a number from {min} to {max}"),
@@ -165,6 +165,8 @@ fn suggest_value(
         (Cause::NumberMisread | Cause::StringForNumber | Cause::Shared(Reason::NotANumber), key, _) => {
             amount::parse(key, bare)?.to_string()
         }
+        // Whoever asks for several acknowledgements must not be led to the nearest number.
+        (Cause::InvalidWhenUsed, property::REQUEST_REQUIRED_ACKS, _) => "all".into(),
         (Cause::Shared(Reason::NotInEnum), property::AUTO_OFFSET_RESET, "none") => "error".into(),
         (Cause::Shared(Reason::NotInEnum), property::SSL_ENDPOINT_IDENTIFICATION_ALGORITHM, "") => {
             "none".into()

@@ -3,7 +3,8 @@
 use super::{
     client_context::{ClientContext, ClientState},
     collector::Collector,
-    definition::{MessagePiece, Rule, RuleSet},
+    definition::{MessagePiece, Rule, RuleSet, rule},
+    edition::Edition,
     evaluate::evaluate,
     facts::BrokerFacts,
     input::RuleInput,
@@ -12,6 +13,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
+    base::rule_id,
     base::version::{VersionSet, releases},
     kafka::{KeyId, Role, java_trim},
     model::effective::Effective,
@@ -100,6 +102,11 @@ fn check_client(
         .iter()
         .filter_map(|setting| KeyId::named(setting.key))
         .for_each(|key| triggered.add_triggered(key));
+    // Streams leaves idempotence to the producer's default. Later releases of Connect turn it off on purpose.
+    if file.role == Role::Streams && file.edition >= Edition::V2027_1 {
+        triggered.add(RuleSet::from_iter(rule(rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED)));
+    }
+
     let Some(mut effective) = resolved.resolve_in_isolation(client) else { return };
     let is_member = effective.role == Role::ConnectWorker;
     if is_member {

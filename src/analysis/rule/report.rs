@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{InnerClient, Outcome, Related, Severity},
+    base::rule_id,
     base::source::Span,
     base::text::join_and,
     base::version::VersionSet,
@@ -67,8 +68,8 @@ pub(super) fn report(
     findings: &mut Collector,
 ) {
     let mut keys = Cow::Borrowed(keys);
-    if cx.inner.is_some() {
-        // A framework creates many clients, so report only what an entry of the file causes.
+    // A framework creates many clients, so report only what an entry of the file or a bug of the release causes.
+    if cx.inner.is_some() && rule.id != rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED {
         let is_set = |key: &KeyRef| cx.entry(*key).is_some();
         let Some(at) = keys.iter().position(is_set) else { return };
         // An unknown worker may set what the connector leaves out.

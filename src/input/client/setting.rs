@@ -25,6 +25,8 @@ pub(crate) struct LayerSetting {
     pub(crate) explicit: Explicit,
     /// Whether code may leave the key out or set it to null.
     pub(crate) may_be_absent: bool,
+    /// The only text that code can write, if the value is unknown because the write has a condition.
+    pub(crate) only_text: Option<Box<str>>,
     /// How the setting differs between the branches of the code that creates the client, if it does.
     pub(crate) variation: Option<BranchVariation>,
     /// Other code that may read this setting. If there is any, this client need not recognise the key.
@@ -155,6 +157,7 @@ impl LayerSetting {
             releases: None,
             explicit: Explicit::Yes,
             may_be_absent: false,
+            only_text: None,
             variation: None,
             other_reader: None,
             provenance: None,

@@ -118,6 +118,8 @@ pub(crate) struct Write {
     /// Whether the write always happens in this branch. If an independent condition controls it, the value is
     /// unknown.
     pub is_certain: bool,
+    /// For a write under such a condition, the text that the key gets if code writes it at all.
+    pub only_text: Option<Name>,
 }
 
 /// The location and form of a key and its value in the source. Both are in the same file.

@@ -6,6 +6,7 @@ use ackward::kafka::BrokerSetting;
 use serde::Deserialize;
 
 use super::{rows, version};
+use crate::project::Project;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -60,6 +61,26 @@ fn broker_settings_match_the_table() {
                 "{broker} does not know {}",
                 setting.name
             );
+        }
+    }
+}
+
+#[test]
+fn acks_of_librdkafka_is_reported_exactly_if_the_broker_stores_nothing() {
+    #[derive(Deserialize)]
+    struct Row {
+        acks: String,
+        copies: u32,
+        clients: Vec<String>,
+    }
+
+    for Row { acks, copies, clients } in rows("acks") {
+        let project =
+            Project::with(&[("producer.properties", &format!("bootstrap.servers=k:9092\nacks={acks}\n"))]);
+        for client in clients {
+            project
+                .run(&["--client", &client, "--select", "value-rejected-later"])
+                .assert_status(i32::from(copies == 0));
         }
     }
 }

@@ -13,6 +13,10 @@ pub(super) struct Release {
     pub(super) missed: &'static [&'static str],
 }
 
+/// Corrected result: the check for the default of 3.0.0 used to skip Streams.
+const STREAMS_DEFAULT: &[&str] =
+    &["3.0.0/streams-class-unusable-4/streams.properties idempotence-default-not-applied"];
+
 /// Every release, the oldest first.
 pub(super) static RELEASES: [Release; 12] = [
     Release {
@@ -29,11 +33,11 @@ pub(super) static RELEASES: [Release; 12] = [
     Release { commit: "a7bde36", preset: "2026.4", missed: &[] },
     Release { commit: "3645176", preset: "2026.5", missed: &[] },
     Release { commit: "c1330e0", preset: "2026.6", missed: &[] },
-    Release { commit: "710fb30", preset: "2027.1", missed: &[] },
-    Release { commit: "cd7e404", preset: "2027.2", missed: &[] },
-    Release { commit: "20151c2", preset: "2027.3", missed: &[] },
-    Release { commit: "ade3002", preset: "2027.4", missed: &[] },
-    Release { commit: "ab7e85f", preset: "2027.4", missed: &[] },
+    Release { commit: "710fb30", preset: "2027.1", missed: STREAMS_DEFAULT },
+    Release { commit: "cd7e404", preset: "2027.2", missed: STREAMS_DEFAULT },
+    Release { commit: "20151c2", preset: "2027.3", missed: STREAMS_DEFAULT },
+    Release { commit: "ade3002", preset: "2027.4", missed: STREAMS_DEFAULT },
+    Release { commit: "ab7e85f", preset: "2027.4", missed: STREAMS_DEFAULT },
 ];
 
 impl Release {

@@ -90,3 +90,58 @@ fn a_line_is_ignored_only_if_no_client_of_its_file_reads_it() {
         assert_eq!(project.json("check")["findings"], serde_json::json!([]), "{other}");
     }
 }
+
+/// Returns a module whose code loads a file from a path that is only known at run time, and then runs `statements`.
+fn module_with_run_time_path(settings: &str, statements: &str) -> Project {
+    let code = format!(
+        "import org.apache.kafka.clients.consumer.*;\nimport org.apache.kafka.streams.*;\n\
+         public class Dues {{ public Object open(java.nio.file.Path path, boolean flag) throws Exception {{\n\
+         var all = new java.util.Properties();\nall.load(java.nio.file.Files.newInputStream(path));\n{statements}\n}} }}\n"
+    );
+    Project::repository(&[
+        ("pom.xml", &pom("kafka-streams")),
+        ("conf/dues.properties", &format!("bootstrap.servers=k:9092\n{settings}\n")),
+        ("src/main/java/Dues.java", &code),
+    ])
+}
+
+#[test]
+fn a_weak_default_in_code_does_not_lower_the_finding_of_a_file() {
+    for write in [
+        "all.putIfAbsent(KEY, VALUE);",
+        "if (!all.containsKey(KEY)) all.put(KEY, VALUE);",
+        "all.put(KEY, all.getProperty(KEY, VALUE));",
+        "all.put(KEY, all.getOrDefault(KEY, VALUE));",
+        "all.put(KEY, flag ? \"true\" : VALUE);",
+    ] {
+        for (value, is_warning) in [
+            ("\"true\"", true),
+            ("\"false\"", false),
+            ("System.getenv(\"AUTO\")", false),
+            // As the default of a lookup, this is a second weak default, which cures nothing either.
+            ("System.getProperty(\"auto\", \"true\")", write.contains("all.get")),
+        ] {
+            let write = write.replace("KEY", "\"enable.auto.commit\"").replace("VALUE", value);
+            let project = module_with_run_time_path(
+                "group.id=dues\nisolation.level=read_committed",
+                &format!("{write}\nreturn new KafkaConsumer<>(all, keys, values);"),
+            );
+
+            let warning = "read-committed-with-auto-commit dues.properties:3".to_owned();
+            assert_eq!(failing(&project, "check").contains(&warning), is_warning, "{write}");
+        }
+    }
+}
+
+#[test]
+fn exactly_once_in_code_lowers_the_default_bug_of_a_streams_file() {
+    for (mode, is_warning) in [("exactly_once_v2", false), ("at_least_once", true)] {
+        let statements = format!(
+            "all.put(\"processing.guarantee\", \"{mode}\");\nreturn new KafkaStreams(Graph.build(), all);"
+        );
+        let project = module_with_run_time_path("application.id=dues", &statements);
+
+        let found = failing(&project, "check --client 3.0.0 --select idempotence-default-not-applied");
+        assert_eq!(!found.is_empty(), is_warning, "{mode}: {found:?}");
+    }
+}

@@ -7,7 +7,7 @@ use crate::{
         definition::{KeyRef, NativeRule, PolicyFlag, rule},
         display::display_key,
     },
-    base::version::Version,
+    base::{rule_id, version::Version},
     input::document::{Document, Entry},
     kafka::{BrokerSetting, Client, KeyId, Value},
 };
@@ -64,10 +64,16 @@ pub(crate) fn keys_assumed_absent<'a>(
         };
         KeyId::named(name).is_none_or(is_read)
     };
+    // Streams has two further ways to make its producer idempotent.
+    let is_of_streams = finding.rule == rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED && !finding.inner.is_empty();
+    let alternatives =
+        ["processing.guarantee", "producer.enable.idempotence"].into_iter().filter(move |_| is_of_streams);
+
     finding
         .keys
         .iter()
         .map(String::as_str)
+        .chain(alternatives)
         .filter(move |key| applies && entry(document, key).is_none())
         .filter(is_client_key)
 }

@@ -181,7 +181,8 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         return false;
     }
     let sends = input.edition >= Edition::V2027_1
-        && input.document.client().is_some_and(|client| client.is_used_to_send);
+        && (input.role == Role::Streams
+            || input.document.client().is_some_and(|client| client.is_used_to_send));
     let is_expected_here = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends)
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
     // An application's own section gets an info instead.

@@ -84,6 +84,10 @@ impl<'a> Assumptions<'a> {
         if !confirms || !file.task.applied.settings.preset.value.includes(Edition::V2027_3) {
             return violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
         }
+        // A weak write of another cure, such as `processing.guarantee`, does not override this finding's fix.
+        if !finding.keys.contains(&key) {
+            return;
+        }
         // The code would override a line that a fix adds to the file.
         violation.finding.fix = None;
         violation.finding.add_help(&format!("change {key} in {}, which sets it", setter.name()));

@@ -154,6 +154,7 @@ pub(super) fn annotation_write(source: &Source, key: &str, text: String, span: S
         place,
         definition: None,
         is_certain: true,
+        only_text: None,
     }
 }
 

@@ -26,8 +26,11 @@ use crate::{
 };
 
 /// The defaults that the main checks warn of. Code that writes one confirms the finding.
-const WEAK_DEFAULTS: [(&str, &str); 2] =
-    [("enable.auto.commit", "true"), ("isolation.level", "read_uncommitted")];
+const WEAK_DEFAULTS: [(&str, &str); 3] = [
+    ("enable.auto.commit", "true"),
+    ("isolation.level", "read_uncommitted"),
+    ("processing.guarantee", "at_least_once"),
+];
 
 /// The code that may add settings to those loaded from a properties file.
 pub(crate) struct CompletingCode {
@@ -97,7 +100,8 @@ impl CompletingCode {
     pub(crate) fn find_write(&self, key: &str) -> Option<CodeWrite> {
         let evaluated = self.evaluated.iter().filter(|(_, setting)| setting.key == key);
         let writes = evaluated.map(|(source, setting)| {
-            let value = known_text(setting).filter(|_| setting.variation.is_none());
+            // Each branch is a client of its own, so a write that another branch replaces is listed with that one.
+            let value = known_text(setting).or(setting.only_text.as_deref());
             CodeWrite { source: source.clone(), is_weak: value.is_some_and(|value| is_weak(key, value)) }
         });
         let constants = self.constants_for(key);

@@ -331,6 +331,7 @@ impl<'a> EmbeddedSql<'a> {
                 place: WritePlace { key, value, key_form: KeyForm::Computed, is_value_literal: false },
                 definition: None,
                 is_certain: true,
+                only_text: None,
             });
         }
         Some(Self { scanned, script, writes })

@@ -124,15 +124,22 @@ impl Machine<'_> {
         all: &[&(Guard, Operation)],
     ) -> Write {
         let mut set_on = Guard::NEVER;
+        let mut texts = Vec::new();
         for (guard, operation) in all {
-            if matches!(operation, Operation::Write(other, Some(_), _) if other == key) {
+            if let Operation::Write(other, Some(value), _) = operation
+                && other == key
+            {
+                texts.push(self.finalize_write(key, value, place).value.known_text().map(Name::from));
                 set_on = self.guards.or(set_on, *guard);
             }
         }
+        texts.dedup();
+
         let is_certain = self.guards.implies(branch, set_on);
         Write {
             value: Constant::unknown(),
             is_certain,
+            only_text: if let [text] = &texts[..] { text.clone() } else { None },
             ..self.finalize_write(key, &SymbolicValue::Null, place)
         }
     }
@@ -158,6 +165,7 @@ impl Machine<'_> {
             value: Constant { text, runtime_type: value.runtime_type() },
             place: place.clone(),
             is_certain: true,
+            only_text: None,
         }
     }
 }

@@ -138,6 +138,8 @@ pub(super) struct MapObject {
     pub sources: Vec<usize>,
     /// The key locations of defaults that were skipped because the map already had the key.
     pub unused_defaults: Vec<Location>,
+    /// The last lookup with a default: its key, the length of the log at that time, and the value that it found.
+    pub last_lookup: Option<(Name, usize, SymbolicValue)>,
     pub builder: Option<Builder>,
     /// Whether this map is among the `sources` of another map.
     pub is_copied: bool,

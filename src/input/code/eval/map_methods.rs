@@ -167,6 +167,9 @@ impl Machine<'_> {
                     }
                     None => return Some(found),
                 };
+                let state = &mut self.heap.maps[map];
+                state.last_lookup =
+                    key.value.known_text().map(|key| (key.clone(), state.log.len(), found.clone()));
                 Some(self.map_alternatives(&found, |_, found| {
                     if *found == SymbolicValue::Null { &fallback } else { found }.clone()
                 }))

@@ -119,12 +119,39 @@ impl Machine<'_> {
         self.add_step(map, ConfigStep::Open(reason, at.clone()));
     }
 
+    /// Returns the loaded values that a lookup of `key` has just found. Writing one back changes nothing, so
+    /// `map.put(key, map.getOrDefault(key, default))` is the same as `putIfAbsent`.
+    fn values_just_loaded(&mut self, map: usize, key: &Operand) -> Vec<SymbolicValue> {
+        let state = &self.heap.maps[map];
+        let Some((name, length, found)) = state.last_lookup.clone() else { return Vec::new() };
+        let is_current = length == state.log.len() && state.defaults.is_none();
+        if !is_current || key.value.known_text() != Some(&name) || !is_delivery_key(&name) {
+            return Vec::new();
+        }
+
+        let is_loaded = !self.defaults_guard();
+        let mut values = self.alternatives(&found);
+        values.retain(|(guard, value)| {
+            matches!(value, SymbolicValue::Unknown(_)) && self.guards.implies(*guard, is_loaded)
+        });
+        values.into_iter().map(|(_, value)| value).collect()
+    }
+
     /// Sets a key, or removes it if there is no value.
     pub(super) fn put(&mut self, map: usize, key: &Operand, value: Option<&Operand>) {
         let place = key.write_location(value.unwrap_or(key));
+        let unchanged = if value.is_some() { self.values_just_loaded(map, key) } else { Vec::new() };
         let value = value.map(|operand| &operand.value);
         self.map_alternatives(&key.value, |machine, name| {
             match name {
+                SymbolicValue::Text(name) if !unchanged.is_empty() => {
+                    machine.map_alternatives(value.unwrap_or(&SymbolicValue::Null), |machine, one| {
+                        if !unchanged.contains(one) {
+                            machine.write(map, name, Some(one), &machine.key_origin(name, &place));
+                        }
+                        SymbolicValue::Null
+                    });
+                }
                 SymbolicValue::Text(name) if is_known(name) => {
                     machine.write(map, name, value, &machine.key_origin(name, &place));
                 }

@@ -157,6 +157,7 @@ impl Machine<'_> {
             place,
             definition: None,
             is_certain: false,
+            only_text: None,
         };
         for retainer in &configuration.retained_by {
             let construction = &mut self.output.constructions[*retainer];

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     kafka::{
-        Value,
+        Role, Value,
         family::property::{
             COMPRESSION_CODEC, COMPRESSION_LEVEL, ENABLE_IDEMPOTENCE, MESSAGE_TIMEOUT_MS,
             QUEUE_BUFFERING_MAX_MS as LINGER_MS, QUEUING_STRATEGY, REQUEST_REQUIRED_ACKS,
@@ -35,6 +35,12 @@ pub(super) fn finalize(config: &mut Resolution<'_>, sets_topic_property: bool) {
     }
     if config.flag(ENABLE_IDEMPOTENCE) == Some(true) {
         check_idempotence(config);
+    } else if config.role == Role::Producer
+        && config.integer(REQUEST_REQUIRED_ACKS).is_some_and(|acks| acks > 1)
+    {
+        // The library accepts up to 1000, but brokers answer with INVALID_REQUIRED_ACKS.
+        config.report(Impact::STARTS, Cause::InvalidWhenUsed, &[REQUEST_REQUIRED_ACKS]).accepted =
+            &["0", "1", "-1", "all"];
     }
     if !conflicts_early && has_linger_timeout_conflict(config) {
         if rejects_linger {

@@ -36,6 +36,7 @@ public final class Main {
         rows.put("faults", new Rows("faults", Faults.QUESTION));
         rows.put("failover", new Rows("failover", Failover.QUESTION));
         rows.put("errors", new Rows("errors", ErrorMessages.QUESTION));
+        rows.put("acks", new Rows("acks", Acks.QUESTION));
         rows.put("prerequisites", new Rows("prerequisites", Prerequisites.QUESTION));
         rows.put("late-errors", new Rows("late-errors", LateErrors.QUESTION));
         Set<String> scenarios = new TreeSet<>(rows.keySet());
@@ -107,6 +108,7 @@ public final class Main {
             Map<String, String> settings = with(Map.of("transaction.max.timeout.ms", "2147483647"));
             stage(release, settings, Map.of("expiry", (main, broker) -> Expiry.run(broker, main.rows.get("expiry"))));
         }
+        stage("4.4.0", BASE, Map.of("acks", (main, broker) -> Acks.run(broker, main.rows.get("acks"))));
         if (wanted.contains("prerequisites")) {
             Prerequisites.run(rows.get("prerequisites"));
         }
