@@ -179,6 +179,11 @@ def pipelines(n: int) -> Files:
         'ackward.toml': TOML + ''.join(block % (i, path(i), path((i + 1) % n)) for i in range(n))}
 
 
+def unread_logins(n: int) -> Files:
+    login = '    properties:\n      security.protocol: PLAINTEXT\n      sasl.mechanism: PLAIN\n'
+    return {name: text + login if name.endswith('.yml') else text for name, text in modules(n).items()}
+
+
 ONE = {'conf/p0-producer.properties': 'bootstrap.servers=kafka:9092\nclient.id=x\nacks=all\n'}
 SHAPES = {
     'services': Shape(100, modules, CHECK),
@@ -195,6 +200,8 @@ SHAPES = {
     'overlays-render': Shape(10, overlays, CHECK + ['--render']),
     'keys': Shape(5000, lambda n: {'producer.properties': 'bootstrap.servers=k:9092\nacks=all\n' + ''.join(f'app.key{i}=v\n' for i in range(n))}, CHECK),
     'findings': Shape(2000, lambda n: {'producer.properties': 'bootstrap.servers=k:9092\n' + ''.join(f'linger.ms={i}\n' for i in range(n))}, CHECK),
+    'joined-settings': Shape(2000, lambda n: {'producer.properties': 'bootstrap.servers=k:9092\n' + 'acks=\\\n' * n}, CHECK),
+    'services-with-unread-login': Shape(100, unread_logins, CHECK),
     'callers-python': Shape(40, callers, CHECK),
     'callers-java': Shape(40, java_callers, CHECK),
     'baseline': Shape(500, lambda n: plain(n, '1', 'd{}/producer.properties'), CHECK + ['--baseline', 'b.json'], None, ['check', '--write-baseline', 'b.json']),

@@ -23,7 +23,7 @@ use crate::{
     input::document::{ClientKind, Gap, Host},
     input::layout::{MAIN_RESOURCES, SourceSet},
     input::micronaut::{self, AnnotatedClient},
-    input::quarkus::Quarkus,
+    input::quarkus::{Quarkus, has_registry_extension},
     input::spring::{self, RequestedClients, Spring, bootstrap_sources, stream_binders},
 };
 
@@ -330,6 +330,7 @@ pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
         bootstrap_sources,
         has_bootstrap_starter,
         has_cloud_bus: directory.is_some_and(|directory| spring::has_cloud_bus(directory, files)),
+        has_registry_extension: directory.is_some_and(|directory| has_registry_extension(directory, files)),
         inputs: project.inputs(path),
     }
 }

@@ -153,6 +153,8 @@ pub(crate) struct Versions {
     pub(crate) has_bootstrap_starter: bool,
     /// Whether Spring Cloud Bus adds its bindings.
     pub(crate) has_cloud_bus: bool,
+    /// Whether Quarkus has an extension whose Dev Services start a schema registry.
+    pub(crate) has_registry_extension: bool,
     /// The input kinds enabled by the project's preset.
     pub(crate) inputs: InputKinds,
 }

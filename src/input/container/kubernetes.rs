@@ -156,7 +156,8 @@ fn read_data_map<'a>(
     }
 
     // Under `envFrom`, the keys are variables, and the image decides what their names mean.
-    let image = resource.as_ref().and_then(|resource| context.neighbours.consumer_image(resource));
+    let with_keys = resource.as_ref().filter(|_| keys.count() > 0);
+    let image = with_keys.and_then(|resource| context.neighbours.consumer_image_in_any_file(resource));
     keys.has_unknown_image = image.is_some_and(|image| !Image::is_known(&image));
 
     let variables = parts_from_variables(root, data, source_kind, context.neighbours);

@@ -100,6 +100,11 @@ pub(crate) trait Neighbours {
         false
     }
 
+    /// Like [`Self::consumer_image`], but the container may be in a template.
+    fn consumer_image_in_any_file(&self, resource: &ResourceRef) -> Option<String> {
+        self.consumer_image(resource)
+    }
+
     /// Finds a container in another file that loads the given ConfigMap or Secret with `envFrom`, and returns
     /// its image.
     fn consumer_image(&self, _resource: &ResourceRef) -> Option<String> {

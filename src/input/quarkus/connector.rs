@@ -8,6 +8,7 @@ use super::{
     caveats,
     channels::Channel,
     declared::DeclaredChannels,
+    dev_services,
 };
 use crate::{
     base::rule_id,
@@ -51,6 +52,7 @@ pub(super) fn client(
     let mut draft = ClientDraft::new(Host::Quarkus, channel.role, &channel.prefix, channel.declared);
     draft.name = Some(format!("channel {}", channel.name));
     draft.settings = connector_defaults(environment, channel);
+    draft.settings.extend(dev_services::registry_url(environment, versions));
     draft
         .settings
         .extend(shared.iter().filter(|setting| !is_for_other_role(&setting.key, channel.role)).cloned());

@@ -5,6 +5,7 @@ mod caveats;
 mod channels;
 mod connector;
 mod declared;
+mod dev_services;
 mod framework;
 mod problems;
 mod profiles;
@@ -13,6 +14,7 @@ mod sources;
 pub use self::attributes::suggest_channel_property;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::connector::is_global_setting;
+pub(crate) use self::dev_services::has_registry_extension;
 pub(crate) use self::{declared::DeclaredChannels, framework::Quarkus};
 #[allow(deprecated)]
 pub use crate::compat::applications::quarkus_parted as parted;

@@ -13,7 +13,7 @@ use crate::{
     input::{
         assembly::{InputKind, InputKinds},
         container::{
-            Contents, Deployment, Neighbours, Part, application_maps, find_clients,
+            Contents, Deployment, MergeTags, Neighbours, Part, ResourceRef, application_maps, find_clients,
             find_clients_with_neighbours, read_top_level_keys,
         },
         document::{ClientKind, Gap, MAX_OFFSET, Syntax, unparsed_document},
@@ -45,7 +45,7 @@ pub(crate) fn read_deployment(
     });
     deployment.unwrap_or_else(|document| {
         let is_template = document.syntax() == Syntax::Template && inputs.contains(InputKind::Templates);
-        is_template.then(|| read_template(source))?
+        is_template.then(|| read_template(source, neighbours))?
     })
 }
 
@@ -129,11 +129,22 @@ fn is_plain_manifest(text: &str) -> bool {
         && !["{{", "<%", "%{", "\n$", "#@", "..."].iter().any(|marker| text.contains(marker))
 }
 
-fn read_template(source: &Source) -> Option<Deployment> {
+/// The files beside a template. They only show how its keys are loaded, because their values may depend on rendering.
+struct TemplateNeighbours<'a>(&'a dyn Neighbours);
+
+impl Neighbours for TemplateNeighbours<'_> {
+    fn consumer_image_in_any_file(&self, resource: &ResourceRef) -> Option<String> {
+        self.0.consumer_image_in_any_file(resource)
+    }
+}
+
+fn read_template(source: &Source, neighbours: &dyn Neighbours) -> Option<Deployment> {
     let template = &source.as_utf8(MAX_OFFSET).0;
     let masked = MaskedTemplate::new(template)?;
     let parsed = parse(&masked.text, &masked.text, &[]).ok().filter(|parsed| parsed.first_error.is_none())?;
-    let parts = find_clients(&parsed.documents).into_iter().map(|part| {
+    let parts =
+        find_clients_with_neighbours(&parsed.documents, &MergeTags::new(), &TemplateNeighbours(neighbours));
+    let parts = parts.into_iter().map(|part| {
         let is_open = part.span().is_some_and(|span| masked.may_add_settings(span));
         let insertion = part.last_key_offset().and_then(|key| masked.last_insertion(key));
         let part = part

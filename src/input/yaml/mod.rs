@@ -27,7 +27,7 @@ use self::grammar::Yaml;
 pub(crate) use self::nested_insert::insert_nested;
 pub(crate) use self::properties::{Leaf, Shape, read_expanded_properties, read_properties};
 pub(crate) use self::template::TemplateAction;
-pub(crate) use self::tree::inspect;
+pub(crate) use self::tree::{inspect, inspect_template};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::yaml::*;
 #[allow(deprecated)]

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::{
     parse::{ParsedYaml, parse},
     placeholder::mask_placeholders,
-    template::is_template,
+    template::{MaskedTemplate, is_template},
 };
 use crate::{
     base::source::{Source, Span},
@@ -53,6 +53,18 @@ fn separate_comment(text: &mut String, at: usize) {
     let first =
         comment.chars().next().filter(|first| !matches!(first, '\n' | '\r')).map_or(0, char::len_utf8);
     text.replace_range(at..=at + first, &format!(" {}", "#".repeat(first)));
+}
+
+/// Parses a template with its actions masked, and calls `read` with its documents. Returns `None` for any other file.
+pub(crate) fn inspect_template<T>(source: &Source, read: impl FnOnce(&[Node<'_>]) -> T) -> Option<T> {
+    let (text, _) = source.as_utf8(MAX_OFFSET);
+    if !is_template(&text) {
+        return None;
+    }
+
+    let masked = MaskedTemplate::new(&text)?;
+    let parsed = parse(&masked.text, &masked.text, &[]).ok()?;
+    Some(read(&parsed.documents))
 }
 
 /// Parses a YAML file and calls `read` with its documents and merge tags. Returns `None` for a template or

@@ -19,7 +19,7 @@ use crate::{
     engine::lint::{Audit, PolicyStatus, Standing},
     input::client::EvidenceLevel,
     input::document::Gap,
-    kafka::{DeliveryGuarantee, KeyId, Role},
+    kafka::{DeliveryGuarantee, KeyId, Role, key, redacted},
 };
 
 /// The kinds of client, each with its noun.
@@ -366,7 +366,7 @@ pub(super) fn place_of(finding: &Finding, report: &Report) -> String {
     report.position(finding).map_or_else(|| path.into(), |at| format!("{path}:{}", at.line))
 }
 
-/// Hides the secrets of a file in the reasons that quote its values.
+/// Hides the secrets of a file in the reasons that quote its values, and one that has slipped into a group.
 fn hide_secrets(clients: &mut [ListedClient], report: &Report, secrets: &mut SecretsCache<'_>) {
     let ids: HashMap<_, _> = report.files.iter().map(|file| file.source().name()).zip(0..).collect();
     let mut hide = |listed: &mut ListedGuarantee| {
@@ -375,6 +375,9 @@ fn hide_secrets(clients: &mut [ListedClient], report: &Report, secrets: &mut Sec
         }
     };
     for row in clients {
+        if let Some(group) = &mut row.group {
+            *group = redacted(key::GROUP_ID.name(), group).into_owned();
+        }
         row.guarantees
             .iter_mut()
             .chain(&mut row.merged_guarantees)

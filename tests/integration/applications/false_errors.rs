@@ -118,3 +118,24 @@ fn a_line_that_the_streams_binder_copies_is_no_duplicate() {
     let run = Project::with(&[("application.properties", text)]).run_line("--client 3.9.1 --format concise");
     assert!(!run.completed().out.contains("duplicate-key"));
 }
+
+#[test]
+fn dev_services_supply_the_registry_only_in_development_and_with_their_extension() {
+    let channel = "kafka.bootstrap.servers=k:9092\n%dev.kafka.bootstrap.servers=localhost:9092\n\
+                   mp.messaging.outgoing.dues.connector=smallrye-kafka\n\
+                   mp.messaging.outgoing.dues.value.serializer=io.confluent.kafka.serializers.KafkaAvroSerializer\n";
+    let url = "%prod.kafka.schema.registry.url=https://schemas.test\n";
+
+    for (extension, lines, status) in [
+        ("quarkus-confluent-registry-avro", url.to_owned(), 0),
+        ("quarkus-confluent-registry-avro", String::new(), 1),
+        ("quarkus-confluent-registry-avro", format!("{url}quarkus.devservices.enabled=false\n"), 1),
+        ("quarkus-messaging-kafka", url.to_owned(), 1),
+    ] {
+        let project = Project::repository(&[
+            ("pom.xml", &crate::poms::pom(extension).replace("org.apache.kafka", "io.quarkus")),
+            ("src/main/resources/application.properties", &format!("{channel}{lines}")),
+        ]);
+        project.run_line("check --client 3.9.1 --select serializer-setting-missing").assert_status(status);
+    }
+}

@@ -83,3 +83,44 @@ fn a_name_in_a_config_map_is_no_misspelt_key_if_it_becomes_a_variable() {
     project.write("deploy/dues.yaml", workload("dues", "envFrom: [{ configMapRef: { name: bus } }]"));
     assert_eq!(failing(&project, "check"), [""; 0]);
 }
+
+#[test]
+fn a_name_in_a_charts_config_map_is_no_misspelt_key_if_it_becomes_a_variable() {
+    for name in ["bus", "{{ include \"dues.fullname\" . }}"] {
+        let settings = format!(
+            "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: {name}\ndata:\n  \
+             bootstrap.servers: {{{{ .Values.address }}}}\n  group.id: dues\n  max_poll_records: \"50\"\n"
+        );
+        let project = Project::repository(&[
+            CLIENT,
+            ("chart/Chart.yaml", "name: dues\n"),
+            ("chart/templates/bus.yaml", &settings),
+        ]);
+        assert_eq!(failing(&project, "check"), ["key-in-other-style bus.yaml:8"], "{name}");
+
+        let reference = format!("envFrom:\n          - configMapRef:\n              name: {name}");
+        project.write("chart/templates/dues.yaml", workload("dues", &reference));
+        assert_eq!(failing(&project, "check"), [""; 0], "{name}");
+    }
+}
+
+#[test]
+fn a_compose_worker_that_starts_from_a_mounted_file_needs_no_variable() {
+    let service = "services:\n  loader:\n    image: confluentinc/cp-kafka-connect:7.9.0\n    \
+                   environment:\n      CONNECT_BOOTSTRAP_SERVERS: k:9092\n      CONNECT_GROUP_ID: loader\n      \
+                   CONNECT_KEY_CONVERTER: a.Converter\n      CONNECT_VALUE_CONVERTER: a.Converter\n      \
+                   CONNECT_STATUS_STORAGE_TOPIC: status\n      CONNECT_OFFSET_STORAGE_TOPIC: offsets\n    volumes:\n      - ./worker.properties:/conf/worker.properties\n";
+    let worker = "bootstrap.servers=k:9092\noffset.storage.file.filename=/data/offsets\n\
+                  key.converter=a.Converter\nvalue.converter=a.Converter\n";
+
+    for (command, status) in [
+        ("    command: connect-distributed /etc/kafka-connect/worker.properties\n", 1),
+        ("    command: connect-standalone /conf/worker.properties\n", 0),
+    ] {
+        let project = Project::repository(&[
+            ("compose.yaml", &format!("{service}{command}")),
+            ("worker.properties", worker),
+        ]);
+        project.run_line("check --select worker-key-missing").assert_status(status);
+    }
+}

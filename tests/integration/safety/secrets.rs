@@ -345,3 +345,14 @@ fn only_the_key_determines_whether_a_value_is_redacted() {
 fn run_with_log(project: &Project, args: &[&str]) -> Run {
     Run::of(project.command(args).env("ACKWARD_LOG", "debug"), b"")
 }
+
+#[test]
+fn a_password_that_has_slipped_into_a_group_is_hidden() {
+    let project =
+        Project::with(&[("consumer.properties", "group.id=fines\\\nssl.key.password=Tulip77Harbour\n")]);
+
+    for format in ["json", "csv"] {
+        let out = project.run(&["guarantees", "--format", format]).out;
+        assert!(out.contains("fines") && !out.contains("Tulip77"), "{out}");
+    }
+}

@@ -13,7 +13,7 @@ use crate::{
         },
     },
     input::client::Correction,
-    input::document::{Document, Entry, SyntaxKind, SyntaxProblem},
+    input::document::{Document, Entry, SyntaxKind, SyntaxProblem, UNKNOWN},
     kafka::{KeyId, is_secret_key},
 };
 
@@ -170,7 +170,11 @@ fn intended_name(problem: &SyntaxProblem, entry: Entry<'_>) -> Option<String> {
 
 /// Returns the settings that the client receives in place of `entry` once a syntax problem is corrected.
 fn corrections(document: &Document, problem: &SyntaxProblem, entry: Entry<'_>) -> Vec<Correction> {
-    let value = entry.trimmed();
+    /// No id or mode is this long. Joined lines can each have a problem, so searching their value for each takes
+    /// quadratic time.
+    const MAX_VALUE_BYTES: usize = 1024;
+
+    let value = if entry.value.len() > MAX_VALUE_BYTES { UNKNOWN } else { entry.trimmed() };
     if let Some(key) = intended_name(problem, entry) {
         // The value of `export KEY=VALUE` is the whole assignment.
         let is_assignment = matches!(problem.kind, SyntaxKind::ShellAssignment { .. });

@@ -29,7 +29,7 @@ use crate::{
         rules::{
             assumptions::Assumptions,
             context::Context,
-            deployed_protocol::downgrade_if_protocol_is_deployed,
+            deployed_protocol::{ClientsInContainers, downgrade_if_protocol_is_deployed},
             failed_start::FailedStarts,
             gate::{check_requirements_and_gaps, has_requirements, window_gap_violation},
             groups::ClientGroup,
@@ -59,13 +59,14 @@ pub(crate) fn collect(
     let runs_rules = lookup.gate.purpose != Purpose::Standings;
     let groups = if runs_rules { ClientGroup::all(files, &inventory.links, context) } else { Vec::new() };
     let assumptions = Assumptions::new(inventory, &groups, context);
+    let in_containers = ClientsInContainers::default();
     let has_requirements = has_requirements(inventory, lookup);
     let from_clients = parallel::map((0..files.len()).collect(), |index| {
         let mut evaluation = Evaluation::default();
         let violations = if runs_rules { check_file(&files[index], index, context) } else { Vec::new() };
         let mut found = attribute_to_clients(violations, index, files);
         found.retain(|found| !assumptions.is_superseded(&found.violation.finding, found.client));
-        correct_by_code(&mut found, &files[index], inventory, &assumptions);
+        correct_by_code(&mut found, &files[index], inventory, &assumptions, &in_containers);
         found.extend(attribute_to_clients(
             check_requirements_and_gaps(inventory, index, has_requirements, lookup, context, &mut evaluation),
             index,
@@ -152,11 +153,12 @@ pub(crate) fn collect(
 }
 
 /// Drops or lowers the findings of a file that the rest of its module contradicts.
-fn correct_by_code(
+fn correct_by_code<'a>(
     found: &mut Vec<ClientViolation>,
     file: &LoadedFile,
-    inventory: &Inventory,
+    inventory: &'a Inventory,
     assumptions: &Assumptions<'_>,
+    in_containers: &ClientsInContainers<'a>,
 ) {
     let cache = &inventory.cache;
     found.retain_mut(|ClientViolation { violation, client, .. }| {
@@ -164,7 +166,7 @@ fn correct_by_code(
     });
 
     for ClientViolation { violation, client, .. } in found {
-        downgrade_if_protocol_is_deployed(violation, &file.parts()[client.part], inventory);
+        downgrade_if_protocol_is_deployed(violation, &file.parts()[client.part], inventory, in_containers);
         project_text::downgrade_if_login_is_supplied(violation, file, cache);
         assumptions.downgrade_if_handled_in_code(violation);
     }

@@ -3,6 +3,8 @@
 //! A client without the protocol of its brokers cannot connect at all, so a mistake that slips through is noticed at once.
 //! That does not hold for a lost guarantee, and no other rule trusts a deployment in this way.
 
+use std::{collections::HashMap, path::Path, sync::OnceLock};
+
 use crate::{
     analysis::rule::{DowngradeReason, Violation},
     base::{rule_id, stage::Stage},
@@ -16,17 +18,23 @@ use crate::{
 };
 
 /// A module's client as one container runs it.
+#[derive(Clone, Copy)]
 struct Deployed<'a> {
     part: &'a Document,
     client: &'a LayeredClient,
     container: &'a ContainerId,
 }
 
+/// The clients that containers run, by their module. Few runs have a finding that needs them.
+#[derive(Default)]
+pub(crate) struct ClientsInContainers<'a>(OnceLock<HashMap<&'a Path, Vec<Deployed<'a>>>>);
+
 /// Lowers a finding of `part` to an info if every production workload with its profile sets a protocol.
-pub(crate) fn downgrade_if_protocol_is_deployed(
+pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     violation: &mut Violation,
     part: &Document,
-    inventory: &Inventory,
+    inventory: &'a Inventory,
+    in_containers: &ClientsInContainers<'a>,
 ) {
     let rule = violation.finding.rule;
     if ![rule_id::SASL_SETTINGS_UNREAD, rule_id::SECURITY_PROTOCOL_MISSING].contains(&rule) {
@@ -35,7 +43,7 @@ pub(crate) fn downgrade_if_protocol_is_deployed(
     // The finding of a workload is about what really runs.
     let Some(client) = part.client().filter(|client| !runs_in_workload(client)) else { return };
 
-    let deployed = deployed_copies(client, inventory);
+    let deployed = in_containers.copies_of(client, inventory);
     // A client in code has no copy for a container that changes none of its settings.
     let changes_nothing = |container: &&ContainerId| deployed.iter().all(|copy| copy.container != *container);
     if part
@@ -85,23 +93,30 @@ fn running_profiles_of<'a>(
     Some(workloads).filter(|all| !all.is_empty())
 }
 
-/// Returns the same client in each container that runs its module.
-fn deployed_copies<'a>(own: &LayeredClient, inventory: &'a Inventory) -> Vec<Deployed<'a>> {
-    let Inventory { files, cache, .. } = inventory;
-    let Some(module) =
-        own.deployed_module.clone().or_else(|| configured_module(&cache.path(&own.file), cache))
-    else {
-        return Vec::new();
-    };
+impl<'a> ClientsInContainers<'a> {
+    /// Returns the same client in each container that runs its module.
+    fn copies_of(&self, own: &LayeredClient, inventory: &'a Inventory) -> Vec<Deployed<'a>> {
+        let cache = &inventory.cache;
+        let Some(module) =
+            own.deployed_module.clone().or_else(|| configured_module(&cache.path(&own.file), cache))
+        else {
+            return Vec::new();
+        };
 
-    let copies = layered_clients(files)
-        .filter(|(_, other)| other.deployed_module.as_ref() == Some(&module) && is_same_client(own, other));
-    copies
-        .filter_map(|(id, client)| {
+        let of_module = self.0.get_or_init(|| index_by_module(inventory)).get(&*module);
+        of_module.into_iter().flatten().filter(|other| is_same_client(own, other.client)).copied().collect()
+    }
+}
+
+fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<Deployed<'_>>> {
+    let mut by_module = HashMap::<_, Vec<_>>::new();
+    for (id, client) in layered_clients(files) {
+        if let Some((module, container)) = client.deployed_module.as_deref().zip(client.container.as_ref()) {
             let part = &files[id.file].parts()[id.part];
-            Some(Deployed { part, client, container: client.container.as_ref()? })
-        })
-        .collect()
+            by_module.entry(module).or_default().push(Deployed { part, client, container });
+        }
+    }
+    by_module
 }
 
 fn is_same_client(one: &LayeredClient, other: &LayeredClient) -> bool {

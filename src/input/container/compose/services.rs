@@ -63,7 +63,7 @@ pub(in crate::input::container) fn read_compose_services<'a>(
         container.link(&service.name, services.len() == 1, neighbours);
         for mut part in container.parts() {
             part.host_names = host_names(service).map(str::to_owned).collect();
-            part.is_checked_elsewhere = matches!(companion, Some(Companion::Base(_)))
+            part.is_checked_elsewhere |= matches!(companion, Some(Companion::Base(_)))
                 || is_overlay && service.site.is_none()
                 || *is_included
                 || neighbours.is_extended(&service.name);

@@ -1,6 +1,9 @@
 //! Turns the environment of a container into the configuration that its image or its application reads.
 
-use std::{collections::BTreeSet, path::PathBuf};
+use std::{
+    collections::BTreeSet,
+    path::{Path, PathBuf},
+};
 
 use super::{entrypoint, images::Image, tags};
 use crate::{
@@ -198,19 +201,34 @@ impl ContainerSpec {
             entrypoint::apply_start_script(image, &self.environment, &mut part);
         } else if image.reader != ClientKind::Broker {
             part.mounts = self.worker_file();
-            part.is_checked_elsewhere = part.mounts.is_some();
+            part.is_checked_elsewhere = part.mounts.is_some() || self.starts_worker_from_project_file();
         }
         Some(part)
     }
 
-    /// Returns the mounted file with which the command starts a worker. The worker then ignores the variables.
-    fn worker_file(&self) -> Option<LoadedMounts> {
+    /// Returns the path in the container of the file with which the command starts a worker.
+    fn worker_path(&self) -> Option<&str> {
         let is_script = |word: &str| {
             ["connect-distributed", "connect-standalone"]
                 .iter()
                 .any(|name| word.trim_end_matches(".sh").ends_with(name))
         };
-        let path = self.command.split_whitespace().skip_while(|word| !is_script(word)).nth(1)?;
+        self.command.split_whitespace().skip_while(|word| !is_script(word)).nth(1)
+    }
+
+    /// Whether Compose mounts the worker's file, or its directory, from a relative path. That file is checked by itself.
+    fn starts_worker_from_project_file(&self) -> bool {
+        let Some(path) = self.worker_path().map(Path::new) else { return false };
+        let words: Vec<_> = self.volumes.split([' ', ':']).collect();
+
+        words
+            .windows(2)
+            .any(|pair| pair[0].starts_with('.') && pair[1].starts_with('/') && path.starts_with(pair[1]))
+    }
+
+    /// Returns the mounted file with which the command starts a worker. The worker then ignores the variables.
+    fn worker_file(&self) -> Option<LoadedMounts> {
+        let path = self.worker_path()?;
         let file = self.mounted.iter().find(|file| file.path == path && is_properties(file.name()))?;
         Some(LoadedMounts { files: vec![file.clone()], site: self.site, arguments: Vec::new() })
     }

@@ -124,6 +124,27 @@ impl Directory {
     }
 }
 
+/// Returns the image of a container in a directory's templates that loads a resource with `envFrom`. Templated names
+/// match if they have the same actions.
+pub(super) fn consumer_image_in_templates(
+    resource: &ResourceRef,
+    directory: &Path,
+    files: &Files,
+) -> Option<String> {
+    struct ImagesByResource(HashMap<String, String>);
+
+    let index = || {
+        let entries = files.list(directory);
+        let sources =
+            entries.iter().filter(|entry| is_yaml(&entry.path)).filter_map(|entry| scan(&entry.path, files));
+        let references = sources
+            .filter(imports_variables)
+            .filter_map(|source| yaml::inspect_template(&source, env_from_references));
+        ImagesByResource(references.flatten().map(|(reference, image)| (reference.id, image)).collect())
+    };
+    files.cached(directory, index).0.get(&resource.id).cloned()
+}
+
 /// Returns the directories to search for related files: `directory`, its deployment subdirectories, and then
 /// each parent with its deployment subdirectories.
 ///

@@ -8,7 +8,10 @@ use std::{
 };
 
 use super::{
-    directory::{Directory, compose_files_containing, defines_variables, file_name, parent},
+    directory::{
+        Directory, compose_files_containing, consumer_image_in_templates, defines_variables, file_name,
+        parent,
+    },
     modules::find_modules,
     project_tree::ProjectTree,
 };
@@ -197,6 +200,11 @@ impl Neighbours for DeploymentNeighbours<'_> {
         let directory = Directory::of(self.directory(), self.files);
         let mut mounts = directory.overridden_mounts.get(&resource.id).into_iter().flatten();
         mounts.any(|(mounted, keys)| mounted.may_share_namespace(resource) && keys.contains(key))
+    }
+
+    fn consumer_image_in_any_file(&self, resource: &ResourceRef) -> Option<String> {
+        self.consumer_image(resource)
+            .or_else(|| consumer_image_in_templates(resource, self.directory(), self.files))
     }
 
     fn consumer_image(&self, resource: &ResourceRef) -> Option<String> {
