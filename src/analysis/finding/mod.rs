@@ -8,9 +8,6 @@ pub use grade::{Outcome, Severity};
 
 use crate::{base::source::Span, base::version::VersionSet, input::document::Change, kafka::Role};
 
-/// The words in a fix's title before a step that the fix leaves to the user.
-pub(crate) const THEN: &str = "; then ";
-
 /// Identifies a file by its index in the run's list of files.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct FileId(pub usize);
@@ -59,18 +56,6 @@ impl Finding {
     /// Returns the role of the affected client, or `Shared` if several clients of the file are affected.
     pub fn role(&self) -> Role {
         if let [role] = self.roles[..] { role } else { Role::Shared }
-    }
-
-    /// Appends a clause to the help.
-    pub(crate) fn add_help(&mut self, clause: &str) {
-        let help = self.help.take().map_or_else(|| clause.to_owned(), |help| format!("{help}; {clause}"));
-        self.help = Some(help.into());
-    }
-
-    /// Removes the fix, and says why in the help.
-    pub(crate) fn withhold_fix(&mut self, reason: &str) {
-        self.fix = None;
-        self.add_help(&format!("there is no automatic fix, because {reason}"));
     }
 }
 

@@ -6,13 +6,13 @@
 
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 use super::{CheckedClients, PartlyCheckedFiles, Report, reach::Reach};
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
-    analysis::rule::shortfall::Shortfall,
+    analysis::rule::{Advice, AdviceTable, Clause, shortfall::Shortfall},
     base::source::Span,
     input::{
         client::{DeclaredInstance, EvidenceLevel},
@@ -43,6 +43,8 @@ pub(crate) struct FindingFacts {
     shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
     /// For each finding of declared clients, the severity from which it fails the run. Also behind a lock.
     thresholds: Mutex<HashMap<FindingKey, Threshold>>,
+    /// The parts of each help. Also behind a lock, because a comparison changes them.
+    advice: Mutex<AdviceTable>,
     /// The values in a chart or overlay that may be shown, because they become public settings.
     pub(crate) public: Vec<Span>,
     /// The run's partly checked files. All files share the list, because the report omits some of them.
@@ -71,6 +73,10 @@ impl FindingFacts {
         }
     }
 
+    pub(crate) fn advice(&self) -> MutexGuard<'_, AdviceTable> {
+        self.advice.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
         self.shortfalls.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).cloned()
     }
@@ -83,6 +89,7 @@ impl FindingFacts {
     pub(crate) fn attach_to(self, document: &mut Arc<Document>) {
         if !self.evidence.is_empty()
             || !self.public.is_empty()
+            || !self.advice().is_empty()
             || self.partly_checked.is_some()
             || self.shortfalls.lock().is_ok_and(|all| !all.is_empty())
             || self.thresholds.lock().is_ok_and(|all| !all.is_empty())
@@ -127,6 +134,27 @@ impl Report {
     pub(crate) fn threshold_of_clients(&self, finding: &Finding) -> Option<Threshold> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
         table.thresholds.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).copied()
+    }
+
+    /// Returns the parts of a finding's help.
+    pub(crate) fn advice(&self, finding: &Finding) -> Advice {
+        let table = self.file(finding.file).document.backing::<FindingFacts>();
+        table.map_or_else(|| Advice::of_plain(finding), |table| table.advice().get(finding))
+    }
+
+    /// Changes the advice of the finding at `index`, and writes its help again.
+    pub(crate) fn change_advice(&mut self, index: usize, change: impl FnOnce(&mut Advice)) {
+        let mut finding = self.findings[index].clone();
+        let mut advice = self.advice(&finding);
+        change(&mut advice);
+
+        self.record_facts(finding.file, |facts| facts.advice().set(advice, &mut finding));
+        self.findings[index] = finding;
+    }
+
+    /// Adds a note to the help of the finding at `index`.
+    pub(crate) fn add_note(&mut self, index: usize, note: impl Into<String>) {
+        self.change_advice(index, |advice| advice.clauses.push(Clause::Note(note.into())));
     }
 
     /// Adds facts to the table of a file after that has been attached.

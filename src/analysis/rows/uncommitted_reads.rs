@@ -7,6 +7,7 @@ use super::{
 use crate::{
     analysis::finding::{Edit, FileId, Finding, InnerClient},
     analysis::rule::{
+        AdviceTable, Clause,
         definition::{Argument, Variant, rule},
         engine_finding::bare_finding,
         message::Details,
@@ -46,10 +47,11 @@ pub(crate) fn report_uncommitted_reads(
         by_release.extend(finding_on_release(part.input.id, config, &client, writer, &mut corrections));
     });
     let mut finding = by_release.into_iter().reduce(|newer, older| add_older_release(newer, &older))?;
+    let mut advice = AdviceTable::default();
     if reader.has_guarantee(ReadCommitted).is_none() {
-        finding.add_help("settings that were not read may override this");
+        advice.add(Clause::Note("settings that were not read may override this".into()), &mut finding);
     }
-    let mut violation = policy::apply_to_pipeline_reader(finding, &corrections, &part.input, options);
+    let mut violation = policy::apply_to_pipeline_reader(finding, advice, &corrections, &part.input, options);
     // Baselines know the setting of a plain or declared file by the key that the client receives.
     let document = part.input.document;
     for key in violation.finding.keys.iter_mut().filter(|_| !document.is_whole_file()) {

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, hash_map::Entry};
 
 use super::{
+    advice::Clause,
     client_check::check_client,
     definition::PolicyFlag,
     facts::BrokerFacts,
@@ -106,10 +107,9 @@ pub(crate) fn check_against_broker(
     let mut all = check_with_brokers(client, &[broker], options);
     all.retain(|violation| alone.iter().all(|known| known.finding.rule != violation.finding.rule));
     let path = broker.source().name();
-    for Violation { finding, .. } in &mut all {
-        finding.message = format!("{} (assuming the broker in {path})", finding.message);
-        let help = finding.help.iter().map(AsRef::as_ref).chain(["name the producer's broker with --broker"]);
-        finding.help = Some(help.collect::<Vec<_>>().join("; ").into());
+    for violation in &mut all {
+        violation.finding.message = format!("{} (assuming the broker in {path})", violation.finding.message);
+        violation.advise(Clause::Note("name the producer's broker with --broker".into()));
     }
     all
 }

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
+    advice::Clause,
     client_context::{ClientContext, ClientState},
     collector::Collector,
     definition::{PolicyFlag, Rule, RuleSet},
@@ -79,7 +80,7 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
                 && finding.outcome != Outcome::RefusesToStart
             {
                 finding.fix = None;
-                finding.add_help("the template decides whether this line applies");
+                violation.advise(Clause::Note("the template decides whether this line applies".into()));
                 violation.evidence = violation.evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer));
                 violations.push(violation);
             }

@@ -5,6 +5,7 @@ use std::{borrow::Cow, num::NonZeroU32};
 use foldhash::{HashMap, HashSet};
 
 use super::{
+    advice::{AdviceTable, Clause},
     by_release,
     definition::{MessagePiece, MessageTemplate, PolicyFlag, Rule, rule},
     message::Rendered,
@@ -54,6 +55,7 @@ type RuleLocation = (&'static str, FileId, Option<Span>);
 #[derive(Default)]
 pub(super) struct Collected {
     pub(super) findings: Vec<Finding>,
+    pub(super) advice: AdviceTable,
     pub(super) corrections: Corrections,
 }
 
@@ -93,6 +95,7 @@ pub(super) struct Collector {
     previous: Vec<Option<NonZeroU32>>,
     /// The messages of each finding that was added more than once, with their releases.
     messages: HashMap<usize, Vec<(VersionSet, Rendered)>>,
+    advice: AdviceTable,
     corrections: Corrections,
     keeps_former_errors: bool,
 }
@@ -127,7 +130,7 @@ impl Collector {
                 let messages = self
                     .messages
                     .entry(index)
-                    .or_insert_with(|| vec![(before, Rendered::take_from(finding))]);
+                    .or_insert_with(|| vec![(before, Rendered::take_from(finding, &self.advice))]);
                 let mut texts = texts();
                 self.corrections.add(location, std::mem::take(&mut texts.corrections));
                 match messages.iter_mut().find(|(_, other)| *other == texts) {
@@ -140,9 +143,9 @@ impl Collector {
         self.last_index.insert(location, self.findings.len());
         // The stored index is one-based.
         self.previous.push(latest.and_then(|index| NonZeroU32::new(u32::try_from(index + 1).ok()?)));
-        let Rendered { message, label, help, related, fix, corrections } = texts();
+        let Rendered { message, label, advice, related, fix, corrections } = texts();
         self.corrections.add(location, corrections);
-        self.findings.push(Finding {
+        let mut finding = Finding {
             rule: rule.id,
             severity: grade.severity,
             outcome: grade.outcome,
@@ -154,10 +157,12 @@ impl Collector {
             clients,
             message,
             label,
-            help,
+            help: None,
             related,
             fix,
-        });
+        };
+        self.advice.set(advice, &mut finding);
+        self.findings.push(finding);
     }
 
     /// Searches the findings of one rule and location, backwards from `last`, for one with the same grade,
@@ -182,7 +187,7 @@ impl Collector {
         // Frees the index, which can be large.
         (self.last_index, self.previous) = Default::default();
         for (index, messages) in self.messages.drain() {
-            merge_messages(&mut self.findings[index], messages);
+            merge_messages(&mut self.findings[index], messages, &mut self.advice);
         }
         self.merge_syntax_causes();
         self.drop_superseded();
@@ -192,7 +197,7 @@ impl Collector {
             let location = |finding: &Finding| (finding.file, finding.span.map(|span| span.start));
             location(a).cmp(&location(b)).then_with(|| a.rule.cmp(b.rule)).then_with(|| a.keys.cmp(&b.keys))
         });
-        Collected { findings: self.findings, corrections: self.corrections }
+        Collected { findings: self.findings, advice: self.advice, corrections: self.corrections }
     }
 }
 
@@ -326,8 +331,10 @@ impl Collector {
                     continue;
                 }
                 explained = explained.union(refusal.clients);
-                let help = cause.help.iter().map(|help| format!("; {help}"));
-                refusal.help = Some((cause.message.clone() + &help.collect::<String>()).into());
+                let mut advice = self.advice.get(&cause);
+                let remedy = advice.remedy.map(|remedy| format!("{}; {remedy}", cause.message));
+                advice.remedy = remedy.or_else(|| Some(cause.message.clone()));
+                self.advice.set(advice, refusal);
                 self.corrections.inherit(refusal, &cause);
                 refusal.fix = refusal.fix.take().or_else(|| cause.fix.clone());
                 refusal.related.append(&mut cause.related.clone());
@@ -349,12 +356,12 @@ fn was_error(rule: &Rule, grade: Grade, clients: VersionSet) -> bool {
 }
 
 /// Merges the per-release `messages` into the message, label, help and fix of `finding`.
-fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered)>) {
+fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered)>, table: &mut AdviceTable) {
     if let [(_, texts)] = &mut messages[..] {
-        let Rendered { message, label, help, related, fix, .. } = std::mem::take(texts);
+        let Rendered { message, label, advice, related, fix, .. } = std::mem::take(texts);
         finding.message = message;
         finding.label = label;
-        finding.help = help;
+        table.set(advice, finding);
         finding.related = related;
         finding.fix = fix;
         return;
@@ -364,7 +371,20 @@ fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered
     };
     finding.message = text(|texts| Some(&texts.message)).unwrap_or_default();
     finding.label = text(|texts| texts.label.as_deref()).map(Cow::Owned);
-    finding.help = text(|texts| texts.help.as_deref()).map(Cow::Owned);
+    // At this stage, the only clause is the note about a framework's settings.
+    let notes: Vec<_> = messages
+        .iter()
+        .map(|(releases, texts)| (*releases, texts.advice.clauses.first().map(Clause::text)))
+        .collect();
+    let note = by_release::merge_texts(notes.iter().map(|(releases, note)| (*releases, note.as_deref())));
+    let mut advice = messages[0].1.advice.clone();
+    advice.remedy = text(|texts| texts.advice.remedy.as_deref());
+    // Like a fix, an opt-out must be right on every release.
+    advice
+        .opt_out
+        .take_if(|own| messages.iter().any(|(_, texts)| texts.advice.opt_out.as_ref() != Some(own)));
+    advice.clauses = Vec::from_iter(note.map(Clause::Note));
+    table.set(advice, finding);
     let mut texts = messages.into_iter().map(|(_, texts)| texts);
     let Some(first) = texts.next() else { return };
     // A fix must be right on every release.
@@ -374,11 +394,11 @@ fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered
 
 impl Rendered {
     /// Moves the message, label, help, related locations and fix out of `finding`.
-    fn take_from(finding: &mut Finding) -> Self {
+    fn take_from(finding: &mut Finding, table: &AdviceTable) -> Self {
         Self {
             message: std::mem::take(&mut finding.message),
             label: finding.label.take(),
-            help: finding.help.take(),
+            advice: table.get(finding),
             related: std::mem::take(&mut finding.related),
             fix: finding.fix.take(),
             corrections: Vec::new(),

@@ -31,7 +31,7 @@ impl CommentCheck<'_> {
         if !self.options.is_enabled(rule) {
             return None;
         }
-        let Rendered { message, label, help, related, fix, .. } = Rendered::of(rule, details, None);
+        let Rendered { message, label, advice, related, fix, .. } = Rendered::of(rule, details, None);
         let severity = self.options.severities.iter().rfind(|(other, _)| other.id == rule.id);
         Some(Finding {
             rule: rule.id,
@@ -49,7 +49,7 @@ impl CommentCheck<'_> {
                 .map_or(self.clients, |part| part.releases(self.clients, self.options)),
             message,
             label,
-            help,
+            help: advice.help().map(Into::into),
             related,
             fix,
         })

@@ -27,7 +27,7 @@ pub(in crate::analysis) fn bare_finding(
     span: Option<Span>,
     details: &Details,
 ) -> Finding {
-    let Rendered { message, label, help, related, fix, .. } = Rendered::of(rule, details, None);
+    let Rendered { message, label, advice, related, fix, .. } = Rendered::of(rule, details, None);
     Finding {
         rule: rule.id,
         severity: rule.severity,
@@ -40,7 +40,7 @@ pub(in crate::analysis) fn bare_finding(
         clients: VersionSet::NONE,
         message,
         label,
-        help,
+        help: advice.help().map(Into::into),
         related,
         fix,
     }

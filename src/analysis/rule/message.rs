@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 pub(super) use super::display::{display_key, display_keys, display_value};
 use super::{
+    advice::Advice,
     client_context::ClientContext,
     definition::{Argument, KeyRef, MessagePiece, MessageTemplate, Rule, Variant},
 };
@@ -52,7 +53,7 @@ impl Details {
 pub(super) struct Rendered {
     pub(super) message: String,
     pub(super) label: Option<Cow<'static, str>>,
-    pub(super) help: Option<Cow<'static, str>>,
+    pub(super) advice: Advice,
     pub(super) related: Vec<Related>,
     pub(super) fix: Option<Fix>,
     pub(super) corrections: Vec<Correction>,
@@ -72,13 +73,14 @@ impl Rendered {
         if let Some(exception) = details.argument(Argument::Exception).filter(|name| !name.is_empty()) {
             message = format!("{message} ({exception})");
         }
+        let help =
+            render_optional(help, details, cx).or_else(|| render_optional(texts.help_otherwise, details, cx));
         let edits = details.edits.clone();
         let fix = rule.fix.filter(|_| !edits.is_empty());
         Self {
             message,
             label: render_optional(texts.label, details, cx),
-            help: render_optional(help, details, cx)
-                .or_else(|| render_optional(texts.help_otherwise, details, cx)),
+            advice: Advice::from_rule(rule.id, help.as_deref()),
             related: Vec::new(),
             fix: fix.map(|fix| Fix {
                 safe: fix.safe,

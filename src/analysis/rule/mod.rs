@@ -5,6 +5,7 @@
 //! function in `native`. Rules assume that they see the whole configuration; `policy` corrects for that.
 
 mod accepted;
+mod advice;
 mod amount;
 mod by_release;
 mod check;
@@ -50,6 +51,7 @@ mod text;
 mod unknown_key;
 mod vocabulary;
 
+pub(crate) use advice::{Advice, AdviceTable, Clause};
 pub use check::check;
 pub(crate) use check::check_against_broker;
 pub(crate) use check::{check_file, deduplicate, with_profile_suffix};

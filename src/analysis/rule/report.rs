@@ -3,6 +3,7 @@
 use std::{borrow::Cow, fmt::Display};
 
 use super::{
+    advice::Clause,
     client_context::ClientContext,
     collector::{Collector, FindingSite, Grade},
     definition::{Argument, KeyRef, MessageTemplate, Rule, Variant},
@@ -108,7 +109,7 @@ pub(super) fn report(
         rendered.fix = rendered.fix.or_else(|| fixes::build_fix(rule, cx, anchor, &details));
         rendered.corrections.extend(fixes::declared_corrections(rule));
         spelling::respell_for_client(&mut rendered, cx, anchor);
-        rendered.help = join_clauses(rendered.help, describe_framework_settings(&keys, cx));
+        rendered.advice.clauses.extend(describe_framework_settings(&keys, cx).map(Clause::Note));
         rendered
     });
 }
@@ -171,14 +172,7 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
         .then(|| format!("{framework} itself sets {}", join_and(&from_framework)));
     let from_worker =
         (!from_worker.is_empty()).then(|| format!("{BY_WORKER} sets {}", join_and(&from_worker)));
-    join_clauses(from_framework.map(Cow::Owned), from_worker).map(Cow::into_owned)
-}
-
-fn join_clauses(first: Option<Cow<'static, str>>, second: Option<String>) -> Option<Cow<'static, str>> {
-    match (first, second) {
-        (Some(first), Some(second)) => Some(format!("{first}; {second}").into()),
-        (first, second) => first.or(second.map(Cow::Owned)),
-    }
+    from_framework.into_iter().chain(from_worker).reduce(|first, second| format!("{first}; {second}"))
 }
 
 /// Returns the related location for a secondary key of a finding, unless it is the `primary` span.

@@ -56,8 +56,8 @@ fn respell_for_family(rendered: &mut Rendered, cx: &ClientContext<'_>) {
     rendered.message =
         rendered.message.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
     if matches!(family, Family::KafkaPython | Family::Aiokafka) {
-        let texts = rendered.help.iter_mut().chain(rendered.fix.iter_mut().map(|fix| &mut fix.title));
-        for text in texts.map(Cow::to_mut).chain([&mut rendered.message]) {
+        let texts = rendered.advice.texts_mut().chain(rendered.fix.iter_mut().map(|fix| fix.title.to_mut()));
+        for text in texts.chain([&mut rendered.message]) {
             *text = text.replace("=true", "=True").replace("=false", "=False").replace("=all", "=\"all\"");
         }
     }
@@ -89,11 +89,8 @@ fn raw_key(document: &Document, key: &str) -> Option<String> {
 }
 
 fn respell(rendered: &mut Rendered, spelling: impl Fn(&str) -> Option<String>) {
-    for text in rendered.help.iter_mut().chain(rendered.fix.iter_mut().map(|fix| &mut fix.title)) {
-        let spelled: String = text.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
-        if spelled != **text {
-            *text = spelled.into();
-        }
+    for text in rendered.advice.texts_mut().chain(rendered.fix.iter_mut().map(|fix| fix.title.to_mut())) {
+        *text = text.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
     }
 }
 

@@ -62,9 +62,6 @@ pub(crate) fn add_with_demands(
     edits
 }
 
-/// The words between the advice for a lost guarantee and the comment that accepts it.
-pub(crate) const IF_INTENDED: &str = "; if this is intended, ";
-
 /// Tells the user which comment suppresses `rules` at `span`, and where to put it.
 pub(crate) fn describe_comment(document: &Document, span: Option<Span>, rules: &[&str]) -> String {
     let source = document.source();

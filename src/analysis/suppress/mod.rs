@@ -16,7 +16,7 @@ mod filter;
 mod index;
 
 pub use self::add::add;
-pub(crate) use self::add::{IF_INTENDED, add_with_demands, describe_comment};
+pub(crate) use self::add::{add_with_demands, describe_comment};
 pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comments};
 pub use self::filter::{apply, silence};
 pub(crate) use self::filter::{apply_with_demands, silence_except, silence_with_demands};

@@ -4,12 +4,12 @@
 use std::{collections::HashMap, sync::Arc};
 
 use crate::{
-    analysis::suppress::{IF_INTENDED, describe_comment},
+    analysis::suppress::describe_comment,
     analysis::{
-        finding::{Finding, Outcome},
+        finding::{Edit, Finding, Outcome},
         report::{Report, ReportedFile},
         rule::{
-            intended_key,
+            Advice, intended_key,
             shortfall::{Shortfall, UnmetRequirement},
         },
     },
@@ -254,15 +254,23 @@ impl Mistake<'_> {
                 merged.related.push(related.clone());
             }
         }
-        self.choose_edit(&mut merged);
-        if self.losses().next().is_some() && !others.is_empty() {
-            merged.help = Some(self.help_with_comment(&merged, report).into());
+        let (mut advice, fixing) = self.choose_edit(cause.copied().unwrap_or(all[0]), report);
+        merged.fix.clone_from(&fixing.fix);
+        for rule in &self.rules {
+            advice.add_cautions_of(report.advice(rule), merged.fix.is_some());
         }
+        if self.losses().next().is_some() && !others.is_empty() {
+            // No comment makes a client start.
+            let can_start = self.rules.iter().all(|rule| rule.outcome != Outcome::RefusesToStart);
+            advice.remedy.get_or_insert_with(|| "restore the setting".into());
+            advice.exception = can_start.then(|| self.describe_exception(&merged, report));
+        }
+        advice.write_to(&mut merged);
         merged
     }
 
-    /// Returns the help for a loss that other rules report too. Only a comment that names them all accepts it.
-    fn help_with_comment(&self, merged: &Finding, report: &Report) -> String {
+    /// Describes the comment for a loss that other rules report too. Only one that names them all accepts it.
+    fn describe_exception(&self, merged: &Finding, report: &Report) -> String {
         let required = self.requirements().flat_map(|(finding, unmet)| {
             unmet.demands.iter().map(move |demand| format!("{}:{demand}", finding.rule))
         });
@@ -273,44 +281,32 @@ impl Mistake<'_> {
         let line = |finding: &Finding| finding.span.map(|span| document.source().line_at(span.start));
         // A comment above one line does not cover the findings of another.
         let mut all = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
-        let comment = describe_comment(
-            document,
-            merged.span.filter(|_| all.all(|one| line(one) == line(merged))),
-            &items,
-        );
-        let help = merged.help.as_deref().and_then(|help| help.split(IF_INTENDED).next());
-        match help {
-            // No comment makes a client start.
-            Some(help) if self.rules.iter().any(|rule| rule.outcome == Outcome::RefusesToStart) => {
-                help.into()
-            }
-            _ => format!("{}{IF_INTENDED}{comment}", help.unwrap_or("restore the setting")),
-        }
+        describe_comment(document, merged.span.filter(|_| all.all(|one| line(one) == line(merged))), &items)
     }
 
-    /// Sets the help and the fix of the merged finding. A requirement's remedy is preferred, and then a rule's edit
-    /// of the responsible setting. The rule's own help is avoided, because it may suggest giving up the guarantee.
-    fn choose_edit(&self, merged: &mut Finding) {
-        if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
-            merged.help.clone_from(&required.help);
-            merged.fix.clone_from(&required.fix);
-        } else if let Some(fix) = self.rules.iter().filter_map(|rule| rule.fix.as_ref()).find(|fix| {
-            self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))
-                && fix
-                    .edits
-                    .iter()
-                    .all(|edit| edit.file == merged.file && overlap(Some(edit.span), merged.span))
-        }) {
-            merged.help = Some(fix.title.clone());
-            merged.fix = Some(fix.clone());
-        }
+    /// Returns the advice for the mistake, and the finding whose fix goes with it. A requirement's remedy is preferred,
+    /// and then a rule's edit of the line of `main`. The rule's own help may suggest giving up the guarantee.
+    fn choose_edit<'f>(&'f self, main: &'f Finding, report: &Report) -> (Advice, &'f Finding) {
         // Disabling auto-commit is harmful without the rule's advice on how to commit.
         if self.shortfalls[0].1.key == Some(key::ENABLE_AUTO_COMMIT)
             && let Some(rule) = self.rules.iter().find(|rule| rule.outcome == Outcome::WeakerGuarantee)
         {
-            merged.help.clone_from(&rule.help);
-            merged.fix.clone_from(&rule.fix);
+            return (report.advice(rule), rule);
         }
+        if let Some((required, _)) = self.requirements().find(|(_, unmet)| unmet.has_remedy) {
+            return (report.advice(required), required);
+        }
+
+        let edits_line = |rule: &&&Finding| {
+            let is_at_line = |edit: &Edit| edit.file == main.file && overlap(Some(edit.span), main.span);
+            rule.fix.as_ref().is_some_and(|fix| fix.edits.iter().all(is_at_line))
+        };
+        if self.shortfalls.iter().all(|(_, facts)| facts.is_set && demands_guarantee(facts.demands()))
+            && let Some(rule) = self.rules.iter().find(edits_line)
+        {
+            return (Advice::of_fix(rule), rule);
+        }
+        (report.advice(main), main)
     }
 
     /// States what was lost, what is required, and what the rules add for the releases of `first`.

@@ -78,7 +78,7 @@ fn a_comparison_offers_no_opt_out_that_it_would_block() {
 fn a_comparison_finds_the_opt_out_under_the_prefix_of_a_framework() {
     for (file, others, key) in [
         ("application.properties", "", "spring.kafka.producer.acks"),
-        ("streams.properties", "application.id=a\n", "producer.acks"),
+        ("streams.properties", "application.id=a\nbootstrap.servers=k:9092\n", "producer.acks"),
     ] {
         let project =
             Project::with(&[("ackward.toml", "client = '3.9.1'"), (file, &format!("{others}{key}=all\n"))]);
@@ -101,4 +101,24 @@ fn a_downgrade_to_the_default_bug_offers_the_line_that_keeps_idempotence() {
 
     project.write("producer.properties", format!("{file}enable.idempotence=true\n"));
     project.run_line(super::HOOK).assert_status(0);
+}
+
+#[test]
+fn a_help_keeps_its_cautions_when_it_loses_its_opt_out_or_is_merged() {
+    let file = |acks| {
+        format!("spring:\n  kafka:\n    producer:\n      acks: &level \"{acks}\"\naudit:\n  level: *level\n")
+    };
+    let project = super::staged(
+        &[super::CLIENT, ("application.yml", &file("all"))],
+        &[("application.yml", &file("1"))],
+    );
+
+    for format in ["json", "text"] {
+        let out =
+            crate::project::unwrapped(&project.run_line(&format!("{} --format {format}", super::HOOK)).out);
+        assert!(
+            out.contains("other keys use this YAML anchor") && !out.contains("idempotence=false"),
+            "{out}"
+        );
+    }
 }

@@ -5,7 +5,12 @@ use crate::{
     analysis::rule::Rule,
     analysis::{
         finding::{Finding, Outcome, Severity},
-        rule::{definition::PolicyFlag, input::RuleInput, native::intended_key},
+        rule::{
+            advice::{Advice, Clause},
+            definition::PolicyFlag,
+            input::RuleInput,
+            native::intended_key,
+        },
     },
     base::rule_id,
     base::text::join_and,
@@ -71,7 +76,7 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
 ///
 /// The finding assumes that some keys are unset, but the module may set them, so the help lists those keys. The fix
 /// is marked as unsafe, because it may override the module's values.
-pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>) {
+pub(super) fn add_module_condition(finding: &mut Finding, advice: &mut Advice, input: &RuleInput<'_>) {
     let lacks_module = input.document.client().is_some_and(|client| client.lacks_only_module);
     if !lacks_module
         || Rule::reports_requirement(finding.rule)
@@ -81,8 +86,8 @@ pub(super) fn add_module_condition(finding: &mut Finding, input: &RuleInput<'_>)
     }
     let keys: Vec<_> = keys_assumed_absent(finding, input.document).map(str::to_owned).collect();
     if !keys.is_empty() {
-        finding
-            .add_help(&format!("the application's own files were not read, and may set {}", join_and(&keys)));
+        let condition = format!("the application's own files were not read, and may set {}", join_and(&keys));
+        advice.add(Clause::Note(condition), finding);
         if let Some(fix) = &mut finding.fix {
             fix.safe = false;
         }

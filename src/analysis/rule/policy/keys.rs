@@ -3,6 +3,7 @@
 use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{
+        advice::{Advice, Removal},
         completeness::unprefixed_key,
         definition::{KeyRef, NativeRule, PolicyFlag, rule},
         display::display_key,
@@ -23,14 +24,17 @@ pub(super) fn entries<'a>(finding: &'a Finding, document: &'a Document) -> impl 
 }
 
 /// Returns a warning for a help that suggests removing a line, if an earlier file's value would then apply.
-pub(super) fn describe_restored_line(finding: &Finding, document: &Document) -> Option<String> {
+pub(super) fn describe_restored_line(
+    finding: &Finding,
+    advice: &Advice,
+    document: &Document,
+) -> Option<String> {
     // No fix removes such a line, so the help of a finding with a fix is about something else, such as quotes.
     if document.declared().is_none() || finding.fix.is_some() {
         return None;
     }
-    let (_, removed) = finding.help.as_deref()?.split_once("remove ")?;
-    let is_named =
-        |entry: &Entry<'_>| unprefixed_key(entry.key).is_some_and(|key| removed.starts_with(key.name()));
+    let removal = advice.removal?;
+    let is_named = |entry: &Entry<'_>| unprefixed_key(entry.key).map(Removal::Key) == Some(removal);
     let entry = entries(finding, document).find(is_named).or_else(|| entries(finding, document).next())?;
     let earlier = entry.setting()?.location()?.overridden.as_ref()?;
     let key = display_key(entry.raw_key());

@@ -30,7 +30,12 @@ pub(crate) use self::{
     violation::{DowngradeReason, Violation},
 };
 use super::{
-    collector::Collected, definition::PolicyFlag, edition::Edition, input::RuleInput, options::Options,
+    advice::{Advice, AdviceTable, Clause},
+    collector::Collected,
+    definition::PolicyFlag,
+    edition::Edition,
+    input::RuleInput,
+    options::Options,
     steps::effective_corrections,
 };
 use crate::{
@@ -46,8 +51,19 @@ use crate::{
 /// A predicate that decides whether to drop or downgrade a finding.
 type Reason = fn(&RuleInput<'_>, &Finding) -> bool;
 
-/// The reason why a finding's severity was lowered, by the finding's rule and place.
-type Lowered = HashMap<(&'static str, Option<Span>), &'static str>;
+/// The private facts about the findings that the policy is working on.
+#[derive(Default)]
+struct Adjustments {
+    /// The reason why a finding's severity was lowered, by the finding's rule and place.
+    lowered: HashMap<(&'static str, Option<Span>), &'static str>,
+    advice: AdviceTable,
+}
+
+impl Adjustments {
+    fn new(advice: AdviceTable) -> Self {
+        Self { advice, ..Self::default() }
+    }
+}
 
 /// The policy's action on a finding. One that lowers the severity has the reason that `-v` prints.
 #[derive(Clone, Copy)]
@@ -130,17 +146,20 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
 
 /// Applies the policy to the findings of one client, or of one file that several clients share.
 pub(super) fn apply(found: Collected, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
-    let Collected { mut findings, corrections } = found;
-    let mut lowered = apply_actions(FILE_POLICY, &mut findings, input, options);
+    let Collected { mut findings, advice, corrections } = found;
+    let mut adjustments = Adjustments::new(advice);
+    apply_actions(FILE_POLICY, &mut findings, input, options, &mut adjustments);
     findings.iter_mut().for_each(defer_task_failure);
-    lowered.extend(apply_actions(CLIENT_POLICY, &mut findings, input, options));
+    apply_actions(CLIENT_POLICY, &mut findings, input, options, &mut adjustments);
     if !findings.is_empty() && input.document.has_parse_error() {
         findings.retain(|finding| survives_syntax_error(finding, input.document));
     }
     consequences::drop_caused_by_misnamed_keys(&mut findings, input.document);
     let mut violations = findings
         .into_iter()
-        .map(|finding| finalize_finding(corrections.of(&finding), finding, input, None, options, &lowered))
+        .map(|finding| {
+            finalize_finding(corrections.of(&finding), finding, input, None, options, &adjustments)
+        })
         .collect();
     if input.edition >= Edition::V2026_4 {
         consequences::merge_lost_idempotence(&mut violations, options);
@@ -150,7 +169,7 @@ pub(super) fn apply(found: Collected, input: &RuleInput<'_>, options: &Options) 
 
 /// Applies the policy to the findings from comparing the client `subject` with `other`.
 pub(super) fn apply_to_pair(
-    Collected { mut findings, corrections }: Collected,
+    Collected { mut findings, advice, corrections }: Collected,
     subject: &RuleInput<'_>,
     other: &RuleInput<'_>,
     options: &Options,
@@ -161,17 +180,17 @@ pub(super) fn apply_to_pair(
     });
     findings.retain(|finding| !reasons::client_is_switched_off(other, finding));
 
-    let mut lowered = Lowered::new();
+    let mut adjustments = Adjustments::new(advice);
     for finding in &mut findings {
         if reasons::pair_uses_different_topics(subject, other, finding) {
-            Action::Info("the clients use different topics").perform(finding, options, &mut lowered);
+            Action::Info("the clients use different topics").perform(finding, options, &mut adjustments);
         }
     }
-    lowered.extend(apply_actions(CLIENT_POLICY, &mut findings, subject, options));
+    apply_actions(CLIENT_POLICY, &mut findings, subject, options, &mut adjustments);
     findings
         .into_iter()
         .map(|finding| {
-            finalize_finding(corrections.of(&finding), finding, subject, Some(other), options, &lowered)
+            finalize_finding(corrections.of(&finding), finding, subject, Some(other), options, &adjustments)
         })
         .collect()
 }
@@ -179,15 +198,16 @@ pub(super) fn apply_to_pair(
 /// Applies the policy to findings from comparing a connector with its worker, or one Streams application with
 /// another.
 pub(super) fn apply_to_deployment(
-    Collected { mut findings, corrections }: Collected,
+    Collected { mut findings, advice, corrections }: Collected,
     input: &RuleInput<'_>,
     options: &Options,
 ) -> Vec<Violation> {
+    let adjustments = Adjustments::new(advice);
     findings.iter_mut().for_each(defer_task_failure);
     findings
         .into_iter()
         .map(|finding| {
-            finalize_finding(corrections.of(&finding), finding, input, None, options, &Lowered::new())
+            finalize_finding(corrections.of(&finding), finding, input, None, options, &adjustments)
         })
         .collect()
 }
@@ -196,11 +216,12 @@ pub(super) fn apply_to_deployment(
 /// evidence can lower it.
 pub(in crate::analysis) fn apply_to_pipeline_reader(
     finding: Finding,
+    advice: AdviceTable,
     corrections: &[Correction],
     input: &RuleInput<'_>,
     options: &Options,
 ) -> Violation {
-    finalize_finding(corrections, finding, input, None, options, &Lowered::new())
+    finalize_finding(corrections, finding, input, None, options, &Adjustments::new(advice))
 }
 
 /// Applies the policy to a requirement finding. The severity never drops below warning, because weak evidence
@@ -212,7 +233,7 @@ pub(in crate::analysis) fn apply_to_requirement(
     options: &Options,
 ) -> Violation {
     let original = finding.severity;
-    let mut violation = finalize_finding(corrections, finding, input, None, options, &Lowered::new());
+    let mut violation = finalize_finding(corrections, finding, input, None, options, &Adjustments::default());
     violation.finding.severity = violation.finding.severity.max(Severity::Warning);
     violation.lowered.take_if(|_| violation.finding.severity >= original);
     violation
@@ -255,19 +276,20 @@ fn finalize_finding(
     input: &RuleInput<'_>,
     partner: Option<&RuleInput<'_>>,
     options: &Options,
-    lowered: &Lowered,
+    adjustments: &Adjustments,
 ) -> Violation {
+    let mut advice = adjustments.advice.get(&finding);
     let client_evidence = evidence::evidence_for(input, &finding);
     let evidence = partner
         .map_or(client_evidence, |partner| client_evidence.max(evidence::evidence_for(partner, &finding)));
     let highest = evidence::highest_severity(evidence, &finding);
     let by_evidence = (finding.severity > highest).then(|| evidence::describe_doubt(evidence));
-    let lowered = by_evidence.or_else(|| lowered.get(&(finding.rule, finding.span)).copied());
-    let restored = keys::describe_restored_line(&finding, input.document);
+    let lowered = by_evidence.or_else(|| adjustments.lowered.get(&(finding.rule, finding.span)).copied());
+    let restored = keys::describe_restored_line(&finding, &advice, input.document);
     let is_limited =
         evidence != EvidenceLevel::Observed && (finding.fix.take().is_some() || finding.severity > highest);
     finding.severity = finding.severity.min(highest);
-    let advice = match client_evidence {
+    let doubt = match client_evidence {
         EvidenceLevel::Inferred(Inference::OpenLayer) => PolicyFlag::SingleCause
             .applies_to(&finding)
             .then(|| "settings that were not read may override this".to_owned()),
@@ -280,10 +302,10 @@ fn finalize_finding(
         }
         _ => None,
     };
-    for advice in advice.into_iter().chain(restored) {
-        finding.add_help(&advice);
+    for note in doubt.into_iter().chain(restored) {
+        advice.add(Clause::Note(note), &mut finding);
     }
-    evidence::add_module_condition(&mut finding, input);
+    evidence::add_module_condition(&mut finding, &mut advice, input);
     if finding.file == input.id && profiles::fix_affects_other_profiles(&finding, input.document) {
         finding.fix = None;
     }
@@ -293,7 +315,7 @@ fn finalize_finding(
     }
 
     let corrections = effective_corrections(corrections, input, finding.clients);
-    Violation { lowered, corrections, ..Violation::new(finding, evidence) }
+    Violation { advice, lowered, corrections, ..Violation::new(finding, evidence) }
 }
 
 fn apply_actions(
@@ -301,19 +323,18 @@ fn apply_actions(
     findings: &mut Vec<Finding>,
     input: &RuleInput<'_>,
     options: &Options,
-) -> Lowered {
-    let mut lowered = Lowered::new();
+    adjustments: &mut Adjustments,
+) {
     findings.retain_mut(|finding| {
         policy
             .iter()
-            .all(|(reason, action)| !reason(input, finding) || action.perform(finding, options, &mut lowered))
+            .all(|(reason, action)| !reason(input, finding) || action.perform(finding, options, adjustments))
     });
-    lowered
 }
 
 impl Action {
     /// Applies this action to a finding, and returns whether the finding is kept.
-    fn perform(self, finding: &mut Finding, options: &Options, lowered: &mut Lowered) -> bool {
+    fn perform(self, finding: &mut Finding, options: &Options, adjustments: &mut Adjustments) -> bool {
         let (highest, reason) = match self {
             Self::Drop => return false,
             Self::RemoveFix => {
@@ -322,11 +343,11 @@ impl Action {
             }
             Self::Advise(help) => {
                 finding.fix = None;
-                finding.help = Some(help.into());
+                adjustments.advice.set(Advice::new(help), finding);
                 return true;
             }
             Self::Caution(cost) => {
-                finding.add_help(cost);
+                adjustments.advice.add(Clause::Caution(cost.into()), finding);
                 return true;
             }
             Self::DropByDefault => return options.reports_in_snippets(finding),
@@ -336,7 +357,7 @@ impl Action {
         };
         if finding.severity > highest {
             finding.severity = highest;
-            lowered.insert((finding.rule, finding.span), reason);
+            adjustments.lowered.insert((finding.rule, finding.span), reason);
         }
         true
     }

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Outcome, Severity},
+    analysis::rule::advice::Clause,
     base::{rule_id, version::VersionSet},
     input::evidence::lookups::KeyUse,
     kafka::Role,
@@ -38,10 +39,11 @@ impl Violation {
 
     /// Returns whether the finding stands although code uses its key. If so, it loses its fix, and may be lowered.
     pub(crate) fn stands_despite(&mut self, found: &KeyInModule) -> bool {
-        let finding = &mut self.finding;
-        if finding.fix.take().is_some() {
-            finding.add_help(&format!("{} uses this key, so change it there too", found.reader));
+        if self.finding.fix.take().is_some() {
+            self.advise(Clause::Caution(format!("{} uses this key, so change it there too", found.reader)));
         }
+
+        let finding = &self.finding;
         if found.key_use == KeyUse::Copied {
             return true;
         }

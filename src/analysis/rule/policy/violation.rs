@@ -2,7 +2,11 @@
 
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
-    analysis::rule::{definition::PolicyFlag, shortfall::Shortfall},
+    analysis::rule::{
+        advice::{Advice, Clause},
+        definition::PolicyFlag,
+        shortfall::Shortfall,
+    },
     base::{
         text,
         version::{Version, VersionSet},
@@ -17,6 +21,8 @@ use crate::{
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct Violation {
     pub(crate) finding: Finding,
+    /// The parts of the finding's help.
+    pub(crate) advice: Advice,
     pub(crate) evidence: EvidenceLevel,
     /// The index of the client among those that were checked together.
     pub(crate) client: usize,
@@ -53,8 +59,19 @@ pub(crate) enum DowngradeReason<'a> {
 }
 
 impl Violation {
-    pub(crate) const fn new(finding: Finding, evidence: EvidenceLevel) -> Self {
-        Self { finding, evidence, client: 0, shortfall: None, lowered: None, corrections: Vec::new() }
+    pub(crate) fn new(finding: Finding, evidence: EvidenceLevel) -> Self {
+        let advice = Advice::of_plain(&finding);
+        Self { finding, advice, evidence, client: 0, shortfall: None, lowered: None, corrections: Vec::new() }
+    }
+
+    /// Adds a clause to the help.
+    pub(crate) fn advise(&mut self, clause: Clause) {
+        self.advice.add(clause, &mut self.finding);
+    }
+
+    pub(crate) fn replace_advice(&mut self, advice: Advice) {
+        advice.write_to(&mut self.finding);
+        self.advice = advice;
     }
 
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
@@ -110,19 +127,20 @@ impl Violation {
                 finding.fix = None;
             }
             DowngradeReason::SetInCode { key, path } => {
-                finding.help = Some(format!("check that {path} sets {key} for this client").into());
                 finding.fix = None;
+                self.replace_advice(Advice::new(format!("check that {path} sets {key} for this client")));
                 self.corrections.clear();
             }
             DowngradeReason::LoginInFile { path } => {
-                finding.help = Some(format!("check that this client gets its login through {path}").into());
+                self.replace_advice(Advice::new(format!(
+                    "check that this client gets its login through {path}"
+                )));
             }
             DowngradeReason::ProtocolInWorkload { path } => {
-                finding.help = Some(
-                    format!("{path} sets security.protocol; set it wherever else this client needs it")
-                        .into(),
-                );
                 finding.fix = None;
+                self.replace_advice(Advice::new(format!(
+                    "{path} sets security.protocol; set it wherever else this client needs it"
+                )));
             }
             DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting | DowngradeReason::KeyInCode => {}
         }

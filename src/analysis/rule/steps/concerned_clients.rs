@@ -3,6 +3,7 @@
 use super::{compliance::ClientPart, step::RemainingStep};
 use crate::{
     analysis::rule::{
+        advice::Clause,
         definition::{PolicyFlag, Rule},
         policy::Violation,
     },
@@ -80,12 +81,12 @@ impl Violation {
         // It may be unknown whether the consumers commit. An ordinary rule then keeps its fix, which says that the
         // code must commit. A requirement loses its fix, because the requirement would simply pass afterwards.
         if !clients.all_commit().unwrap_or(!Rule::reports_requirement(self.finding.rule)) {
-            self.finding.withhold_fix("this consumer was not seen to commit its offsets");
+            self.advise(Clause::NoFix("this consumer was not seen to commit its offsets"));
         }
     }
 
-    /// Adds each remaining step to the help and to the title of the fix. Returns those that the help gained.
-    pub(crate) fn name_remaining_steps(&mut self, clients: &ConcernedClients<'_>) -> Vec<RemainingStep> {
+    /// Adds each remaining step to the help and to the title of the fix.
+    pub(crate) fn name_remaining_steps(&mut self, clients: &ConcernedClients<'_>) {
         let steps = |only_of_fix: bool| {
             let corrections = self.corrections.iter().filter(|one| one.is_in_fix || !only_of_fix);
             sorted_unique(corrections.flat_map(|one| clients.steps_after(one.effect)))
@@ -93,14 +94,11 @@ impl Violation {
         let of_fix = steps(true);
         let of_help = if PolicyFlag::NamesStep.applies_to(&self.finding) { Vec::new() } else { steps(false) };
 
-        if let Some(fix) = &mut self.finding.fix {
-            for step in of_fix {
-                step.add_to_title(fix);
-            }
+        for step in of_fix {
+            self.advice.add_after_edit(Clause::Step(step), &mut self.finding);
         }
-        for step in &of_help {
-            self.finding.add_help(&step.clause());
+        for step in of_help {
+            self.advise(Clause::Step(step));
         }
-        of_help
     }
 }

@@ -1,9 +1,6 @@
 //! The steps that advice can leave to the user, and their words in helps, fixes, the summary and `explain`.
 
-use crate::{
-    analysis::finding::{Finding, Fix, THEN},
-    input::client::Effect,
-};
+use crate::input::client::Effect;
 
 /// A step that the user must take, or a consequence to expect, besides making an edit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -86,23 +83,8 @@ impl RemainingStep {
         sentence
     }
 
-    pub(super) fn add_to_title(self, fix: &mut Fix) {
-        fix.title = format!("{}{}", fix.title, self.title_ending()).into();
-    }
-
-    /// Returns the step as the end of a fix's title. The fix meets the condition, unless that is about the past.
-    fn title_ending(self) -> String {
-        let step = if self.follows_new_name() { self.clause() } else { self.action().into() };
-        format!("{THEN}{step}")
-    }
-
-    /// Removes the step from the help and the fix of a finding.
-    pub(crate) fn remove_from(self, finding: &mut Finding) {
-        if let Some(help) = &mut finding.help {
-            *help = help.replace(&format!("; {}", self.clause()), "").into();
-        }
-        if let Some(fix) = &mut finding.fix {
-            fix.title = fix.title.replace(&self.title_ending(), "").into();
-        }
+    /// Returns the step as it follows a fix. The fix meets the condition, unless that is about the past.
+    pub(crate) fn after_fix(self) -> String {
+        if self.follows_new_name() { self.clause() } else { self.action().into() }
     }
 }

@@ -54,8 +54,8 @@ pub(crate) fn apply(
 
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
-    remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report.findings);
-    remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report.findings);
+    remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report);
+    remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report);
 
     let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
     old_findings.suppress(&old, find_old(&old, pass, &BTreeMap::new(), &pairing), &mut pass.run, notices);
@@ -72,13 +72,13 @@ pub(crate) fn apply(
         removed.retain(|client| !other.has_removed(client));
         bases.push(Base { pass: &other.parent, pairing: theirs });
     }
-    name_new_environments(pairs, &pass.subjects, &mut pass.run.report.findings);
+    name_new_environments(pairs, &pass.subjects, &mut pass.run.report);
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
 
     let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
     for (index, change) in findings_of_new_releases(pairs, &lines, pass) {
-        pass.run.report.findings[index].add_help(&format!("this finding is new because {change}"));
+        pass.run.report.add_note(index, format!("this finding is new because {change}"));
     }
 
     let inherited = merged.as_ref().map(OtherParent::pairs_since_fork).unwrap_or_default();
@@ -109,7 +109,7 @@ pub(crate) fn prepare_fixes(
     let Some(old) = history.check_if_changed(&commit, &pass.run, &mut NoNotices)? else { return Ok(()) };
 
     let pairs = pair_revisions(&old.pass.clients, &pass.clients, &old.renames).pairs;
-    remove_steps_for_restored_names(&pairs, &pass.subjects, &mut pass.run.report.findings);
+    remove_steps_for_restored_names(&pairs, &pass.subjects, &mut pass.run.report);
     Ok(())
 }
 

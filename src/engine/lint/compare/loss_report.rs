@@ -16,13 +16,13 @@ use crate::{
         report::{FindingKey, GateNotice},
         rows::ListedClient,
         rule::{
-            Rule,
+            Advice, Rule,
             definition::{Argument, FileRule, Variant},
             engine_finding,
             message::Details,
             shortfall::Shortfall,
         },
-        suppress::{self, IF_INTENDED, Suppressed, SuppressedBy},
+        suppress::{self, Suppressed, SuppressedBy},
     },
     base::{
         rule_id,
@@ -269,15 +269,14 @@ impl<'a> LossReport<'a> {
         let run = &mut self.pass.run;
         let document = &run.report.file(finding.file).document;
         self.lines.extend(finding.span.map(|span| (finding.file, document.source().line_at(span.start))));
-        finding.help.get_or_insert_with(|| {
-            format!(
-                "{remedy}{IF_INTENDED}{}",
-                suppress::describe_comment(document, finding.span, &[rule_id::GUARANTEE_LOST])
-            )
-            .into()
-        });
+        let mut advice = Advice::new(finding.help.as_deref().unwrap_or(remedy));
+        if finding.help.is_none() {
+            advice.exception =
+                Some(suppress::describe_comment(document, finding.span, &[rule_id::GUARANTEE_LOST]));
+        }
         let is_strict = run.tasks[finding.file.0].applied.project.has_strict_requirements();
         run.report.record_facts(finding.file, |facts| {
+            facts.advice().set(advice, &mut finding);
             facts.insert_shortfall(&finding, Shortfall { is_strict, ..shortfall });
             if let Some(settings) = &settings {
                 facts.insert_threshold(&finding, settings.threshold(&finding));

@@ -81,7 +81,7 @@ impl Uncovered {
                 _ => continue,
             };
             is_old[index] = false;
-            run.report.findings[index].add_help(help);
+            run.report.add_note(index, help);
         }
     }
 

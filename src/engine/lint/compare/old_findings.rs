@@ -7,7 +7,7 @@ use crate::{
     analysis::finding::FileId,
     analysis::{
         finding::{Finding, Outcome, Severity},
-        report::match_in_place,
+        report::{Report, match_in_place},
         rows::ListedClient,
     },
     base::sort::group_by_key,
@@ -92,7 +92,7 @@ fn unmatch_new_clients(matches: &mut [Option<usize>], old: &Pass, now: &Pass, pa
 pub(super) fn name_new_environments(
     pairs: &[[&ListedClient; 2]],
     subjects: &HashMap<FileId, Subjects>,
-    findings: &mut [Finding],
+    report: &mut Report,
 ) {
     let without_file = pairs.iter().filter(|[old, new]| old.original_path() == new.path);
     let clauses: HashMap<_, _> = without_file
@@ -104,10 +104,11 @@ pub(super) fn name_new_environments(
             ))
         })
         .collect();
-    for finding in findings {
+    for index in 0..report.findings.len() {
+        let finding = &report.findings[index];
         let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
         if let Some(clause) = subject.clients.iter().find_map(|client| clauses.get(client)) {
-            finding.add_help(clause);
+            report.add_note(index, clause);
         }
     }
 }

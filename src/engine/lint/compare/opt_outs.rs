@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use crate::{
     analysis::{
         finding::{FileId, Finding},
+        report::Report,
         rows::ListedClient,
         rule::{definition::GivesUp, rule},
     },
@@ -13,29 +14,23 @@ use crate::{
     kafka::DeliveryGuarantee,
 };
 
-/// Cuts the opt-out from the help of each finding, if the hook would block the commit that follows it.
+/// Drops the opt-out from the help of each finding, if the hook would block the commit that follows it.
 pub(super) fn remove_opt_outs(
     pairs: &[[&ListedClient; 2]],
     subjects: &HashMap<FileId, Subjects>,
-    findings: &mut [Finding],
+    report: &mut Report,
 ) {
     let mut by_client = HashMap::<&ClientIdentity, Vec<_>>::new();
     for pair @ [_, now] in pairs {
         by_client.entry(&now.identity).or_default().push(*pair);
     }
-    for finding in findings {
+    for index in 0..report.findings.len() {
+        let finding = &report.findings[index];
         let Some(opt_out) = rule(finding.rule).and_then(|rule| rule.definition().opt_out) else { continue };
-        // Only some variants of a help have the opt-out.
-        let Some((remedy, _)) = finding.help.as_deref().and_then(|help| help.split_once(opt_out.starts_with))
-        else {
-            continue;
-        };
         let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
         let mut compared = subject.clients.iter().filter_map(|client| by_client.get(&**client)).flatten();
         if compared.any(|pair| would_be_a_loss(opt_out.gives_up, finding, *pair)) {
-            finding.help = Some(remedy.to_owned().into());
-            // The steps follow the opt-out in the text, but they belong to the remedy.
-            subject.steps.iter().for_each(|step| finding.add_help(&step.clause()));
+            report.change_advice(index, |advice| advice.opt_out = None);
         }
     }
 }

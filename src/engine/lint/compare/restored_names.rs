@@ -3,10 +3,7 @@
 use std::collections::HashMap;
 
 use crate::{
-    analysis::{
-        finding::{FileId, Finding},
-        rows::ListedClient,
-    },
+    analysis::{finding::FileId, report::Report, rows::ListedClient, rule::RemainingStep},
     engine::lint::pass::subjects::Subjects,
     input::document::ClientIdentity,
 };
@@ -16,14 +13,15 @@ use crate::{
 pub(super) fn remove_steps_for_restored_names(
     pairs: &[[&ListedClient; 2]],
     subjects: &HashMap<FileId, Subjects>,
-    findings: &mut [Finding],
+    report: &mut Report,
 ) {
     let mut former_groups = HashMap::<&ClientIdentity, Vec<&str>>::new();
     for [before, now] in pairs {
         former_groups.entry(&now.identity).or_default().extend(before.group.as_deref());
     }
 
-    for finding in findings {
+    for index in 0..report.findings.len() {
+        let finding = &report.findings[index];
         let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
         let Some(corrected) = &subject.corrected_group else { continue };
         let compared = subject.clients.iter().filter_map(|client| former_groups.get(&**client));
@@ -32,10 +30,6 @@ pub(super) fn remove_steps_for_restored_names(
             continue;
         }
 
-        subject
-            .steps
-            .iter()
-            .filter(|step| step.follows_new_name())
-            .for_each(|step| step.remove_from(finding));
+        report.change_advice(index, |advice| advice.remove_steps(RemainingStep::follows_new_name));
     }
 }

@@ -155,12 +155,19 @@ impl Splits {
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
     /// A requirement still applies to such a copy, and so do the rules for other mistakes.
     pub(super) fn excuse_early_copies(&self, subjects: &HashMap<FileId, Subjects>, report: &mut Report) {
-        for finding in report.findings.iter_mut().filter(|one| one.outcome == Outcome::WeakerGuarantee) {
+        for index in 0..report.findings.len() {
+            let finding = &mut report.findings[index];
+            if finding.outcome != Outcome::WeakerGuarantee {
+                continue;
+            }
             let subject = subjects.get(&finding.file).and_then(|all| all.get(finding));
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
             if !is_required && self.may_be_weaker(report.files[finding.file.0].source().name()) {
                 finding.severity = Severity::Info;
-                finding.add_help("this is only an info because the copy is for a stage before production");
+                report.add_note(
+                    index,
+                    "this is only an info because the copy is for a stage before production",
+                );
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::{
     analysis::{
-        finding::{Finding, THEN},
+        finding::Finding,
         report::{Report, SecretsCache},
     },
     base::{
@@ -20,7 +20,8 @@ const MAX_NAMED: usize = 20;
 pub(crate) struct AppliedFix {
     path: String,
     line: usize,
-    title: String,
+    edit: String,
+    steps: Vec<String>,
 }
 
 impl AppliedFix {
@@ -28,8 +29,14 @@ impl AppliedFix {
         let fix = finding.fix.as_ref()?;
         let edit = fix.edits.first()?;
         let source = report.file(edit.file).source();
-        let title = secrets.file(finding.file).scrub(&fix.title).into_owned();
-        Some(Self { path: source.name().into(), line: source.line_at(edit.span.start), title })
+        let advice = report.advice(finding);
+        let secrets = secrets.file(finding.file);
+        Some(Self {
+            path: source.name().into(),
+            line: source.line_at(edit.span.start),
+            edit: secrets.scrub(advice.edit(finding)?).into_owned(),
+            steps: advice.steps_after_edit().map(|step| secrets.scrub(&step).into_owned()).collect(),
+        })
     }
 }
 
@@ -37,15 +44,14 @@ impl AppliedFix {
 pub(crate) fn report_applied_fixes(fixes: Vec<AppliedFix>, are_written: bool, notices: &mut dyn Notices) {
     let fixes = sorted_unique(fixes);
     if are_written {
-        for AppliedFix { path, line, title } in fixes.iter().take(MAX_NAMED) {
-            let edit = title.split_once(THEN).map_or(&**title, |(edit, _)| edit);
+        for AppliedFix { path, line, edit, .. } in fixes.iter().take(MAX_NAMED) {
             notices.note(&format!("{path}:{line}: {edit}"));
         }
         if fixes.len() > MAX_NAMED {
             notices.note(&format!("and {}", pluralize(fixes.len() - MAX_NAMED, "more edit")));
         }
     }
-    let steps = fixes.iter().filter_map(|fix| Some((fix.title.split_once(THEN)?.1, &*fix.path)));
+    let steps = fixes.iter().flat_map(|fix| fix.steps.iter().map(|step| (step, &*fix.path)));
     for (step, paths) in group_by_key(steps) {
         let paths = sorted_unique(paths);
         let named = &paths[..paths.len().min(MAX_NAMED)];

@@ -10,7 +10,7 @@ use crate::{
     analysis::{
         finding::{FileId, Finding},
         report::{Causes, FindingFacts, FindingKey, Reach},
-        rule::{Violation, with_profile_suffix},
+        rule::{Clause, Violation, with_profile_suffix},
         suppress::{self, Suppressed},
     },
     base::rule_id,
@@ -37,14 +37,14 @@ pub(crate) struct FileFindings {
     pub(crate) subjects: super::subjects::Subjects,
 }
 
-/// Adds the reason for a lowered severity to a finding's help. The project's own severities come last, and decide.
-fn explain_severity(finding: &mut Finding, lowered: Option<&str>, settings: &FindingSettings) {
+/// Returns the reason for a lowered severity. The project's own severities come last, and decide.
+fn explain_severity(finding: &Finding, lowered: Option<&str>, settings: &FindingSettings) -> Option<Clause> {
     let mut adjusted = finding.clone();
     settings.adjust(&mut adjusted);
     let configured = (adjusted.severity < finding.severity).then_some("ackward.toml or its preset says so");
-    if let Some(reason) = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity) {
-        finding.add_help(&format!("the severity is lowered because {reason}"));
-    }
+
+    let reason = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity)?;
+    Some(Clause::Note(format!("the severity is lowered because {reason}")))
 }
 
 /// Whether a finding is about the settings of `client`. A finding about a gap or the syntax of `file` is only filed
@@ -79,8 +79,8 @@ pub(super) fn apply_file_settings(
     let mut settings_by_finding = HashMap::<_, FindingSettings>::new();
     for found in found {
         let settings = found.settings(files);
-        let ClientViolation { violation, client, is_affected, also_in, problems, steps, .. } = found;
-        let Violation { finding, evidence, shortfall, lowered, corrections, .. } = violation;
+        let ClientViolation { violation, client, is_affected, also_in, problems, .. } = found;
+        let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
         let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
         let environments =
             also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
@@ -91,8 +91,9 @@ pub(super) fn apply_file_settings(
             finding.message = format!("{}{start}in {names}{end}", finding.message);
         }
         if detail == Detail::Full {
-            explain_severity(&mut finding, lowered, &settings);
+            advice.clauses.extend(explain_severity(&finding, lowered, &settings));
         }
+        table.advice().set(advice, &mut finding);
         context::add_use_locations(&mut finding, &file.document);
         let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
         if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
@@ -107,7 +108,7 @@ pub(super) fn apply_file_settings(
         let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
         let causes = Causes { patches, problems };
         subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
-        subjects.record_advice(&finding, steps, &corrections);
+        subjects.record_corrected_group(&finding, &corrections);
         if let Some(mut shortfall) = shortfall {
             shortfall.is_strict = applied.project.has_strict_requirements();
             shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);

@@ -207,7 +207,7 @@ fn add_pipeline_results(all: &mut Vec<ClientViolation>, boundary: &mut BoundaryR
 /// producer's line, because comments and baselines refer to it.
 fn add_reader_details(older: &mut Violation, of_pipeline: &Violation) {
     let finding = &mut older.finding;
-    let Finding { file, span, fix, help, .. } = &of_pipeline.finding;
+    let Finding { file, span, fix, .. } = &of_pipeline.finding;
 
     let is_shown = |span: &Span| {
         (finding.file, finding.span) == (*file, Some(*span))
@@ -219,7 +219,7 @@ fn add_reader_details(older: &mut Violation, of_pipeline: &Violation) {
 
     if finding.fix.is_none() && fix.is_some() {
         finding.fix.clone_from(fix);
-        finding.help.clone_from(help);
+        older.replace_advice(of_pipeline.advice.clone());
         older.corrections.clone_from(&of_pipeline.corrections);
     }
 }

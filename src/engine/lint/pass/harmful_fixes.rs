@@ -1,13 +1,13 @@
 //! Removes fixes with side effects beyond the edited setting.
 
-use std::{cell::OnceCell, collections::HashMap, path::Path};
+use std::{cell::OnceCell, collections::HashMap, iter::repeat, path::Path};
 
 use super::{file_findings::FileFindings, remaining_steps::readers_of_file};
 use crate::{
     analysis::{
         finding::{Edit, Finding},
         fix::References,
-        rule::{ClientPart, Rule, definition::FileRule},
+        rule::{Clause, ClientPart, Rule, definition::FileRule},
     },
     base::source::{Source, normalize_path},
     engine::lint::{load::inventory::Inventory, rules::project_text::find_key_use},
@@ -29,7 +29,9 @@ use crate::{
 pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &Inventory, here: &Path) {
     let dependents = OnceCell::new();
     let mut files = HashMap::new();
-    for finding in findings.iter_mut().flat_map(|file| &mut file.reported) {
+    let with_facts =
+        findings.iter_mut().flat_map(|file| file.reported.iter_mut().zip(repeat(&file.evidence)));
+    for (finding, facts) in with_facts {
         let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
             let file = files.entry(edit.file).or_insert_with(|| {
                 EditedFile::new(
@@ -42,7 +44,7 @@ pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &In
             file.rejection_reason(finding, edit, &inventory.cache)
         });
         if let Some(reason) = reason {
-            finding.withhold_fix(reason);
+            facts.advice().add(Clause::NoFix(reason), finding);
         }
         if let Some(fix) = &mut finding.fix {
             fix.safe &= fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));

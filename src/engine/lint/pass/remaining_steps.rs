@@ -23,7 +23,7 @@ impl ClientViolation {
 
         let clients = self.concerned_clients(files, dependents);
         self.violation.withhold_fix_without_commits(&clients);
-        self.steps = self.violation.name_remaining_steps(&clients);
+        self.violation.name_remaining_steps(&clients);
     }
 
     fn concerned_clients<'a>(

@@ -8,7 +8,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{Causes, FindingKey},
-        rule::{RemainingStep, Rule, calls_line_ignored, rule, shortfall::Shortfall},
+        rule::{Rule, calls_line_ignored, rule, shortfall::Shortfall},
     },
     base::sort::sorted_unique,
     engine::lint::load::loaded::{ClientId, LoadedFile},
@@ -86,8 +86,6 @@ impl Mistake {
 pub(crate) struct Subject {
     pub(crate) mistake: Mistake,
     pub(crate) clients: Vec<Arc<ClientIdentity>>,
-    /// The remaining steps in the finding's help.
-    pub(crate) steps: Vec<RemainingStep>,
     /// The `group.id` or `application.id` that the advice leads to, if it changes one and the new name is known.
     pub(crate) corrected_group: Option<String>,
 }
@@ -138,27 +136,18 @@ impl Subjects {
             Subject {
                 mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
                 clients: Vec::new(),
-                steps: Vec::new(),
                 corrected_group: None,
             }
         });
         subject.clients.extend(others.iter().map(|id| part(id).identity()).chain([first]).cloned());
     }
 
-    /// Records what the advice of a finding leaves to do, so that a comparison can adapt its help.
-    pub(super) fn record_advice(
-        &mut self,
-        finding: &Finding,
-        steps: Vec<RemainingStep>,
-        corrections: &[Correction],
-    ) {
-        if steps.is_empty() {
-            return;
+    /// Records the group that the advice of a finding leads to, so that a comparison can adapt its help.
+    pub(super) fn record_corrected_group(&mut self, finding: &Finding, corrections: &[Correction]) {
+        let Some(group) = corrections.iter().find_map(Correction::new_group) else { return };
+        if let Some(subject) = self.by_finding.get_mut(&FindingKey::of(finding)) {
+            subject.corrected_group = Some(group);
         }
-        let Some(subject) = self.by_finding.get_mut(&FindingKey::of(finding)) else { return };
-
-        subject.corrected_group = corrections.iter().find_map(Correction::new_group);
-        subject.steps = steps;
     }
 
     /// Whether the advice of any finding leads to a known new group.

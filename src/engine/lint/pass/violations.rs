@@ -9,7 +9,7 @@ use super::finding_settings::FindingSettings;
 use crate::{
     analysis::{
         finding::{Edit, FileId, Finding},
-        rule::{RemainingStep, Violation},
+        rule::Violation,
     },
     base::source::Span,
     engine::lint::load::{
@@ -30,8 +30,6 @@ pub(super) struct ClientViolation {
     pub(super) public: Vec<(FileId, Span)>,
     /// The reasons why a timeout does not fit its saved window.
     pub(super) problems: BTreeSet<String>,
-    /// The steps that the help has gained.
-    pub(super) steps: Vec<RemainingStep>,
 }
 
 /// Merges the requirement findings about an unset key that occur both in a module and in a container that runs it.
@@ -145,7 +143,6 @@ impl ClientViolation {
             also_in: Vec::new(),
             public: Vec::new(),
             problems: BTreeSet::new(),
-            steps: Vec::new(),
         }
     }
 

@@ -10,7 +10,7 @@ use memchr::memmem::Finder;
 use super::{context::Context, groups::ClientGroup};
 use crate::{
     analysis::finding::{Finding, Severity},
-    analysis::rule::{DowngradeReason, Edition, Rule, Violation, keys_assumed_absent, rule},
+    analysis::rule::{Clause, DowngradeReason, Edition, Rule, Violation, keys_assumed_absent, rule},
     base::rule_id,
     base::source::Source,
     engine::lint::load::{
@@ -90,7 +90,7 @@ impl<'a> Assumptions<'a> {
         }
         // The code would override a line that a fix adds to the file.
         violation.finding.fix = None;
-        violation.finding.add_help(&format!("change {key} in {}, which sets it", setter.name()));
+        violation.advise(Clause::Caution(format!("change {key} in {}, which sets it", setter.name())));
     }
 
     /// Whether a container that runs the module of `consumer` may give `key` another value.

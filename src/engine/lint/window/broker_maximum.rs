@@ -9,6 +9,7 @@ use super::{
     pipeline::LocatedPipeline, rejection::WindowViolation, sizer::Sizer, transactional::participants,
 };
 use crate::{
+    analysis::rule::Clause,
     analysis::rule::{DowngradeReason, Options, check_file, rule},
     base::rule_id,
     engine::lint::{
@@ -86,7 +87,7 @@ pub(super) fn check(
             violation.client = client.id.part;
             violation.finding.message =
                 format!("{} (assuming the broker in {})", violation.finding.message, maximum.origin);
-            violation.finding.add_help("name the producer's broker with --broker");
+            violation.advise(Clause::Note("name the producer's broker with --broker".into()));
             WindowViolation { clients: clients.clone(), violation, problems: BTreeSet::new() }
         });
         results.push((clients.clone(), found.collect()));

@@ -12,7 +12,7 @@ use super::{
     sizer::Sizer,
 };
 use crate::{
-    analysis::finding::THEN,
+    analysis::rule::Clause,
     analysis::{
         finding::{Edit, FileId, Finding},
         rule::{
@@ -112,14 +112,15 @@ impl<'a> Rejected<'a> {
         let mut found =
             WindowViolation::new(DOES_NOT_FIT, self.client, self.id, query, releases, &details, inventory);
         // If no timeout fits, the fix only writes the best available one.
-        if let (Some(fix), Some(remedy)) = (&mut found.violation.finding.fix, answer.mends.first()) {
+        let violation = &mut found.violation;
+        if let Some(remedy) = answer.mends.first() {
             let change = remedy.change(&answer.inputs, answer.driver);
-            fix.title = format!("{}{THEN}{change}, because {}", fix.title, answer.describe_shortage()).into();
+            let step = Clause::Note(format!("{change}, because {}", answer.describe_shortage()));
+            violation.advice.add_after_edit(step, &mut violation.finding);
         }
         if let Some(risk) = risk {
-            let finding = &mut found.violation.finding;
-            finding.fix.iter_mut().for_each(|fix| fix.safe = false);
-            finding.add_help(&format!("but {risk}"));
+            violation.finding.fix.iter_mut().for_each(|fix| fix.safe = false);
+            violation.advise(Clause::Caution(format!("but {risk}")));
         }
         let problems = self.releases.iter().flat_map(|(_, solution)| Misfit::all(solution));
         WindowViolation { problems: problems.map(|misfit| misfit.name.to_owned()).collect(), ..found }

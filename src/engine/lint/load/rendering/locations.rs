@@ -243,13 +243,14 @@ fn move_to_suppression(
     }
 }
 
-fn reword(Violation { finding, shortfall, .. }: &mut Violation, change: impl Fn(&str) -> String) {
+fn reword(Violation { finding, advice, shortfall, .. }: &mut Violation, change: impl Fn(&str) -> String) {
     let unmet = shortfall.iter_mut().filter_map(|facts| Some(&mut facts.requirement.as_mut()?.cause));
-    for text in unmet.chain([&mut finding.message]).chain(&mut finding.keys) {
+    for text in unmet.chain([&mut finding.message]).chain(&mut finding.keys).chain(advice.texts_mut()) {
         *text = change(text);
     }
-    for text in finding.label.iter_mut().chain(&mut finding.help) {
-        *text = change(text).into();
+    advice.write_to(finding);
+    if let Some(label) = &mut finding.label {
+        *label = change(label).into();
     }
     for related in &mut finding.related {
         related.message = change(&related.message).into();
