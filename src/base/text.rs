@@ -118,6 +118,18 @@ pub const fn is_name_char(char: char) -> bool {
     char.is_ascii_alphanumeric() || matches!(char, '.' | '$' | '_' | '-' | ':' | '/' | '[' | ']')
 }
 
+/// Converts a title or a clause to a sentence.
+pub(crate) fn to_sentence(heading: &str) -> String {
+    let mut chars = heading.chars();
+    // Never capitalise a key.
+    let begins_with_key =
+        heading.split_whitespace().next().is_some_and(|word| word.contains(['.', '=', '`']));
+    let first = chars
+        .next()
+        .map(|first| if begins_with_key { first.to_string() } else { first.to_uppercase().to_string() });
+    first.unwrap_or_default() + chars.as_str() + "."
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

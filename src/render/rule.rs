@@ -10,7 +10,7 @@ use super::{
     TextStyle,
     check::severity_style,
     escaped, join_and, join_or,
-    rule_entry::{Listing, RuleEntry, format_severity},
+    rule_entry::{CodeExample, Listing, RuleEntry, format_severity},
     table, write_json,
 };
 use crate::{
@@ -41,6 +41,9 @@ pub fn write(rule: &Rule, style: TextStyle, out: &mut dyn Write) -> io::Result<(
     }
     for listing in &entry.listings {
         write_listing(listing, style, out)?;
+    }
+    if let Some(code) = &entry.code {
+        write_code(code, style, out)?;
     }
     write_heading("sources", style, out)?;
     for source in rule.sources {
@@ -271,6 +274,15 @@ fn write_listing(listing: &Listing, style: TextStyle, out: &mut dyn Write) -> io
         }
     }
     listing.output.iter().try_for_each(|line| writeln!(out, "{}", style.fill(line, "  ", "    ")))
+}
+
+fn write_code(code: &CodeExample, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+    write_heading(code.heading, style, out)?;
+    writeln!(out, "{}\n", style.fill(code.introduction, "  ", "  "))?;
+    for line in code.java.lines() {
+        writeln!(out, "    {line}")?;
+    }
+    code.remarks.iter().try_for_each(|remark| writeln!(out, "\n{}", style.fill(remark, "  ", "  ")))
 }
 
 fn write_heading(text: &str, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {

@@ -6,7 +6,7 @@ use crate::{
         finding::Outcome,
         rule::{
             Rule,
-            definition::{Applies, RuleStatus, ShownExample},
+            definition::{Applies, PolicyFlag, RuleStatus, ShownExample},
         },
     },
     base::version::{Family, VersionSet},
@@ -18,7 +18,32 @@ pub(super) struct RuleEntry {
     pub(super) facts: Vec<(&'static str, String)>,
     /// The wrong example and its correction.
     pub(super) listings: Vec<Listing>,
+    /// The code that the corrected settings need.
+    pub(super) code: Option<CodeExample>,
 }
+
+/// Java code, with the paragraphs before and after it.
+pub(super) struct CodeExample {
+    pub(super) heading: &'static str,
+    pub(super) introduction: &'static str,
+    pub(super) java: &'static str,
+    pub(super) remarks: &'static [&'static str],
+}
+
+/// The scenario `loops` of the broker harness compiles this very text, and kills it around its commits.
+const TRANSACTIONAL_LOOP: CodeExample = CodeExample {
+    heading: "a loop that sends its offsets in the transaction",
+    introduction: "The producer needs a transactional.id. The subscribed consumer needs isolation.level=read_committed, \
+        enable.auto.commit=false and auto.offset.reset=earliest. Without earliest, a new group can skip its first batch. \
+        Your transform returns a ProducerRecord.",
+    java: include_str!("transactional_loop.java"),
+    remarks: &[
+        "After an abort, the consumer must go back or stop, or the aborted records are skipped. If this loop throws, close \
+         both clients and restart.",
+        "A listener container needs no such loop. It commits by itself, but sends the offsets in the transaction only with a \
+         Kafka transaction manager.",
+    ],
+};
 
 /// The files of an example, and what a check prints for them.
 pub(super) struct Listing {
@@ -49,7 +74,8 @@ impl RuleEntry {
         facts.extend(rule.fix.map(|fix| {
             ("fix", if fix.safe { "safe (--fix)" } else { "unsafe (--fix --unsafe-fixes)" }.into())
         }));
-        Self { facts, listings: rule.shown_example().into_iter().flat_map(listings).collect() }
+        let code = PolicyFlag::OffsetsInTransaction.is_set_on(rule).then_some(TRANSACTIONAL_LOOP);
+        Self { facts, listings: rule.shown_example().into_iter().flat_map(listings).collect(), code }
     }
 }
 

@@ -25,7 +25,7 @@ pub(crate) fn write(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn write_entry(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
-    let RuleEntry { facts, listings } = RuleEntry::of(rule);
+    let RuleEntry { facts, listings, code } = RuleEntry::of(rule);
     writeln!(out, "\n## {}\n\n{}\n", rule.id, prose(rule.why))?;
     for (label, text) in facts.into_iter().chain([("sources", rule.sources.join("; "))]) {
         writeln!(out, "- {}: {}", capitalise(label), prose(&text))?;
@@ -40,6 +40,13 @@ fn write_entry(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
             let lines: Vec<_> = output.iter().map(|line| prose(line)).collect();
             writeln!(out, "\n> {}", lines.join("\n>\n> "))?;
         }
+    }
+
+    let Some(code) = code else { return Ok(()) };
+    writeln!(out, "\n### {}\n\n{}", capitalise(code.heading), prose(code.introduction))?;
+    writeln!(out, "\n```java\n{}```", code.java)?;
+    for remark in code.remarks {
+        writeln!(out, "\n{}", prose(remark))?;
     }
     Ok(())
 }

@@ -24,7 +24,8 @@ pub(crate) enum DeliveryMode {
 
 impl DeliveryMode {
     pub(super) fn of(client: &ResolvedClient<'_>) -> Self {
-        if client.effective.role != Role::Producer {
+        // The mode of Streams also decides the isolation of its consumers.
+        if client.effective.role != Role::Producer && client.inner.is_none() {
             return Self::Unknown;
         }
         if Host::of(client.document) == Some(Host::Flink) {

@@ -13,16 +13,16 @@ use crate::{
         message::Details,
         options::Options,
         policy::{self, Violation},
+        rejects_override,
         target::CheckTarget,
     },
     base::{
         rule_id,
-        text::simple_name,
-        version::{Version, VersionSet, release, releases},
+        version::{VersionSet, releases},
     },
     input::client::Correction,
-    input::document::{Document, Entry, Host, NewEntry},
-    kafka::{DeliveryGuarantee::ReadCommitted, Role, java_trim, key},
+    input::document::{Entry, Host, NewEntry},
+    kafka::{DeliveryGuarantee::ReadCommitted, Role, key},
     model::resolve::{ClientConfig, ResolvedClient},
 };
 
@@ -120,7 +120,11 @@ fn find_remedy(
     client: &ResolvedClient<'_>,
     entry: Option<Entry<'_>>,
 ) -> Remedy {
-    if client.document.worker().is_some_and(|worker| rejects_overrides(worker, client.effective.version)) {
+    if client
+        .document
+        .worker()
+        .is_some_and(|worker| rejects_override(worker, key::ISOLATION_LEVEL, client.effective.version))
+    {
         return Remedy::without_edits("consumer.isolation.level=read_committed for the worker".into());
     }
     let Some(mut remedy) = find_guarantee_remedy(ReadCommitted, config, client, file) else {
@@ -134,15 +138,6 @@ fn find_remedy(
         remedy.edits.extend(replace_spring_default(file, client));
     }
     remedy
-}
-
-/// Whether a Connect worker forbids its connectors to set `isolation.level`. Before 3.0.0, it does so by default.
-fn rejects_overrides(worker: &Document, release: Version) -> bool {
-    let Some(policy) = worker.last("connector.client.config.override.policy") else {
-        return release < release!("3.0.0");
-    };
-    let name = simple_name(java_trim(policy.value)).trim_end_matches("ConnectorClientConfigOverridePolicy");
-    matches!(name, "None" | "Principal")
 }
 
 /// Returns the edit that replaces Spring Boot's default. Unlike the defaults of other frameworks, it is known to yield

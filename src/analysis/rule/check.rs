@@ -10,7 +10,7 @@ use super::{
     group::check_application,
     options::Options,
     policy::{self, DowngradeReason, Violation},
-    steps::{ClientPart, ConcernedClients},
+    steps::ClientPart,
     target::{CheckTarget, File},
 };
 use crate::{
@@ -58,11 +58,10 @@ pub(crate) fn check_file(target: &CheckTarget<'_>, options: &Options) -> Vec<Vio
 pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Vec<Finding> {
     let mut findings = Vec::<Finding>::new();
     let mut positions = HashMap::new();
-    for mut violation in violations {
-        let part = &document.parts_or_self()[violation.client];
-        violation.name_remaining_steps(&ConcernedClients::only(ClientPart { part, file: document }));
-
-        let Violation { finding, client, .. } = violation;
+    for violation in violations {
+        let client = violation.client;
+        let finding =
+            violation.into_finding(ClientPart { part: &document.parts_or_self()[client], file: document });
         let Some(part) = document.parts().get(client) else {
             findings.push(finding);
             continue;

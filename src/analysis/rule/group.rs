@@ -10,6 +10,7 @@ use super::{
     options::Options,
     pairs,
     policy::{self, Violation},
+    steps::ClientPart,
     target::{CheckTarget, File},
 };
 use crate::{analysis::finding::Finding, base::version::VersionSet, kafka::Role};
@@ -18,7 +19,10 @@ use crate::{analysis::finding::Finding, base::version::VersionSet, kafka::Role};
 pub fn check_together(files: &[(File<'_>, VersionSet)], options: &Options) -> Vec<Finding> {
     let targets: Vec<_> = files.iter().map(|(file, releases)| CheckTarget::new(file, *releases)).collect();
     let mut seen = HashSet::new();
-    let findings = check_group(&targets, options).into_iter().map(|violation| violation.finding);
+    let findings = check_group(&targets, options).into_iter().map(|violation| {
+        let document = files[violation.client].0.document;
+        violation.into_finding(ClientPart { part: document, file: document })
+    });
     findings
         .filter(|one| seen.insert((one.rule, one.file, one.span, one.message.clone(), one.clients)))
         .collect()

@@ -6,7 +6,7 @@ use super::{
     advice::Clause,
     client_context::ClientContext,
     collector::{Collector, FindingSite, Grade},
-    definition::{Argument, KeyRef, MessageTemplate, Rule, Variant},
+    definition::{Argument, KeyRef, Rule, Variant},
     fixes,
     message::{Details, Rendered, display_value, render},
     spelling,
@@ -94,8 +94,7 @@ pub(super) fn report(
     let roles = vec![if cx.inner.is_some() { cx.own.file.role } else { cx.own.effective.role }];
     let site = FindingSite { file, span, keys: names, roles, inner: cx.inner.map(inner_client) };
     findings.add(rule, grade, site, VersionSet::one(cx.own.effective.version), || {
-        let mut details = details();
-        details.variant = details.variant.or_else(|| variant_for_framework(rule, cx));
+        let details = details();
         let mut rendered = Rendered::of(rule, &details, Some(cx));
         rendered.related = keys
             .iter()
@@ -112,18 +111,6 @@ pub(super) fn report(
         rendered.advice.clauses.extend(describe_framework_settings(&keys, cx).map(Clause::Note));
         rendered
     });
-}
-
-/// Returns the variant of a rule's help for the client's framework, if it has one. Neither Flink nor a channel lets
-/// code call the consumer, so each has its own way to commit.
-fn variant_for_framework(rule: &Rule, cx: &ClientContext<'_>) -> Option<Variant> {
-    let variant = match Host::of(cx.own.file.document)? {
-        Host::Flink => Variant::Flink,
-        Host::Quarkus => Variant::Channel,
-        _ => return None,
-    };
-    let Some(MessageTemplate::Variants(helps)) = rule.definition().texts.help else { return None };
-    helps.iter().any(|(other, _)| *other == variant).then_some(variant)
 }
 
 fn inner_client(inner: &FrameworkClient<'_>) -> InnerClient {

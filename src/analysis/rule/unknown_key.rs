@@ -10,7 +10,7 @@ use crate::{
     input::document::Entry,
     kafka::{
         KeyId,
-        family::{closest_name, lookup},
+        family::{closest_name, lookup, property},
     },
     model::effective::Effective,
 };
@@ -41,7 +41,11 @@ pub(super) fn report(
         return;
     }
     let releases = effective.role.client().map_or(VersionSet::NONE, releases_for);
+    // Later releases of librdkafka accept max.poll.records, but only a share consumer uses it.
+    let takes_effect = known.is_some_and(|(key, _)| key != property::MAX_POLL_RECORDS);
+    let upgrade = releases.iter().find(|release| takes_effect && *release > effective.version);
     let variant = match known {
+        _ if upgrade.is_some() => Variant::LaterRelease,
         _ if !releases.is_empty() => Variant::OtherRelease,
         Some(_) => Variant::OtherRole,
         None => Variant::Default,
@@ -53,6 +57,10 @@ pub(super) fn report(
         .arg(Argument::Owner, family)
         .arg(Argument::Client, effective.role.name())
         .arg(Argument::Release, releases.format_with_library())
+        .arg(
+            Argument::Instead,
+            upgrade.map(|first| VersionSet::one(first).format_with_library()).unwrap_or_default(),
+        )
         .renames_to(suggest_replacement(entry.key, effective).unwrap_or_default());
 }
 

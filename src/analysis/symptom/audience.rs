@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 
 use super::catalog::Symptom;
 use crate::{
-    analysis::rule::{RemainingStep, Rule, is_committed_by_framework},
+    analysis::rule::{RemainingStep, Rule, steps_to_commit},
     base::sort::sorted_unique,
+    base::text::to_sentence,
     input::{client::Effect, document::Host},
     kafka::{Role, Value, key},
     model::resolve::ResolvedClient,
@@ -19,7 +20,17 @@ const FRAMEWORKS: [&str; 7] =
     ["connect", "flink", "micronaut", "mirror-maker", "quarkus", "spring", "streams"];
 
 /// The library, the frameworks and the weak points of one client.
-pub(crate) type ClientTraits = BTreeSet<&'static str>;
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ClientTraits {
+    names: BTreeSet<&'static str>,
+    steps_to_commit: Vec<RemainingStep>,
+}
+
+impl ClientTraits {
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        self.names.contains(name)
+    }
+}
 
 /// The kinds of client that an answer is for. The default is for every kind.
 #[derive(Default)]
@@ -43,7 +54,6 @@ impl Audience {
         let effective = &client.effective;
         let conditions = [
             ("consumer", effective.role == Role::Consumer),
-            ("framework-commits", client.inner.is_some() || is_committed_by_framework(document)),
             (
                 "weak-acks",
                 effective.role == Role::Producer
@@ -56,7 +66,12 @@ impl Audience {
             ),
         ];
         traits.extend(conditions.into_iter().filter_map(|(name, holds)| holds.then_some(name)));
-        traits
+
+        let needs_commits = effective.role == Role::Consumer && client.inner.is_none();
+        ClientTraits {
+            names: traits,
+            steps_to_commit: if needs_commits { steps_to_commit(document) } else { Vec::new() },
+        }
     }
 
     /// Returns the sentences of `text` that concern a client, without their tags.
@@ -77,10 +92,16 @@ impl Audience {
     /// Returns a sentence for each step that a remedy with these effects leaves to one of the clients.
     pub(crate) fn remaining_steps(&self, effects: &[Effect]) -> Vec<String> {
         let steps_after = |effect: &Effect| match self.0.len() {
+            0 if *effect == Effect::AutoCommitOff => {
+                vec![RemainingStep::CommitInJavaLoop, RemainingStep::CommitInFramework]
+            }
             0 => vec![RemainingStep::usual_after(*effect)],
-            _ => self.0.iter().filter_map(|traits| step_for_client(*effect, traits)).collect(),
+            _ => self.0.iter().flat_map(|traits| steps_for_client(*effect, traits)).collect(),
         };
-        sorted_unique(effects.iter().flat_map(steps_after)).into_iter().map(RemainingStep::sentence).collect()
+        sorted_unique(effects.iter().flat_map(steps_after))
+            .into_iter()
+            .map(|step| to_sentence(&step.clause()))
+            .collect()
     }
 
     fn matches_tag(&self, tag: &str) -> bool {
@@ -112,22 +133,18 @@ impl Audience {
     }
 }
 
-/// Returns the step that an effect leaves to a client, or `None` if the effect does not concern it.
-fn step_for_client(effect: Effect, traits: &ClientTraits) -> Option<RemainingStep> {
+/// Returns the steps that an effect leaves to a client.
+fn steps_for_client(effect: Effect, traits: &ClientTraits) -> Vec<RemainingStep> {
     let has = |name| traits.contains(name);
     let is_concerned = match effect {
-        Effect::AutoCommitOff => has("consumer") && !has("framework-commits"),
+        Effect::AutoCommitOff => return traits.steps_to_commit.clone(),
         Effect::ManualAckMode => has("spring"),
         Effect::TransactionalId => !["consumer", "connect", "flink", "streams"].into_iter().any(has),
         Effect::ExactlyOnce | Effect::NewApplicationId => has("streams"),
         Effect::NewGroupId => has("consumer") && !has("streams"),
         Effect::IgnoredSettings => true,
     };
-    is_concerned.then(|| match effect {
-        Effect::AutoCommitOff if has("flink") => RemainingStep::CommitOnCheckpoints,
-        Effect::AutoCommitOff if has("quarkus") => RemainingStep::CommitInChannel,
-        _ => RemainingStep::usual_after(effect),
-    })
+    Vec::from_iter(is_concerned.then(|| RemainingStep::usual_after(effect)))
 }
 
 #[cfg(test)]

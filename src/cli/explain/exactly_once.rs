@@ -25,7 +25,7 @@ const SETTINGS: [(DeliveryGuarantee, &str); 3] = [
 /// The duties of the code, which no setting provides, with the tags of [`crate::analysis::symptom::Audience`].
 const DUTIES: [&str; 7] = [
     "[unless spring, streams, connect, flink, quarkus] Send the records between the start and the commit of a transaction, and abort it after an error.",
-    "[unless spring, streams, connect, flink, quarkus] Commit the consumer's offsets in that transaction, with sendOffsetsToTransaction. After an abort, seek back to the committed offsets.",
+    "[unless spring, streams, connect, flink, quarkus] In a poll loop, commit the consumer's offsets in that transaction, with sendOffsetsToTransaction. After an abort, seek back to the first aborted record, or stop.",
     "[for spring] In Spring Boot, transaction-id-prefix gives the id. Send from a listener whose container has a KafkaTransactionManager, so that the container commits the offsets in the same transaction.",
     "[for quarkus] Send with KafkaTransactions, and pass it the incoming message, so that it commits the offsets in the same transaction.",
     "[for streams] In Streams, processing.guarantee=exactly_once_v2 gives all three settings and runs the transactions.",

@@ -169,7 +169,8 @@ impl Check {
             .into_iter()
             .filter_map(|result| result.map_err(|error| notices.error(&error)).ok())
             .unzip();
-        report_applied_fixes(applied.into_iter().flatten().collect(), self.mending.writes(), notices);
+        let applied: Vec<_> = applied.into_iter().flatten().collect();
+        report_applied_fixes(&applied, self.mending.writes(), notices);
         if self.mending.writes() && !fixed.is_empty() {
             request.lookup = request.lookup.with_overlay(fixed.iter().map(|file| file.after.source()));
             pass = Pass::new(request, context, notices)?;

@@ -10,6 +10,7 @@ mod declared;
 mod evidence;
 mod file_span;
 mod flatten;
+mod framework_commits;
 mod grammar;
 mod insertion;
 mod late_commit;
@@ -36,6 +37,7 @@ pub(crate) use declared::{
 pub(crate) use evidence::{EvidenceLevel, Inference};
 pub(crate) use file_span::FileSpan;
 pub(crate) use flatten::{attach, flatten_alone};
+pub(crate) use framework_commits::FrameworkCommits;
 pub(crate) use insertion::{Insertion, PrefixedInsertion};
 pub(crate) use late_commit::LateCommit;
 pub(crate) use layer::ClientLayer;

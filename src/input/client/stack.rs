@@ -8,6 +8,7 @@ use super::{
     declared::DeclaredClient,
     evidence::Inference,
     file_span::FileSpan,
+    framework_commits::FrameworkCommits,
     insertion::{Insertion, PrefixedInsertion},
     late_commit::LateCommit,
     layer::ClientLayer,
@@ -122,8 +123,8 @@ pub(crate) struct LayeredClient {
     pub(crate) overrides: Vec<Override>,
     pub(crate) offset_links: Vec<OffsetLink>,
     pub(crate) late_commit: Option<LateCommit>,
-    /// Whether Flink's checkpoints or a channel's strategy are seen to commit the offsets once auto-commit is off.
-    pub(crate) has_framework_commits: bool,
+    /// Set if Flink, a channel or a library such as Reactor polls the consumer.
+    pub(crate) framework_commits: Option<FrameworkCommits>,
     /// The configured classes whose names suggest the opposite of their function, such as a `…Serializer`
     /// that deserializes.
     pub(crate) misnamed_classes: Vec<String>,
@@ -213,7 +214,7 @@ impl LayeredClient {
             overrides: Vec::new(),
             offset_links: Vec::new(),
             late_commit: None,
-            has_framework_commits: false,
+            framework_commits: None,
             misnamed_classes: Vec::new(),
             insertion: None,
             depends_on: Vec::new(),

@@ -16,7 +16,7 @@ pub(crate) const VERTX: &str = "vertx-kafka-client";
 pub(super) const ALPAKKA: &str = "alpakka-kafka";
 pub(super) const FS2: &str = "fs2-kafka";
 /// The library name used for a map that is not traced to any client construction.
-const UNKNOWN_LIBRARY: &str = "unknown";
+pub(super) const UNKNOWN_LIBRARY: &str = "unknown";
 pub(crate) const SPARK: &str = "spark-sql-kafka";
 pub(crate) const SPARK_STREAMING: &str = "spark-streaming-kafka";
 pub(crate) const FLINK: &str = "flink-connector-kafka";

@@ -320,7 +320,7 @@ fn finish_client(
     client.is_binding = draft.is_binding;
     client.caveats = draft.caveats;
     client.offset_links = draft.offset_links;
-    client.has_framework_commits = draft.has_framework_commits;
+    client.framework_commits = draft.framework_commits;
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);

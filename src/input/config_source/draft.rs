@@ -4,7 +4,9 @@ use super::environment::PropertyDefinition;
 use crate::{
     base::source::Source,
     base::version::VersionSet,
-    input::client::{Caveat, FileSpan, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem},
+    input::client::{
+        Caveat, FileSpan, FrameworkCommits, LayerOrigin, LayerSetting, LayerValue, OffsetLink, Problem,
+    },
     input::document::{ClientKind, Host},
     kafka::{Client, DeliveryUse, KeyId},
 };
@@ -43,7 +45,7 @@ pub(crate) struct ClientDraft {
     pub(crate) caveats: Vec<Caveat>,
     pub(crate) offset_links: Vec<OffsetLink>,
     /// Whether the strategy of a channel commits its offsets once auto-commit is off.
-    pub(crate) has_framework_commits: bool,
+    pub(crate) framework_commits: Option<FrameworkCommits>,
     /// The source files that declare the client.
     pub(crate) depends_on: Vec<Source>,
     /// The number of instances specified in the application's deployment settings.
@@ -74,7 +76,7 @@ impl ClientDraft {
             overridden_by: None,
             caveats: Vec::new(),
             offset_links: Vec::new(),
-            has_framework_commits: false,
+            framework_commits: None,
             depends_on: Vec::new(),
             replicas: None,
             settings: Vec::new(),

@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::{
     base::version::releases,
     input::assembly::{Files, FrameworkVersion, InputKind},
-    input::client::{Caveat, LayeredClient},
+    input::client::{Caveat, FrameworkCommits, LayeredClient},
     kafka::{DeliveryGuarantee, Role},
 };
 
@@ -31,7 +31,11 @@ fn source_caveat(client: &LayeredClient) -> Option<Caveat> {
     let reason = "before Flink 1.14, a table leaves auto-commit on unless checkpoints are enabled";
     let caveat = Caveat::new(DeliveryGuarantee::ManualCommit, reason, None);
     // The settings already have the newer connector's default, so no comparison of values would find this step.
-    let step = if client.has_framework_commits { "" } else { "; Flink then commits only on checkpoints" };
+    let step = if client.framework_commits == Some(FrameworkCommits::Seen) {
+        ""
+    } else {
+        "; Flink then commits only on checkpoints"
+    };
     let remedy = Some(format!("'properties.enable.auto.commit' = 'false'{step}"));
     (!is_written(client, "enable.auto.commit")).then_some(Caveat { remedy, ..caveat })
 }

@@ -13,8 +13,8 @@ use super::{
 use crate::{
     base::rule_id,
     input::client::{
-        ClientLayer, Correction, ExactlyOnceSink, LayerSetting, LayerValue, LayeredClient, Problem,
-        TransactionalIdPrefix,
+        ClientLayer, Correction, ExactlyOnceSink, FrameworkCommits, LayerSetting, LayerValue, LayeredClient,
+        Problem, TransactionalIdPrefix,
     },
     input::document::{DeclaredReleases, Entry, FrameworkDefault, Gap, UNKNOWN},
     kafka::{self, KeyId, Role},
@@ -131,7 +131,7 @@ impl<'a> TableReader<'a> {
         if role == Role::Producer {
             self.configure_sink(&mut client);
         } else {
-            client.has_framework_commits = self.commits_on_checkpoints();
+            client.framework_commits = Some(self.commits_on_checkpoints());
             self.configure_source(&mut client, connector);
         }
         if self.job.has_legacy_tables {
@@ -175,15 +175,14 @@ impl<'a> TableReader<'a> {
     }
 
     /// Whether the job is seen to take checkpoints, and the source commits its offsets on them.
-    fn commits_on_checkpoints(&self) -> bool {
+    fn commits_on_checkpoints(&self) -> FrameworkCommits {
         let switch = self.option(&format!("{PROPERTIES}{COMMIT_ON_CHECKPOINTS}"));
-        if self.job.may_skip_checkpoints || switch.is_some_and(|own| !own.value.eq_ignore_ascii_case("true"))
-        {
-            return false;
-        }
+        let is_switched_off = switch.is_some_and(|own| !own.value.eq_ignore_ascii_case("true"));
 
         let options = self.job.script.session.map(|index| Some(OptionValue::from(self.job.entries[index?])));
-        JobOptions(options).with_fallback(self.job.options).limits(None).active_interval().is_some()
+        let has_checkpoints = !self.job.may_skip_checkpoints
+            && JobOptions(options).with_fallback(self.job.options).limits(None).active_interval().is_some();
+        FrameworkCommits::of_flink(has_checkpoints, is_switched_off)
     }
 
     /// Adds the effective `auto.offset.reset`. The user's value applies only if the source starts from the

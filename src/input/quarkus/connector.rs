@@ -13,7 +13,10 @@ use super::{
 use crate::{
     base::rule_id,
     base::version::{VersionSet, release, releases},
-    input::client::{CaveatEffect, Correction, LayerSetting, LayerValue, OffsetLink, OffsetRoute, Problem},
+    input::client::{
+        CaveatEffect, Correction, FrameworkCommits, LayerSetting, LayerValue, OffsetLink, OffsetRoute,
+        Problem,
+    },
     input::config_source::audit::SMALLRYE,
     input::config_source::{
         ClientDraft, Environment, PropertyDefinition, Versions, framework_defaults, is_for_other_role,
@@ -93,7 +96,7 @@ pub(super) fn client(
     if channel.role == ClientKind::Producer || strategy.as_deref() == Some("ignore") {
         draft.offset_links.push(OffsetLink { route: OffsetRoute::Channel, is_certain: false });
     }
-    draft.has_framework_commits = has_committing_strategy(environment, channel);
+    draft.framework_commits = Some(FrameworkCommits::seen_if(has_committing_strategy(environment, channel)));
     if !environment.is_fragment {
         draft.problems.extend(check_default_acks(&draft, channel));
         draft.problems.extend(check_auto_commit(&draft, channel));

@@ -21,7 +21,7 @@ use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     base::rule_id,
     input::assembly::InputKind,
-    input::client::{Caveat, LayerSetting, OffsetLink, OffsetRoute, OtherReader},
+    input::client::{Caveat, FrameworkCommits, LayerSetting, OffsetLink, OffsetRoute, OtherReader},
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
         audit, is_for_other_role, relaxed_name,
@@ -163,6 +163,10 @@ fn binder_clients(binder: &Binder<'_>, code: &RequestedClients) -> Vec<ClientDra
                 let mut client = stream::client(own, binding);
                 if binding.role == ClientKind::Consumer {
                     reactive::record_acknowledgement(own, binding, code, &mut client);
+                    let mode = binding.option(own.environment, "ack-mode").and_then(|(_, mode)| mode);
+                    if matches!(mode.as_deref(), Some("manual" | "manualimmediate")) {
+                        client.framework_commits = Some(FrameworkCommits::OnAcknowledgement);
+                    }
                 }
                 if binding.option(own.environment, "transaction-manager").is_none() {
                     client.offset_links.push(link.clone());

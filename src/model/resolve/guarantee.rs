@@ -76,8 +76,10 @@ pub(crate) struct GuaranteeStatus {
 /// What the reason of a [`GuaranteeStatus`] says about its key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Basis {
-    /// A file, a framework or the client itself gives the key its value.
+    /// A file or a framework gives the key its value.
     Assigned,
+    /// Nothing sets the key. The client chooses its value, for this reason.
+    Derived(&'static str),
     /// The key has the default of its release.
     Default,
     /// The key has no value.
@@ -95,7 +97,8 @@ impl GuaranteeStatus {
 
     /// Returns the setting as in `acks=1`, if its value is the reason.
     pub(crate) fn assignment(&self) -> Option<String> {
-        let value = self.value.as_ref().filter(|_| self.basis == Basis::Assigned)?;
+        let value =
+            self.value.as_ref().filter(|_| matches!(self.basis, Basis::Assigned | Basis::Derived(_)))?;
         Some(format!("{}={value}", self.key.name()))
     }
 
@@ -287,7 +290,10 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
     let key = setting.definition.key;
     let value = setting.display_value();
     let name = key.name();
-    let assigned = |because: &str| (Basis::Assigned, format!("{name}={value} ({because})"));
+    let assigned = |because| {
+        let basis = if setting.by.is_none() { Basis::Derived(because) } else { Basis::Assigned };
+        (basis, format!("{name}={value} ({because})"))
+    };
     let other = |text: String| (Basis::Other, text);
     match (client.certainty(key), setting.by, setting.because) {
         (Certainty::Overridable, ..) if !is_decided => {

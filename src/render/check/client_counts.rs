@@ -61,7 +61,7 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
     let of_framework = Some(acks).filter(|cell| {
         let answer = &cell.answer;
         answer.holds == Some(false)
-            && answer.basis == Basis::Assigned
+            && matches!(answer.basis, Basis::Assigned | Basis::Derived(_))
             && answer.key.name() == key::ACKS.name()
     });
     if let Some(weak) = acks.weak_value().or(of_framework) {

@@ -1,8 +1,10 @@
 //! Words the part of the summary that names the consumers which may read aborted records.
 
 use crate::{
-    analysis::rule::RemainingStep,
-    base::{sort::sorted_unique, text::join_or},
+    base::{
+        sort::sorted_unique,
+        text::{join_or, to_sentence},
+    },
     engine::lint::ReadersAtRisk,
     render::{escaped, join_and},
 };
@@ -16,7 +18,7 @@ pub(super) struct RiskStatement {
     /// The steps with their condition, without the leading "if".
     steps: String,
     /// The steps that remain for the readers once they have those settings.
-    remaining: Vec<RemainingStep>,
+    remaining: Vec<String>,
     /// The list of the readers' places, under `-v`.
     places: Option<String>,
 }
@@ -36,14 +38,13 @@ impl RiskStatement {
 
         // The advice is also for the readers that are only counted.
         let all = || found.readers.iter();
-        let prefixes =
-            sorted_unique(all().filter_map(|reader| Some(format!("`{}`", reader.connect_prefix?))));
+        let prefixes = sorted_unique(all().filter_map(|reader| reader.connect_prefix));
         let prefix = if prefixes.is_empty() {
             String::new()
         } else {
             format!(" (in Connect, under {})", join_or(&prefixes))
         };
-        let commits = all().take(limit).any(|reader| reader.commits_automatically);
+        let commits = all().any(|reader| reader.commits_automatically);
         let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
         let preset = if found.can_be_paired { "" } else { " under preset 2027.4" };
         let places: Vec<_> = all().flat_map(|reader| &reader.places).collect();
@@ -56,9 +57,7 @@ impl RiskStatement {
             steps: format!(
                 "they read {topics}, set isolation.level=read_committed{prefix}{auto_commit}, or pair them in a [[pipeline]]{preset}"
             ),
-            remaining: sorted_unique(
-                all().filter(|_| commits).flat_map(|reader| reader.steps.iter().copied()),
-            ),
+            remaining: sorted_unique(all().flat_map(|reader| &reader.steps).map(|step| step.short_clause())),
         }
     }
 
@@ -66,14 +65,13 @@ impl RiskStatement {
         let advice = [format!("{}.", self.risk), format!("If {}.", self.steps)];
         let places = self.places.iter().map(|places| format!("Those consumers are at {places}."));
 
-        advice.into_iter().chain(self.remaining.iter().map(|step| step.sentence())).chain(places).collect()
+        advice.into_iter().chain(self.remaining.iter().map(|step| to_sentence(step))).chain(places).collect()
     }
 
     /// Returns the statement as one note, for a format without a summary.
     pub(super) fn as_note(&self) -> String {
         let advice = format!("{}; if {}", self.risk, self.steps);
-        let with_steps =
-            self.remaining.iter().fold(advice, |text, step| format!("{text}; {}", step.clause()));
+        let with_steps = self.remaining.iter().fold(advice, |text, step| format!("{text}; {step}"));
 
         self.places.iter().fold(with_steps, |text, places| format!("{text}; those consumers are at {places}"))
     }

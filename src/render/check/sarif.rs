@@ -20,6 +20,7 @@ use crate::{
     analysis::suppress::{Suppressed, SuppressedBy},
     base::sort::{group_by_key, sorted_unique},
     base::source::{Position, Span},
+    base::text::to_sentence,
     render::{LazySequence, escaped, write_json},
 };
 
@@ -252,18 +253,6 @@ fn paragraphs(text: &str) -> Vec<String> {
         .map(|paragraph| paragraph.split_whitespace().collect::<Vec<_>>().join(" "))
         .filter(|text| !text.is_empty())
         .collect()
-}
-
-/// Converts a title to a sentence, to match the other descriptions in code scanning.
-fn to_sentence(heading: &str) -> String {
-    let mut chars = heading.chars();
-    // Never capitalise a key.
-    let begins_with_key =
-        heading.split_whitespace().next().is_some_and(|word| word.contains(['.', '=', '`']));
-    let first = chars
-        .next()
-        .map(|first| if begins_with_key { first.to_string() } else { first.to_uppercase().to_string() });
-    first.unwrap_or_default() + chars.as_str() + "."
 }
 
 /// Truncates a description to the length that code scanning accepts.

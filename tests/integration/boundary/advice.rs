@@ -32,7 +32,8 @@ fn the_summary_and_a_pipeline_name_the_step_unless_the_framework_commits() {
             let out = unwrapped(&project.run_line("").out);
 
             assert!(out.contains("level=read_committed"), "{out}");
-            assert_eq!(out.matches(COMMIT).count(), usize::from(has_step), "{out}");
+            assert_eq!(out.contains(COMMIT), has_step, "{out}");
+            assert!(out.split("help:").all(|help| help.matches(COMMIT).count() <= 1), "{out}");
         }
     }
 }

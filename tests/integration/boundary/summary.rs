@@ -41,7 +41,7 @@ fn the_sentence_names_three_services_and_verbose_output_all() {
         &transcript,
         snapbox::str![[r#"
 w/producer.properties writes in transactions, but consumers in a/consumer.properties, b/consumer.properties, c/consumer.properties and 1 more read aborted records too.
-If they read its topics, set isolation.level=read_committed, or pair them in a [[pipeline]].
+If they read its topics, set isolation.level=read_committed and enable.auto.commit=false, or pair them in a [[pipeline]].
 w/producer.properties writes in transactions, but consumers in a/consumer.properties, b/consumer.properties, c/consumer.properties and d/consumer.properties read aborted records too.
 If they read its topics, set isolation.level=read_committed and enable.auto.commit=false, or pair them in a [[pipeline]].
 w/producer.properties and x/producer.properties may write in transactions, but consumers in a/consumer.properties read aborted records too.
@@ -125,4 +125,53 @@ fn verbose_output_gives_the_place_of_each_reader() {
     let concise = "ledger/producer.properties recon/consumer.properties -v --format concise";
 
     assert_eq!(["check", "check -v", concise].map(has_place), [false, true, true]);
+}
+
+#[test]
+fn the_step_for_auto_commit_is_also_for_a_reader_that_is_only_counted() {
+    let project = Project::with(&[(
+        "ledger/producer.properties",
+        "bootstrap.servers=k:9092\ntransactional.id=ledger\n",
+    )]);
+    for (name, commits) in [("a", false), ("b", false), ("c", false), ("d", true)] {
+        project.write(
+            &format!("{name}/consumer.properties"),
+            format!("bootstrap.servers=k:9092\ngroup.id={name}\nenable.auto.commit={commits}\n"),
+        );
+    }
+
+    let output = printed(&project.run_line(""));
+    assert!(output.contains("read_committed and enable.auto.commit=false"), "{output}");
+}
+
+#[test]
+fn a_sink_is_advised_an_override_only_if_its_worker_allows_that() {
+    let allowlist = "Allowlist\nconnector.client.config.override.allowlist=";
+    for (policy, is_allowed) in [
+        ("All".into(), true),
+        ("None".into(), false),
+        (format!("{allowlist}max.poll.records"), false),
+        (format!("{allowlist}isolation.level"), true),
+    ] {
+        let worker =
+            format!("{}connector.client.config.override.policy={policy}\n", crate::single_file::WORKER);
+        let project = Project::repository(&[
+            ("pay/producer.properties", "bootstrap.servers=k:9092\ntransactional.id=pay\n"),
+            ("connect/sink.properties", "name=files\nconnector.class=FileStreamSink\ntopics=in\n"),
+            ("connect/connect-distributed.properties", &worker),
+        ]);
+
+        for config in [
+            "",
+            "[[pipeline]]\nname = 'a'\nproducer = 'pay/producer.properties'\nconsumer = 'connect/sink.properties'",
+        ] {
+            project.write("ackward.toml", config);
+            let output = printed(&project.run_line("--client 4.4.0"));
+            assert_eq!(
+                [output.contains("consumer.override."), !output.contains("the worker")],
+                [is_allowed; 2],
+                "{output}"
+            );
+        }
+    }
 }

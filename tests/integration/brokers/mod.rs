@@ -3,6 +3,7 @@
 
 mod guarantees;
 mod late_errors;
+mod loops;
 mod pauses;
 mod prerequisites;
 mod refusals;

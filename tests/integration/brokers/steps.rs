@@ -56,7 +56,7 @@ fn the_help_names_each_step_without_which_the_application_went_wrong() {
         ("ack-mode", "every listener must acknowledge", false),
         ("transactional-id", "must send in transactions, and each instance needs its own id", true),
         ("exactly-once", "an ACL for the transactional id, and the cluster needs three brokers", false),
-        ("group-id", "the new group has no offsets: copy them", true),
+        ("group-id", "the new group has no offsets: stop the consumer, then copy them", true),
     ] {
         let case = Case::named(name);
         assert_eq!(

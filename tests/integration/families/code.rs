@@ -284,6 +284,7 @@ fn an_old_keyword_gets_the_name_of_its_successor() {
     let report = Project::repository(&[("app.py", code)]).json("check --select unknown-key-rejected");
     assert_eq!(
         report["findings"][0]["help"],
-        "use enable_auto_commit instead; without auto-commit, the code must commit its offsets"
+        "use enable_auto_commit instead; without auto-commit, the code must commit its offsets: in the transaction if it \
+         writes in transactions, and otherwise once a poll's records are processed and its sends have succeeded"
     );
 }

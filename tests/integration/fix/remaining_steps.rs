@@ -7,7 +7,10 @@ use crate::{
     project::{Project, unwrapped},
 };
 
-const COMMIT: &str = "the code must commit its offsets";
+const COMMIT: &str = "the code must commit its offsets: with sendOffsetsToTransaction if it writes in transactions, and \
+    otherwise with commitSync, once a poll's records are processed and its sends have succeeded";
+const BESIDE_LISTENERS: &str =
+    "a listener container commits by itself, but a poll loop must commit its offsets: with";
 const WITHHELD: &str = "there is no automatic fix, because this consumer was not seen to commit its offsets";
 
 fn finding(project: &Project, flags: &str, rule: &str) -> Value {
@@ -53,7 +56,7 @@ fn flink_commits_only_if_checkpoints_are_seen() {
         let found = finding(&project, "--client 3.9.1 --require manual-commit", "requirement-not-met");
 
         assert_eq!(
-            found["help"].to_string().contains("must enable checkpoints"),
+            found["help"].to_string().contains(&format!("{WITHHELD}; without auto-commit, the")),
             !commits,
             "{text}\n{found}"
         );
@@ -80,7 +83,7 @@ fn a_channel_commits_unless_its_own_strategy_is_ignore_or_unknown() {
         let project = Project::with(&[("application.properties", &text)]);
         let found = finding(&project, "--client 3.9.1", "read-committed-with-auto-commit");
 
-        assert!(found["help"].to_string().contains("let the channel commit"), "{found}");
+        assert_eq!(found["help"].to_string().contains("the channel must commit"), !commits, "{found}");
         assert_eq!(found["fix"].is_object(), commits, "{strategy}: {found}");
     }
 }
@@ -89,6 +92,7 @@ fn a_channel_commits_unless_its_own_strategy_is_ignore_or_unknown() {
 fn code_that_is_seen_to_commit_needs_no_step() {
     for (call, commits) in [
         ("c.commitSync();", true),
+        ("log(\"\\\"\", '\\'', \"\\\\\");\nc.commitSync();", true),
         ("// c.commitSync();", false),
         ("System.out.println(\"c.commitSync()\");", false),
     ] {
@@ -141,7 +145,7 @@ fn a_write_that_misses_its_client_has_the_step_of_its_key() {
         let code = java(&format!("p.put(\"group.id\", \"dues\");\n{statements}"));
         let help = help(&[("A.java", &code)], "", rule);
 
-        assert!(help.ends_with(COMMIT), "{rule}: {help}");
+        assert_eq!(help.matches(COMMIT.trim_start_matches("the code")).count(), 1, "{rule}: {help}");
     }
 
     let code = java("p.put(ProducerConfig.TRANSACTIONAL_ID_DOC, \"till\");\nnew KafkaProducer<>(p, a, b);");
@@ -245,4 +249,76 @@ fn a_pin_against_idempotence_says_when_it_stops_the_producer() {
         text.contains("remove this line if code sets transactional.id or enable.idempotence acks=1"),
         "{text}"
     );
+}
+
+const MAIN_CHECK: &str = "read-committed-with-auto-commit";
+
+#[test]
+fn only_a_poll_loop_is_told_to_call_its_consumer() {
+    let under = |prefix: &str| {
+        format!(
+            "{prefix}group.id=dues\n{prefix}isolation.level=read_committed\n{prefix}enable.auto.commit=true\n"
+        )
+    };
+    let in_code = |creation: &str| {
+        java(&format!(
+            "p.put(\"group.id\", \"dues\");\np.put(\"isolation.level\", \"read_committed\");\np.put(\"enable.auto.commit\", \"true\");\n{creation};"
+        ))
+    };
+    let spring = under("spring.kafka.consumer.properties.");
+    let binding = under("spring.cloud.stream.kafka.bindings.dues-in-0.consumer.configuration.");
+    let factory = "new org.springframework.kafka.core.DefaultKafkaConsumerFactory<>(p)";
+    let polling = "var c = new KafkaConsumer<>(p, a, b);\nc.poll(100);";
+    let python = "from confluent_kafka import Consumer\nConsumer({'group.id': 'dues', 'isolation.level': 'read_committed'})";
+    let table = "SET 'execution.checkpointing.interval' = '10s';\nCREATE TABLE t (a STRING) WITH ('connector' = 'kafka',\n\
+                 'properties.group.id' = 'dues', 'properties.isolation.level' = 'read_committed',\n\
+                 'properties.enable.auto.commit' = 'true', 'properties.commit.offsets.on.checkpoint' = 'false');";
+
+    for (file, text, step) in [
+        ("consumer.properties", under(""), Some(COMMIT)),
+        ("A.java", in_code(&format!("{polling} c.commitSync()")), Some(COMMIT)),
+        (
+            "A.java",
+            in_code(&format!("{polling} out.sendOffsetsToTransaction(next, c.groupMetadata())")),
+            None,
+        ),
+        ("A.java", in_code(&format!("{factory}.createConsumer()")), Some(BESIDE_LISTENERS)),
+        ("A.java", in_code(factory), None),
+        ("application.conf", under("akka.kafka.consumer.kafka-clients."), Some("must be set to commit")),
+        ("a.py", python.into(), Some("in the transaction if it writes in transactions")),
+        ("application.properties", spring.clone(), None),
+        (
+            "application.properties",
+            spring + "spring.kafka.listener.ack-mode=manual",
+            Some("every listener must acknowledge"),
+        ),
+        ("application.properties", binding.clone(), None),
+        (
+            "application.properties",
+            binding + "spring.cloud.stream.kafka.default.consumer.ack-mode=MANUAL",
+            Some("every listener must acknowledge"),
+        ),
+        (
+            "sink.properties",
+            under("consumer.override.") + "name=a\nconnector.class=FileStreamSink\ntopics=t",
+            None,
+        ),
+        (
+            "job.sql",
+            table.into(),
+            Some("without auto-commit, the source's commit.offsets.on.checkpoint must be changed"),
+        ),
+    ] {
+        let found = finding(&Project::with(&[(file, &text)]), "", MAIN_CHECK);
+        let help = found["help"].as_str().unwrap();
+
+        assert!(step.map_or(help.ends_with("=false"), |step| help.contains(step)), "{text}\n{help}");
+        for advice in [help].into_iter().chain(found["fix"]["title"].as_str()) {
+            assert_eq!(
+                advice.contains("commitSync"),
+                matches!(step, Some(COMMIT | BESIDE_LISTENERS)),
+                "{text}\n{advice}"
+            );
+        }
+    }
 }

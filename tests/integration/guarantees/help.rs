@@ -117,3 +117,11 @@ fn a_default_below_an_outside_source_is_set_and_then_accepted_as_written() {
     );
     fixed.run_line(&format!("{gate} --as-written")).assert_status(0);
 }
+
+#[test]
+fn an_unproved_transactional_names_the_key_of_the_framework() {
+    let compose = "services:\n  shop:\n    image: example/shop:1.0\n    environment:\n      SPRING_KAFKA_PRODUCER_ACKS: all\n";
+    let report = Project::with(&[("compose.yaml", compose)]).json("--client 3.9.1 --require transactional");
+
+    assert!(report["findings"][0]["help"].to_string().contains("transaction-id-prefix"), "{report}");
+}

@@ -1,7 +1,7 @@
 //! The hook's advice describes the change at hand, and a comment accepts only the loss that it names.
 
-use super::HOOK;
-use crate::project::{Project, Run};
+use super::{CLIENT, HOOK, staged};
+use crate::project::{Project, Run, unwrapped};
 
 /// Commits `before` as a file, and runs the hook on `after`.
 fn hook(name: &str, before: &str, after: &str) -> Run {
@@ -92,15 +92,12 @@ fn a_comparison_finds_the_opt_out_under_the_prefix_of_a_framework() {
 #[test]
 fn a_downgrade_to_the_default_bug_offers_the_line_that_keeps_idempotence() {
     let file = "bootstrap.servers=k:9092\nacks=all\n";
-    let project = super::staged(
-        &[super::CLIENT, ("producer.properties", file)],
-        &[("ackward.toml", "client = '3.0.0'")],
-    );
-    let help = project.json(super::HOOK)["findings"][0]["help"].to_string();
+    let project = staged(&[CLIENT, ("producer.properties", file)], &[("ackward.toml", "client = '3.0.0'")]);
+    let help = project.json(HOOK)["findings"][0]["help"].to_string();
     assert!(help.contains("go back to kafka-clients 3.9.1, or set enable.idempotence=true;"), "{help}");
 
     project.write("producer.properties", format!("{file}enable.idempotence=true\n"));
-    project.run_line(super::HOOK).assert_status(0);
+    project.run_line(HOOK).assert_status(0);
 }
 
 #[test]
@@ -108,17 +105,40 @@ fn a_help_keeps_its_cautions_when_it_loses_its_opt_out_or_is_merged() {
     let file = |acks| {
         format!("spring:\n  kafka:\n    producer:\n      acks: &level \"{acks}\"\naudit:\n  level: *level\n")
     };
-    let project = super::staged(
-        &[super::CLIENT, ("application.yml", &file("all"))],
-        &[("application.yml", &file("1"))],
-    );
+    let project = staged(&[CLIENT, ("application.yml", &file("all"))], &[("application.yml", &file("1"))]);
 
     for format in ["json", "text"] {
-        let out =
-            crate::project::unwrapped(&project.run_line(&format!("{} --format {format}", super::HOOK)).out);
+        let out = unwrapped(&project.run_line(&format!("{HOOK} --format {format}")).out);
         assert!(
             out.contains("other keys use this YAML anchor") && !out.contains("idempotence=false"),
             "{out}"
         );
     }
+}
+
+#[test]
+fn streams_is_blocked_once_at_the_line_that_gives_up_exactly_once() {
+    let file =
+        |mode| format!("bootstrap.servers=k:9092\napplication.id=tally\nprocessing.guarantee={mode}\n");
+    let project = staged(
+        &[CLIENT, ("streams.properties", &file("exactly_once_v2"))],
+        &[("streams.properties", &file("at_least_once"))],
+    );
+    let out = unwrapped(&project.run_line(HOOK).out);
+
+    assert!(out.contains("│ processing.guarantee=at_least_once"), "{out}");
+    assert!(out.contains("set processing.guarantee=exactly_once_v2"), "{out}");
+    assert!(!out.contains("transactional.id") && !out.contains("(producer)"), "{out}");
+    assert_eq!(out.matches("[guarantee-lost]:").count(), 1, "{out}");
+}
+
+#[test]
+fn a_loss_by_a_new_release_quotes_no_line_that_nobody_wrote() {
+    let before = [CLIENT, ("producer.properties", "bootstrap.servers=k:9092\nacks=all\n")];
+    let out = unwrapped(&staged(&before, &[("ackward.toml", "client = '3.0.0'")]).run_line(HOOK).out);
+
+    assert!(
+        out.contains("3.0.0 replaces kafka-clients 3.9.1") && !out.contains("enable.idempotence=false"),
+        "{out}"
+    );
 }

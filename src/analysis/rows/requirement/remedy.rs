@@ -52,6 +52,12 @@ pub(super) fn explicit_setting(
     config: &ClientConfig<'_>,
     client: &ResolvedClient<'_>,
 ) -> String {
+    if matches!(condition, RequiredCondition::Guarantee(DeliveryGuarantee::Transactional))
+        && let Some(setting) = transactional_setting(config, client)
+    {
+        return setting;
+    }
+
     let mut remedies = condition.remedies(&client.effective).into_iter();
     let Some((_, value)) =
         remedies.find(|(own, _)| *own == key.java_or_self() && !client.document.family().is_go())

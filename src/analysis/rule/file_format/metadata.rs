@@ -89,9 +89,9 @@ pub(crate) enum PolicyFlag {
     FormerlyInfo,
     /// The rule's warnings were errors until a real broker accepted them. Presets before 2027.4 keep the error.
     FormerlyError,
-    /// The rule's help has its own words for the step that remains, so only the title of its fix gains that step.
-    NamesStep,
-    /// The rule's help asks for auto-commit to be off, although its fix changes another setting.
+    /// The rule is about offsets outside transactions, so a poll loop keeps its step unless it sends them in one.
+    OffsetsInTransaction,
+    /// The rule's help asks for auto-commit to be off, and no fix does that.
     SuggestsManualCommits,
 }
 

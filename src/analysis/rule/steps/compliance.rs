@@ -2,13 +2,15 @@
 
 use std::collections::HashSet;
 
+use super::{
+    commits::{is_created_by_factory_call, steps_to_commit},
+    step::RemainingStep,
+};
 use crate::{
     base::source::Source,
     input::{
-        client::LayeredClient,
         document::{ClientKind, Document, Host},
         evidence::without_comments,
-        reader::is_source_code,
     },
     kafka::Role,
 };
@@ -16,6 +18,7 @@ use crate::{
 /// A consumer's methods that commit offsets, in lower case and without underscores.
 const COMMIT_CALLS: [&str; 5] =
     [".commit(", ".commitsync", ".commitasync", ".commitmessage(", ".commitoffsets("];
+const SEND_OFFSETS: &str = "sendoffsetstotransaction";
 
 /// One client, and the file that it is listed under.
 #[derive(Clone, Copy)]
@@ -29,7 +32,7 @@ impl ClientPart<'_> {
     /// only its settings are visible and not the code that uses it.
     pub(super) fn commits_offsets(self) -> Option<bool> {
         let client = self.part.client().filter(|_| self.may_consume())?;
-        if is_committed_by_framework(self.part) {
+        if matches!(steps_to_commit(self.part)[..], [] | [RemainingStep::Acknowledge]) {
             return Some(true);
         }
 
@@ -43,6 +46,11 @@ impl ClientPart<'_> {
             }
             _ => None,
         }
+    }
+
+    /// Whether the file that creates this consumer is seen to send offsets in a transaction.
+    pub(super) fn sends_offsets(self) -> bool {
+        self.part.client().is_some_and(|client| normalized_code(&client.file).contains(SEND_OFFSETS))
     }
 
     /// Whether the file that creates this producer is seen to begin transactions.
@@ -63,22 +71,6 @@ impl ClientPart<'_> {
         let peers = self.file.parts().iter().filter(|part| may_have_role(part, role));
         peers.filter_map(Document::client).all(|other| other.site == site)
     }
-}
-
-/// Whether a listener container, a channel or a job's checkpoints commit the offsets of a consumer.
-pub(crate) fn is_committed_by_framework(part: &Document) -> bool {
-    let Some(client) = part.client() else { return false };
-    if Host::of(part) != Some(Host::Spring) {
-        return client.has_framework_commits;
-    }
-
-    // A consumer that code takes from the factory has no container.
-    let mut code = client.sources().filter(|source| is_source_code(source.file_name()));
-    !is_created_by_factory_call(client) && !code.any(|source| source.contains_any(&["createConsumer("]))
-}
-
-fn is_created_by_factory_call(client: &LayeredClient) -> bool {
-    client.name.as_ref().is_some_and(|name| name.ends_with("createConsumer"))
 }
 
 fn may_have_role(part: &Document, role: Role) -> bool {
@@ -107,13 +99,15 @@ fn has_commit_call(source: &Source) -> bool {
             || code.contains(&format!(" in {name}:"))
             || readers.is_empty() && name.contains("consumer")
     };
-    code.contains("sendoffsetstotransaction") || COMMIT_CALLS.into_iter().flat_map(receivers).any(is_consumer)
+    code.contains(SEND_OFFSETS) || COMMIT_CALLS.into_iter().flat_map(receivers).any(is_consumer)
 }
 
 /// Returns a file's code without comments and string literals, in lower case and without underscores, so that one
 /// spelling of a call matches every language.
 fn normalized_code(source: &Source) -> String {
     let text = without_comments(source.file_name(), source.bytes()).to_lowercase().replace('_', "");
+    // An escaped quote does not end its literal.
+    let text = text.replace("\\\\", " ").replace("\\\"", " ").replace("\\'", " ");
 
     let mut code = String::new();
     let mut rest = text.as_str();

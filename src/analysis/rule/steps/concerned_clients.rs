@@ -1,14 +1,15 @@
 //! Chooses the steps that remain for the clients which a piece of advice concerns, and adds them to its finding.
 
-use super::{compliance::ClientPart, step::RemainingStep};
+use super::{commits::steps_to_commit, compliance::ClientPart, step::RemainingStep};
 use crate::{
+    analysis::finding::Finding,
     analysis::rule::{
         advice::Clause,
         definition::{PolicyFlag, Rule},
         policy::Violation,
     },
     base::sort::sorted_unique,
-    input::{client::Effect, document::Host},
+    input::client::Effect,
 };
 
 /// The clients that get a corrected setting.
@@ -39,18 +40,27 @@ impl<'a> ConcernedClients<'a> {
 
     /// Returns the way to commit of each kind of consumer that is not seen to commit.
     fn commit_steps(&self) -> Vec<RemainingStep> {
-        match self.all_commit() {
-            Some(true) => return Vec::new(),
-            None => return vec![RemainingStep::CommitInCode],
-            Some(false) => {}
-        }
+        let is_seen = self.all_commit().is_some();
+        let of_unseen = self.own.iter().filter(|client| !is_seen && client.commits_offsets().is_none());
+        let mut steps: Vec<_> = of_unseen.flat_map(|client| steps_to_commit(client.part)).collect();
 
-        let lacking = self.all().filter(|client| client.commits_offsets() == Some(false));
-        sorted_unique(lacking.map(|client| match Host::of(client.part) {
-            Some(Host::Flink) => RemainingStep::CommitOnCheckpoints,
-            Some(Host::Quarkus) => RemainingStep::CommitInChannel,
-            _ => RemainingStep::CommitInCode,
-        }))
+        for client in self.all() {
+            let Some(commits) = client.commits_offsets() else { continue };
+            // Listeners are not searched for their acknowledgements.
+            steps.extend(
+                steps_to_commit(client.part)
+                    .into_iter()
+                    .filter(|step| !commits || *step == RemainingStep::Acknowledge),
+            );
+        }
+        sorted_unique(steps)
+    }
+
+    /// Returns the step of each poll loop that commits, but not in a transaction. Its call may be the wrong one.
+    fn steps_of_loops_outside_transactions(&self) -> impl Iterator<Item = RemainingStep> {
+        let loops =
+            self.all().filter(|client| client.commits_offsets() == Some(true) && !client.sends_offsets());
+        loops.flat_map(|client| steps_to_commit(client.part)).filter(|step| step.is_for_poll_loop())
     }
 
     /// Whether every consumer commits its offsets without auto-commit, or `None` if its code is not in view.
@@ -85,14 +95,31 @@ impl Violation {
         }
     }
 
+    /// Returns the finding with its remaining steps, for a caller that sees only one client.
+    pub(crate) fn into_finding(mut self, client: ClientPart<'_>) -> Finding {
+        self.name_remaining_steps(&ConcernedClients::only(client));
+        self.finding
+    }
+
     /// Adds each remaining step to the help and to the title of the fix.
     pub(crate) fn name_remaining_steps(&mut self, clients: &ConcernedClients<'_>) {
+        let doubts_calls = PolicyFlag::OffsetsInTransaction.applies_to(&self.finding);
         let steps = |only_of_fix: bool| {
-            let corrections = self.corrections.iter().filter(|one| one.is_in_fix || !only_of_fix);
-            sorted_unique(corrections.flat_map(|one| clients.steps_after(one.effect)))
+            let mut steps = Vec::new();
+            for correction in self.corrections.iter().filter(|one| one.is_in_fix || !only_of_fix) {
+                steps.extend(clients.steps_after(correction.effect));
+                if doubts_calls && correction.effect == Effect::AutoCommitOff {
+                    steps.extend(clients.steps_of_loops_outside_transactions());
+                }
+            }
+            // The step that also speaks of listeners includes the one for a plain loop.
+            if steps.contains(&RemainingStep::CommitInLoopBesideListeners) {
+                steps.retain(|step| *step != RemainingStep::CommitInJavaLoop);
+            }
+            sorted_unique(steps)
         };
         let of_fix = steps(true);
-        let of_help = if PolicyFlag::NamesStep.applies_to(&self.finding) { Vec::new() } else { steps(false) };
+        let of_help = steps(false);
 
         for step in of_fix {
             self.advice.add_after_edit(Clause::Step(step), &mut self.finding);

@@ -1,14 +1,10 @@
 //! Compares the settings that advice leads to with those that the client runs with today.
 
+use super::commits::has_manual_ack_mode;
 use crate::{
     analysis::rule::input::RuleInput,
     base::version::VersionSet,
-    input::{
-        client::{Correction, Effect, Receiver},
-        config_source::relaxed_name,
-        document::Document,
-        spring::ACK_MODE,
-    },
+    input::client::{Correction, Effect, Receiver},
     kafka::{Role, Value, key},
     model::{
         effective::StartupVerdict,
@@ -85,11 +81,6 @@ fn has_auto_commit_off(ResolvedClient { effective, .. }: &ResolvedClient<'_>) ->
     }
     let setting = effective.setting(key::ENABLE_AUTO_COMMIT);
     setting.is_some_and(|setting| setting.by.is_some() && setting.value == Value::Boolean(false))
-}
-
-fn has_manual_ack_mode(document: &Document) -> bool {
-    let mode = document.last(ACK_MODE).map(|mode| relaxed_name(mode.trimmed()));
-    matches!(mode.as_deref(), Some("manual" | "manualimmediate"))
 }
 
 fn has_transactional_id(client: &ResolvedClient<'_>) -> bool {

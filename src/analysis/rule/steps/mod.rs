@@ -6,9 +6,10 @@
 //!
 //! 1. A rule or a reader records the intended key and value as a `Correction`.
 //! 2. `effects` keeps the corrections that change what the client runs with today.
-//! 3. `compliance` says what the code or its framework is seen to do already.
+//! 3. `commits` says how a consumer commits, and `compliance` what its code is seen to do already.
 //! 4. `concerned_clients` chooses the steps that are left, and `step` words them.
 
+mod commits;
 mod compliance;
 mod concerned_clients;
 mod effects;
@@ -16,7 +17,6 @@ mod step;
 
 pub(super) use self::effects::effective_corrections;
 pub(crate) use self::{
-    compliance::{ClientPart, is_committed_by_framework},
-    concerned_clients::ConcernedClients,
+    commits::steps_to_commit, compliance::ClientPart, concerned_clients::ConcernedClients,
     step::RemainingStep,
 };

@@ -5,9 +5,16 @@ use crate::input::client::Effect;
 /// A step that the user must take, or a consequence to expect, besides making an edit.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) enum RemainingStep {
-    CommitInCode,
+    CommitInJavaLoop,
+    /// The same step for settings that a listener container may get too.
+    CommitInLoopBesideListeners,
+    /// The same step for another library, without Java's names.
+    CommitInOtherLoop,
     CommitOnCheckpoints,
+    SwitchCommitsOn,
+    SwitchCommitsAndCheckpointsOn,
     CommitInChannel,
+    CommitInFramework,
     Acknowledge,
     SendInTransactions,
     /// The part of `SendInTransactions` that is left if the code already sends in transactions.
@@ -22,7 +29,7 @@ impl RemainingStep {
     /// Returns the step that an effect leaves to a client of which nothing else is known.
     pub(crate) const fn usual_after(effect: Effect) -> Self {
         match effect {
-            Effect::AutoCommitOff => Self::CommitInCode,
+            Effect::AutoCommitOff => Self::CommitInJavaLoop,
             Effect::ManualAckMode => Self::Acknowledge,
             Effect::TransactionalId => Self::SendInTransactions,
             Effect::ExactlyOnce => Self::PrepareCluster,
@@ -35,7 +42,14 @@ impl RemainingStep {
     /// Returns when the step is needed. A help may offer several ways out, and not all of them have the effect.
     const fn condition(self) -> &'static str {
         match self {
-            Self::CommitInCode | Self::CommitOnCheckpoints | Self::CommitInChannel => "without auto-commit",
+            Self::CommitInJavaLoop
+            | Self::CommitInOtherLoop
+            | Self::CommitOnCheckpoints
+            | Self::CommitInLoopBesideListeners
+            | Self::SwitchCommitsOn
+            | Self::SwitchCommitsAndCheckpointsOn
+            | Self::CommitInChannel
+            | Self::CommitInFramework => "without auto-commit",
             Self::Acknowledge => "with a manual ack mode",
             Self::SendInTransactions | Self::UseOwnId => "with a transactional id",
             Self::PrepareCluster => "with exactly-once",
@@ -47,7 +61,19 @@ impl RemainingStep {
 
     const fn action(self) -> &'static str {
         match self {
-            Self::CommitInCode => "the code must commit its offsets",
+            Self::CommitInJavaLoop | Self::CommitInOtherLoop => "the code must commit its offsets",
+            Self::SwitchCommitsOn => {
+                "the source's commit.offsets.on.checkpoint must be changed to true to commit its offsets"
+            }
+            Self::SwitchCommitsAndCheckpointsOn => {
+                "the job must enable checkpoints, and change the source's commit.offsets.on.checkpoint to true, to commit its offsets"
+            }
+            Self::CommitInLoopBesideListeners => {
+                "a listener container commits by itself, but a poll loop must commit its offsets"
+            }
+            Self::CommitInFramework => {
+                "a framework that polls the consumer must be set to commit its offsets"
+            }
             Self::CommitOnCheckpoints => "the job must enable checkpoints to commit its offsets",
             Self::CommitInChannel => {
                 "the channel must commit its offsets, with a commit-strategy such as throttled or in a transaction"
@@ -60,10 +86,29 @@ impl RemainingStep {
             Self::PrepareCluster => {
                 "the application's user needs an ACL for the transactional id, and the cluster needs three brokers by default"
             }
-            Self::CopyOffsets => "the new group has no offsets: copy them before you deploy",
+            Self::CopyOffsets => "the new group has no offsets: stop the consumer, then copy them",
             Self::RebuildState => "the application starts with empty state and reads its input again",
             Self::ExpectIgnoredSettings => "the ignored settings will take effect",
         }
+    }
+
+    /// Returns how to take the action, as the rest of its sentence.
+    const fn method(self) -> &'static str {
+        match self {
+            Self::CommitInJavaLoop | Self::CommitInLoopBesideListeners => {
+                ": with sendOffsetsToTransaction if it writes in transactions, and otherwise with commitSync, \
+                 once a poll's records are processed and its sends have succeeded"
+            }
+            Self::CommitInOtherLoop => {
+                ": in the transaction if it writes in transactions, and otherwise once a poll's records are \
+                 processed and its sends have succeeded"
+            }
+            _ => "",
+        }
+    }
+
+    pub(super) const fn is_for_poll_loop(self) -> bool {
+        matches!(self, Self::CommitInJavaLoop | Self::CommitInLoopBesideListeners | Self::CommitInOtherLoop)
     }
 
     /// Whether the step follows from a new `group.id` or `application.id`.
@@ -73,18 +118,16 @@ impl RemainingStep {
 
     /// Returns the step as a clause of a help.
     pub(crate) fn clause(self) -> String {
-        format!("{}, {}", self.condition(), self.action())
+        self.short_clause() + self.method()
     }
 
-    /// Returns the step as a sentence of its own.
-    pub(crate) fn sentence(self) -> String {
-        let mut sentence = self.clause() + ".";
-        sentence[..1].make_ascii_uppercase();
-        sentence
+    /// Returns the clause without the way to take the step, for the summary.
+    pub(crate) fn short_clause(self) -> String {
+        format!("{}, {}", self.condition(), self.action())
     }
 
     /// Returns the step as it follows a fix. The fix meets the condition, unless that is about the past.
     pub(crate) fn after_fix(self) -> String {
-        if self.follows_new_name() { self.clause() } else { self.action().into() }
+        if self.follows_new_name() { self.clause() } else { format!("{}{}", self.action(), self.method()) }
     }
 }

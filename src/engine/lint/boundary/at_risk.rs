@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::rows::{ListedClient, ListedGuarantee, Requirement, rows_to_show},
-    analysis::rule::{ConcernedClients, RemainingStep},
+    analysis::rule::{ConcernedClients, RemainingStep, rejects_override},
     base::{
         sort::{group_by_key, sorted_unique},
         stage::Stage,
@@ -50,7 +50,7 @@ pub(crate) struct ReaderAtRisk {
     pub(crate) commits_automatically: bool,
     /// The steps that remain once auto-commit is off.
     pub(crate) steps: Vec<RemainingStep>,
-    /// The prefix without which Connect ignores a consumer's key. `None` for any other reader.
+    /// The prefix without which Connect ignores a consumer's key, as the summary words it. `None` for any other reader.
     pub(crate) connect_prefix: Option<&'static str>,
 }
 
@@ -112,13 +112,7 @@ impl ReaderAtRisk {
             ConcernedClients::only(files[id.file].client_part(id)).steps_after(Effect::AutoCommitOff)
         });
 
-        let mut clients = rows.iter().flat_map(|row| clients_of(row, inventory));
-        let connect_prefix =
-            clients.find_map(|id| match files[id.file].client(id).classification.kind.role()? {
-                Role::Connector => Some("consumer.override."),
-                Role::ConnectWorker => Some("consumer."),
-                _ => None,
-            });
+        let connect_prefix = rows.iter().find_map(|row| connect_prefix(row, inventory));
 
         Self {
             service: service.into(),
@@ -128,6 +122,23 @@ impl ReaderAtRisk {
             connect_prefix,
         }
     }
+}
+
+fn connect_prefix(row: &ListedClient, inventory: &Inventory) -> Option<&'static str> {
+    let forbids =
+        |worker| row.releases.iter().any(|release| rejects_override(worker, key::ISOLATION_LEVEL, release));
+
+    clients_of(row, inventory).find_map(|id| {
+        let file = &inventory.files[id.file];
+        match file.client(id).classification.kind.role()? {
+            Role::Connector if file.parts()[id.part].worker().is_some_and(forbids) => {
+                Some("`consumer.` on the worker")
+            }
+            Role::Connector => Some("`consumer.override.`"),
+            Role::ConnectWorker => Some("`consumer.`"),
+            _ => None,
+        }
+    })
 }
 
 /// Whether one client's settings file is for production, and the other's for an earlier stage with its own cluster.

@@ -86,8 +86,9 @@ pub(super) fn report_changes<'a>(
         }
         let losses = client.guarantees.iter().map(|&guarantee| {
             let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
-            let end = (guarantee == DeliveryGuarantee::Transactional)
-                .then(|| ExactlyOnceEnd::find(client, lines, may_have_moved));
+            let end =
+                matches!(guarantee, DeliveryGuarantee::Transactional | DeliveryGuarantee::ReadCommitted)
+                    .then(|| ExactlyOnceEnd::find(client, lines, may_have_moved));
             let change = CellChange { client, guarantee, old, now, lines, end: end.flatten() };
             let verdict = change.verdict(has_startup_error);
             let base = client.before.original_path();
@@ -204,8 +205,8 @@ impl<'a> Loss<'a> {
             return end.describe().into();
         }
         let client = self.change.client;
-        let reason = self.cell().map(|cell| &cell.answer.because).or(client.now.unread.as_ref());
-        reason.cloned().unwrap_or_default() + &release_clause(client)
+        let reason = self.cell().map(describe_answer).or_else(|| client.now.unread.clone());
+        reason.unwrap_or_default() + &release_clause(client)
     }
 
     /// Returns the reason, with the setting that the change deleted.
@@ -213,7 +214,7 @@ impl<'a> Loss<'a> {
         let reason = self.reason();
         match self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_))) {
             None => reason,
-            Some(line) if self.is_only_unset(&line.quote) => {
+            Some(line) if self.is_only_unset(&line.quote) || matches!(self.verdict, Verdict::GaveUp(_)) => {
                 format!("this change deletes `{}`", line.quote)
             }
             Some(line) => format!("{reason}; this change deletes `{}`", line.quote),
@@ -258,7 +259,9 @@ impl<'a> Loss<'a> {
         if self.changed_supplier(report).is_some() || matches!(self.verdict, Verdict::WeakLine(_)) {
             return UNDO_LINE.into();
         }
-        if let Verdict::GaveUp(end) = self.verdict {
+        if let Verdict::GaveUp(end) = self.verdict
+            && self.change.lost_answer().is_none()
+        {
             return end.remedy(lines).into();
         }
 
@@ -401,6 +404,16 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     report.add(finding, &rows, &remedy, shortfall);
 }
 
+/// Returns the reason for an answer. A value that nobody wrote must not look like a line of the change.
+fn describe_answer(ListedGuarantee { answer, .. }: &ListedGuarantee) -> String {
+    match (answer.basis, &answer.value) {
+        (Basis::Derived(cause), Some(value)) => {
+            format!("{} is not set, so it is {value} ({cause})", answer.key.name())
+        }
+        _ => answer.because.clone(),
+    }
+}
+
 /// Returns what a client does while it has a guarantee.
 const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
     match guarantee {
@@ -505,8 +518,9 @@ fn describe_client(losses: &[Loss<'_>]) -> String {
         environment.filter(|name| title.iter().flat_map(|title| title.split(", ")).all(|part| part != name));
     let names =
         title.into_iter().chain(environment).reduce(|title, environment| format!("{title}, {environment}"));
-    let names = names.map(|names| format!(" ({names})")).unwrap_or_default();
-    format!("the {}{names}", before.role.map_or("client", Role::name))
+    let role = before.role.map_or("client", Role::name);
+    let names = names.filter(|names| names != role).map(|names| format!(" ({names})")).unwrap_or_default();
+    format!("the {role}{names}")
 }
 
 /// Returns the environments in which the first client has the first loss.

@@ -82,7 +82,7 @@ fn has_mode_on(writer: &ListedClient, source: &Source, line: usize) -> bool {
 fn may_only_feed(row: &ListedClient, client: &ListedClient) -> bool {
     let is_same_application =
         row.own_ids.is_empty() || client.own_ids.is_empty() || row.own_ids == client.own_ids;
-    row.is_of_plain_file() && row.inner == client.inner && is_same_application
+    row.is_of_plain_file() && row.inner.is_some() == client.inner.is_some() && is_same_application
 }
 
 /// Whether a line names exactly-once, in any spelling, other than in a sentence.

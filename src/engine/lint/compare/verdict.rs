@@ -85,7 +85,8 @@ impl<'a> CellChange<'a> {
             return Verdict::InferredLineRemoved;
         }
         if let Some(cell) = self.lost_answer() {
-            return Verdict::Lost(cell);
+            // The cell's reason is the missing transactional id, which users of these frameworks never write.
+            return self.end.map_or(Verdict::Lost(cell), Verdict::GaveUp);
         }
         if let Some(cell) = self.added_weak_value() {
             return Verdict::WeakValue(cell);
@@ -100,7 +101,7 @@ impl<'a> CellChange<'a> {
         if became_unknown && self.removed_line().is_some() {
             return Verdict::LineRemoved;
         }
-        if let Some(end) = self.end {
+        if let Some(end) = self.end.filter(|_| self.guarantee == DeliveryGuarantee::Transactional) {
             return Verdict::GaveUp(end);
         }
         if self.old.is_none() || self.failed_before() {
@@ -169,7 +170,7 @@ impl<'a> CellChange<'a> {
         self.old.is_some() && self.client.before.never_starts()
     }
 
-    fn lost_answer(&self) -> Option<&'a ListedGuarantee> {
+    pub(super) fn lost_answer(&self) -> Option<&'a ListedGuarantee> {
         let ChangedClient { before, now, .. } = self.client;
         let [old, cell] = [self.old?, self.now?].map(ListedGuarantee::without_overrides);
         // The default of a guessed release proves nothing, so learning the real release loses nothing.

@@ -41,14 +41,14 @@ impl AppliedFix {
 }
 
 /// Names the edits if they were written, and warns about each step that they leave to the user.
-pub(crate) fn report_applied_fixes(fixes: Vec<AppliedFix>, are_written: bool, notices: &mut dyn Notices) {
-    let fixes = sorted_unique(fixes);
+pub(crate) fn report_applied_fixes(fixes: &[AppliedFix], are_written: bool, notices: &mut dyn Notices) {
     if are_written {
-        for AppliedFix { path, line, edit, .. } in fixes.iter().take(MAX_NAMED) {
+        let edits = sorted_unique(fixes.iter().map(|fix| (&fix.path, fix.line, &fix.edit)));
+        for (path, line, edit) in edits.iter().take(MAX_NAMED) {
             notices.note(&format!("{path}:{line}: {edit}"));
         }
-        if fixes.len() > MAX_NAMED {
-            notices.note(&format!("and {}", pluralize(fixes.len() - MAX_NAMED, "more edit")));
+        if edits.len() > MAX_NAMED {
+            notices.note(&format!("and {}", pluralize(edits.len() - MAX_NAMED, "more edit")));
         }
     }
     let steps = fixes.iter().flat_map(|fix| fix.steps.iter().map(|step| (step, &*fix.path)));

@@ -5,7 +5,9 @@ use std::path::PathBuf;
 use super::guessed_release;
 use crate::{
     analysis::finding::{FileId, Finding, Related},
-    analysis::rule::{BrokerFacts, CheckTarget, Edition, File, Options, Violation, check_file, deduplicate},
+    analysis::rule::{
+        BrokerFacts, CheckTarget, ClientPart, Edition, File, Options, Violation, check_file, deduplicate,
+    },
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
     compat::engine::Retired,
@@ -130,7 +132,12 @@ impl Context {
         releases: VersionSet,
     ) -> ClientFindings {
         let mut by_part = vec![Vec::new(); file.document.parts().len().max(1)];
-        for Violation { mut finding, client, .. } in self.check_clients(task, file, releases) {
+        for violation in self.check_clients(task, file, releases) {
+            let client = violation.client;
+            let mut finding = violation.into_finding(ClientPart {
+                part: &file.document.parts_or_self()[client],
+                file: file.document,
+            });
             if task.applied.selection.is_selected(&finding) {
                 task.applied.selection.adjust(&mut finding);
                 by_part[client].push(finding);

@@ -10,7 +10,8 @@ use crate::{
     base::source::Span,
     input::assembly::InputKind,
     input::client::{
-        Editable, ExactlyOnceSink, FileSpan, LayerOrigin, LayeredClient, Problem, TransactionalIdPrefix,
+        Editable, ExactlyOnceSink, FileSpan, FrameworkCommits, LayerOrigin, LayeredClient, Problem,
+        TransactionalIdPrefix,
     },
     input::code::{
         module::Module,
@@ -46,8 +47,8 @@ pub(super) fn apply_connector_settings(
 ) {
     add_defaults(client);
     client.implied_release = code.target.implied_release;
-    client.has_framework_commits =
-        code.target.role == Role::Consumer && commits_on_checkpoints(code, scanned, module);
+    client.framework_commits =
+        (code.target.role == Role::Consumer).then(|| commits_on_checkpoints(code, scanned, module));
     client.problems.extend(find_repeated_prefix(code, scanned, module));
     let Some(guarantee) = guarantee_call(code).filter(|call| selects_exactly_once(call)) else {
         if let Some(guarantee) = find_run_time_choice(code, scanned) {
@@ -90,14 +91,17 @@ pub(super) fn apply_connector_settings(
 }
 
 /// Whether the job of a source is seen to take checkpoints, and the source commits its offsets on them.
-fn commits_on_checkpoints(code: &CodeClient, scanned: &ScannedFile<'_>, module: &Module<'_>) -> bool {
+fn commits_on_checkpoints(
+    code: &CodeClient,
+    scanned: &ScannedFile<'_>,
+    module: &Module<'_>,
+) -> FrameworkCommits {
     let switch = code.writes().filter(|write| &*write.key == COMMIT_ON_CHECKPOINTS).last();
-    if switch.is_some_and(|write| write.value.known_text() != Some("true")) {
-        return false;
-    }
+    let is_switched_off = switch.is_some_and(|write| write.value.known_text() != Some("true"));
 
-    job_options(scanned, module).limits(None).active_interval().is_some()
-        && !may_skip_checkpoints(scanned, module)
+    let has_checkpoints = job_options(scanned, module).limits(None).active_interval().is_some()
+        && !may_skip_checkpoints(scanned, module);
+    FrameworkCommits::of_flink(has_checkpoints, is_switched_off)
 }
 
 /// Returns a call that may select exactly-once at run time: by its argument, or in another branch.

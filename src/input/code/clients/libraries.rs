@@ -3,10 +3,11 @@
 use super::connectors;
 use crate::{
     base::source::Source,
+    base::version::Family,
     input::application::versions_for,
-    input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
+    input::client::{ClientLayer, FrameworkCommits, LayerSetting, LayerValue, LayeredClient},
     input::code::{
-        jvm::{KAFKA, REACTOR, SPRING},
+        jvm::{KAFKA, REACTOR, SPRING, UNKNOWN_LIBRARY},
         module::Module,
         python_markers::renamed_exports,
         site::CodeClient,
@@ -54,6 +55,9 @@ pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClie
     client.layers.insert(0, defaults);
     client.layers.push(layer(forced));
     client.metadata.holder = Some(if library == SPRING { Host::Spring } else { Host::Code }.name());
+    if client.library.family() == Family::Java && !matches!(library, KAFKA | SPRING | UNKNOWN_LIBRARY) {
+        client.framework_commits.get_or_insert(FrameworkCommits::NotSeen);
+    }
     // In a branch, a required key may be missing only because the code guards against bad input.
     // A build may replace the placeholders in a resource.
     let loads_file = client.layers.iter().any(|layer| layer.document.is_some());

@@ -56,7 +56,7 @@ impl State {
         Self { clients: clients.collect(), text }
     }
 
-    /// Returns the effects of the edit that led to `after`, apart from those with which the code complies.
+    /// Returns the effects of the edit that led to `after`, apart from those with which the code already complied.
     pub(super) fn effects_of_edit(&self, after: &Self) -> BTreeSet<Effect> {
         // The id of a sink's consumer changes with its name. A client that the edit adds had none of the settings.
         let sink = self.clients.values().find(|client| client["client_name"] == "task-consumer");
@@ -65,7 +65,7 @@ impl State {
             (self.clients.get(id).or(renamed).unwrap_or(&Value::Null), now)
         });
         let mut effects: BTreeSet<Effect> =
-            pairs.flat_map(|(before, now)| after.effects_on_client(before, now)).collect();
+            pairs.flat_map(|(before, now)| self.effects_on_client(before, now)).collect();
 
         if after.has_manual_ack_mode() && !self.has_manual_ack_mode() {
             effects.insert(Effect::ManualAckMode);

@@ -13,9 +13,10 @@ use serde_json::Value;
 use self::effects::Effect;
 
 /// The words of each step.
-const STEPS: [(Effect, &str); 7] = [
+const STEPS: [(Effect, &str); 8] = [
     (Effect::AutoCommitOff, "must commit its offsets"),
     (Effect::AutoCommitOff, "must enable checkpoints"),
+    (Effect::AutoCommitOff, "must be set to commit"),
     (Effect::ManualAckMode, "every listener must acknowledge"),
     (Effect::TransactionalId, "each instance needs its own id"),
     (Effect::ExactlyOnce, "needs an ACL for the transactional id"),
@@ -24,13 +25,7 @@ const STEPS: [(Effect, &str); 7] = [
 ];
 
 /// The words with which some helps have always named their step, whether or not the code complies.
-const OWN_WORDS: [(Effect, &str); 8] = [
-    (Effect::AutoCommitOff, "commitSync"),
-    (Effect::AutoCommitOff, "sendOffsetsToTransaction"),
-    (Effect::AutoCommitOff, "and commit in"),
-    (Effect::AutoCommitOff, "and commit after"),
-    (Effect::AutoCommitOff, "which commit the offsets"),
-    (Effect::AutoCommitOff, "let the channel commit"),
+const OWN_WORDS: [(Effect, &str); 2] = [
     (Effect::AutoCommitOff, "commits only on checkpoints"),
     (Effect::ManualAckMode, "acknowledge in every listener"),
 ];

@@ -50,7 +50,14 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
             let Some((rule, intended)) = typo.map(|key| (FileRule::MisspeltKey, key)).or_else(slip) else {
                 continue;
             };
-            cx.report_at(rule, entry).variant(Variant::Broker).arg(Argument::Meant, intended);
+            if !is_for_text_logs(entry.key, cx) {
+                cx.report_at(rule, entry).variant(Variant::Broker).arg(Argument::Meant, intended);
+            }
         }
     }
+}
+
+/// Whether a key is a `logs.dir` beside the data directory. Renaming it would start the broker without its records.
+fn is_for_text_logs(name: &str, cx: &FileContext<'_>) -> bool {
+    name.starts_with("logs.dir") && ["log.dir", "log.dirs"].iter().any(|key| cx.file.get(key).is_some())
 }

@@ -7,7 +7,7 @@ use crate::{
         file_context::FileContext,
         input::RuleInput,
         message::display_keys,
-        text::split_list,
+        override_policy::{ALLOWLIST, policy_allows},
     },
     base::version::releases,
     input::document::Entry,
@@ -20,13 +20,8 @@ const SOURCE_SUPPORT: &str = "exactly.once.source.support";
 /// defaults to None up to 2.8.2, and to All from 3.0.0.
 pub(in crate::analysis::rule) fn check_overrides_allowed(cx: &mut FileContext<'_>, worker: &RuleInput<'_>) {
     let policy = worker.get(OVERRIDE_POLICY).map(Entry::trimmed);
-    let allowlist = worker.value_or("connector.client.config.override.allowlist", "");
-    let is_allowed = |key: &str| match policy {
-        None | Some("None") => false,
-        Some("Principal") => matches!(key, "sasl.jaas.config" | "sasl.mechanism" | "security.protocol"),
-        Some("Allowlist") => allowlist.is_none_or(|names| split_list(names).any(|name| name == key)),
-        Some(_) => true,
-    };
+    let allowlist = worker.value_or(ALLOWLIST, "");
+    let is_allowed = |key: &str| policy_allows(policy.unwrap_or("None"), allowlist, key);
     let rejected = cx.file.entries_where(|entry| {
         PrefixKind::Override.split(entry.key).is_some_and(|(_, key)| !is_allowed(key))
     });

@@ -42,6 +42,7 @@ public final class Main {
         Set<String> scenarios = new TreeSet<>(rows.keySet());
         scenarios.add("pauses");
         scenarios.add("steps");
+        scenarios.add("loops");
         wanted.addAll(names.isEmpty() ? scenarios : names);
         if (!scenarios.containsAll(wanted)) {
             throw new IllegalArgumentException("the scenarios are " + scenarios);
@@ -62,6 +63,7 @@ public final class Main {
             status = switch (scenario) {
                 case "pauses" -> Pauses.check(fixtures);
                 case "steps" -> StepsProcess.run("check", fixtures);
+                case "loops" -> Loops.check(fixtures);
                 default -> new Main(List.of(scenario)).quick(scenario, fixtures);
             };
         } else {
@@ -81,7 +83,7 @@ public final class Main {
                     Duplicates.run(broker, QUICK_CLIENTS, seen);
                 }
             }
-            default -> throw new IllegalArgumentException("--quick takes duplicates, pauses, late-errors or steps");
+            default -> throw new IllegalArgumentException("--quick takes duplicates, pauses, late-errors, steps or loops");
         }
         List<String> differences = seen.differences(fixtures);
         differences.forEach(row -> System.out.println("not as recorded: " + row));
@@ -128,6 +130,14 @@ public final class Main {
         }
         if (wanted.contains("steps") && StepsProcess.run("record", fixtures) != 0) {
             failed.add("steps");
+        }
+        if (wanted.contains("loops")) {
+            try {
+                Loops.record(fixtures);
+            } catch (Exception e) {
+                e.printStackTrace();
+                failed.add("loops");
+            }
         }
         for (Map.Entry<String, Rows> scenario : rows.entrySet()) {
             if (wanted.contains(scenario.getKey()) && !failed.contains(scenario.getKey())) {

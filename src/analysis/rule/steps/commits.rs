@@ -1,0 +1,66 @@
+//! Says how a consumer commits its offsets once auto-commit is off.
+
+use super::step::RemainingStep;
+use crate::{
+    base::version::Family,
+    input::{
+        client::{FrameworkCommits, LayeredClient},
+        config_source::relaxed_name,
+        document::{Document, Host},
+        reader::is_source_code,
+        spring::ACK_MODE,
+    },
+};
+
+/// Returns what must be done for a consumer to commit, whether or not its code does that already. The consumers of Streams
+/// and Connect need nothing, and are not passed to this.
+///
+/// Only a poll loop is told to call its consumer. In a record listener, `commitSync` commits the rest of the poll too.
+pub(crate) fn steps_to_commit(consumer: &Document) -> Vec<RemainingStep> {
+    if consumer.family() != Family::Java {
+        return vec![RemainingStep::CommitInOtherLoop];
+    }
+    let Some(client) = consumer.client() else { return vec![RemainingStep::CommitInJavaLoop] };
+
+    let step = match (Host::of(consumer), client.framework_commits) {
+        (Some(Host::Spring), _) if !has_listener_container(client) => {
+            RemainingStep::CommitInLoopBesideListeners
+        }
+        (_, Some(FrameworkCommits::OnAcknowledgement)) => RemainingStep::Acknowledge,
+        (Some(Host::Spring), _) if has_manual_ack_mode(consumer) => RemainingStep::Acknowledge,
+        (Some(Host::Spring), _) | (_, Some(FrameworkCommits::Seen)) => return Vec::new(),
+        (_, Some(FrameworkCommits::SwitchedOff { has_checkpoints: true })) => RemainingStep::SwitchCommitsOn,
+        (_, Some(FrameworkCommits::SwitchedOff { has_checkpoints: false })) => {
+            RemainingStep::SwitchCommitsAndCheckpointsOn
+        }
+        (Some(Host::Flink), _) => RemainingStep::CommitOnCheckpoints,
+        (Some(Host::Quarkus), _) => RemainingStep::CommitInChannel,
+        (Some(Host::Micronaut | Host::Camel | Host::Strimzi), _) | (_, Some(FrameworkCommits::NotSeen)) => {
+            RemainingStep::CommitInFramework
+        }
+        _ if is_of_stream_library(consumer, client) => RemainingStep::CommitInFramework,
+        _ if client.inference.is_some() => RemainingStep::CommitInLoopBesideListeners,
+        _ => RemainingStep::CommitInJavaLoop,
+    };
+    vec![step]
+}
+
+/// Whether one of Spring's consumers runs in a container. One that code takes from the factory has none.
+fn has_listener_container(client: &LayeredClient) -> bool {
+    let mut code = client.sources().filter(|source| is_source_code(source.file_name()));
+    !is_created_by_factory_call(client) && !code.any(|source| source.contains_any(&["createConsumer("]))
+}
+
+pub(super) fn is_created_by_factory_call(client: &LayeredClient) -> bool {
+    client.name.as_ref().is_some_and(|name| name.ends_with("createConsumer"))
+}
+
+pub(super) fn has_manual_ack_mode(document: &Document) -> bool {
+    let mode = document.last(ACK_MODE).map(|mode| relaxed_name(mode.trimmed()));
+    matches!(mode.as_deref(), Some("manual" | "manualimmediate"))
+}
+
+/// Whether a HOCON block is that of Alpakka or Pekko. Any other block is only inferred to be a client.
+fn is_of_stream_library(consumer: &Document, client: &LayeredClient) -> bool {
+    consumer.source_kind(None) == Some("hocon") && client.inference.is_none()
+}
