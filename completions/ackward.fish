@@ -3093,7 +3093,7 @@ flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand explain" -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
+complete -c ackward -n "__fish_ackward_using_subcommand explain" -l restart -l pause -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r
@@ -3318,7 +3318,7 @@ flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l restart -l pause -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r

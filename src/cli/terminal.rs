@@ -106,7 +106,7 @@ impl Terminal {
     pub fn print_error(&mut self, error: &CliError) {
         match error {
             CliError::Lint(error) => Notices::error(self, error),
-            CliError::Cancelled => self.note("cancelled"),
+            CliError::Cancelled => self.note("cancelled; nothing was written"),
             error => self.print_message("error", AnsiColor::Red, &error.to_string()),
         }
     }

@@ -8,6 +8,7 @@ use super::{
     pause::PauseLimits,
     sources::Origin,
 };
+use crate::base::rule_id;
 
 /// The recommended action for the transaction timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -66,6 +67,8 @@ pub(crate) struct Solution {
     /// The lowest and the highest timeout around the advice that the project and the client allow.
     pub(crate) allowed: [Millis; 2],
     pub(crate) pause_limits: Option<PauseLimits>,
+    /// The note about the client's limits that could not be checked.
+    pub(crate) unknown_limits: Option<Note>,
 }
 
 impl Solution {
@@ -78,6 +81,7 @@ impl Solution {
             obstacle: None,
             allowed: [Millis::ZERO, KEY_LIMIT],
             pause_limits: None,
+            unknown_limits: None,
         }
     }
 
@@ -86,6 +90,24 @@ impl Solution {
         self.advice = Advice::None;
         self.obstacle = Some(reason.into());
         self.add_note(&Note::warning(format!("no advice: {reason}")));
+    }
+
+    /// Stores the limits that the pause reaches. Their poll interval is also enough for the other reasons to raise it, so
+    /// it replaces the values that those advise.
+    pub(crate) fn set_pause_limits(&mut self, reached: Option<PauseLimits>) {
+        self.pause_limits = reached;
+        let Some(interval) = self.pause_limits.as_ref().and_then(PauseLimits::poll_interval) else { return };
+
+        for answer in self.answers_mut() {
+            if let Some(poll) = &mut answer.poll {
+                poll.recommended = interval;
+            }
+            for note in
+                answer.notes.iter_mut().filter(|note| note.rule == Some(rule_id::POLL_INTERVAL_BELOW_SESSION))
+            {
+                note.help = Some(format!("set max.poll.interval.ms={}", interval.get()));
+            }
+        }
     }
 
     pub(crate) fn add_note(&mut self, note: &Note) {
@@ -114,6 +136,12 @@ impl Solution {
         let [min, max] = self.allowed;
         let [from, to] = [answer.window.required.max(min), answer.window.ceiling.min(max)];
         (from <= to && answer.has_transactions && self.obstacle.is_none()).then_some([from, to])
+    }
+
+    /// Whether the timeout fits once `new` is written, or else as it is.
+    pub(crate) fn fits_with(&self, new: Option<Millis>) -> bool {
+        let Some([from, to]) = self.fitting_range() else { return false };
+        new.or(self.current_timeout()).is_some_and(|timeout| (from..=to).contains(&timeout))
     }
 
     /// Whether the current timeout comes from a flag, the prompt or a pipeline.

@@ -3,7 +3,7 @@
 use super::{driver::Driver, millis::Millis, note::Note};
 use crate::{
     base::{sort::group_by_key, text::join_and, version::Family},
-    kafka::Role,
+    kafka::{KeyId, Role, key},
 };
 
 /// The limits that a pause reaches.
@@ -19,6 +19,8 @@ pub(crate) struct PauseLimits {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct PauseLimit {
     pub(crate) client: Role,
+    /// The Java client's key for this limit.
+    pub(crate) id: KeyId,
     /// The file that has the setting, or that takes it.
     pub(crate) path: Option<String>,
     /// The line that sets the current value, and has to be replaced.
@@ -26,6 +28,8 @@ pub(crate) struct PauseLimit {
     /// The key as that file has to spell it.
     pub(crate) key: String,
     pub(crate) current: Millis,
+    /// The longest pause that the current value allows. `None` for a setting that only has to rise with another.
+    pub(crate) longest_pause: Option<Millis>,
     /// A value that is enough, or `None` if the client can set none.
     pub(crate) required: Option<Millis>,
     /// The line to paste, with [`Self::VALUE`] in place of the required value, or else the reason why there is none.
@@ -63,7 +67,10 @@ impl PauseLimits {
                 (&own.path, own.line_number, &own.template) == (&new.path, new.line_number, &new.template)
             };
             match self.limits.iter_mut().find(is_same) {
-                Some(own) => own.required = own.required.max(new.required),
+                Some(own) => {
+                    own.required = own.required.max(new.required);
+                    own.longest_pause = own.longest_pause.into_iter().chain(new.longest_pause).min();
+                }
                 None => self.limits.push(new),
             }
         }
@@ -72,6 +79,22 @@ impl PauseLimits {
             remarks: if self.remarks.is_empty() { other.remarks } else { self.remarks },
             ..self
         }
+    }
+
+    /// Returns the limits that remain once the `raised` ones are written, if the pause still reaches any.
+    pub(crate) fn without(mut self, raised: &[PauseLimit]) -> Option<Self> {
+        self.limits.retain(|limit| !raised.contains(limit));
+        self.longest_pause = self.limits.iter().filter_map(|limit| limit.longest_pause).min()?;
+        Some(self)
+    }
+
+    /// Returns the poll interval that the pause needs, if it reaches the present one.
+    pub(crate) fn poll_interval(&self) -> Option<Millis> {
+        self.limits
+            .iter()
+            .filter(|one| one.id == key::MAX_POLL_INTERVAL_MS)
+            .filter_map(|one| one.required)
+            .max()
     }
 
     pub(crate) fn describe(&self, pause: Millis) -> String {

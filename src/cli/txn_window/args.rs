@@ -117,6 +117,7 @@ pub struct InputArgs {
 
     /// Longest pause that an open transaction must survive; with Flink, the longest restart
     #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(visible_alias = "pause")]
     pub restart: Option<ParsedDuration>,
 
     /// Longest acceptable delay before consumers see a committed record
@@ -260,6 +261,11 @@ impl From<&InputArgs> for Transaction {
 }
 
 impl WindowArgs {
+    /// Whether the dialogue asks which lines to write. With `--fix` or `--diff`, the flag decides.
+    pub(super) const fn asks_before_editing(&self) -> bool {
+        !self.fix && !self.diff
+    }
+
     pub(super) fn prints_text(&self) -> bool {
         self.format == WindowFormat::Text && self.output_file().is_none()
     }

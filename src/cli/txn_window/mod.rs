@@ -3,6 +3,7 @@
 mod args;
 mod gate;
 mod hints;
+mod limits;
 mod mode;
 mod output;
 mod prompt;
@@ -262,7 +263,8 @@ fn solve_all(
             note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
         }
         terminal.flush()?;
-        let status = output::apply_advice(args, sizing, &advice, args.unsafe_fixes, terminal)?;
+        let status =
+            output::apply_advice(args, sizing, &advice, args.unsafe_fixes, &mut Vec::new(), terminal)?;
         // After a refused edit, "now passes" would claim a change that was not made.
         if !args.diff && (args.save || status == Status::Clean) {
             save::report_outcome(sizing, &advice, terminal);

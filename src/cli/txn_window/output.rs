@@ -94,12 +94,13 @@ pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) ->
 }
 
 /// Writes each advised timeout to its configuration, or prints the diff. Returns a failing status if a
-/// timeout cannot be written safely, unless the user `accepts_risk`.
+/// timeout cannot be written safely, unless the user `accepts_risk`. Adds each written file to `changed`.
 pub(super) fn apply_advice(
     args: &WindowArgs,
     sizing: &Sizing,
     solved: &[(Query, Solution)],
     accepts_risk: bool,
+    changed: &mut Vec<String>,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let mut status = Status::Clean;
@@ -133,6 +134,7 @@ pub(super) fn apply_advice(
             write_patch(&before, &after, style, terminal.verbatim_out())?.inspect(|note| terminal.note(note));
         } else {
             replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
+            changed.push(name.clone());
             for (line, setting) in written_lines([before, after], &timeouts, solved) {
                 terminal.note(&escaped(&format!("{name}:{line}: set {setting}")));
             }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use strum::VariantArray as _;
 
-use super::{hints::input_hint, solve::query_error, terminal_input::Prompter};
+use super::{args::WindowArgs, hints::input_hint, solve::query_error, terminal_input::Prompter};
 use crate::{
     cli::{CliError, Terminal},
     engine::sizing::Query,
@@ -54,14 +54,14 @@ pub(super) fn collect_inputs(
 /// Shows the solution. Returns `None` if an input required for the floor is unknown.
 pub(super) fn show_result(
     query: &mut Query,
-    verbose: bool,
+    args: &WindowArgs,
     prompter: &mut Prompter<'_>,
 ) -> Result<Option<Solution>, CliError> {
     if !query.missing_inputs().is_empty() {
         return show_missing_inputs(query.clone(), prompter.terminal).map(|()| None);
     }
     let solution = solve_or_reprompt(query, prompter)?.ok_or(CliError::Cancelled)?;
-    show_solution(&solution, verbose, prompter.terminal)?;
+    show_solution(query, &solution, args, prompter.terminal)?;
     Ok(Some(solution))
 }
 
@@ -69,7 +69,7 @@ pub(super) fn show_result(
 pub(super) fn change_inputs(
     query: &mut Query,
     mut solution: Solution,
-    verbose: bool,
+    args: &WindowArgs,
     prompter: &mut Prompter<'_>,
 ) -> Result<Solution, CliError> {
     while let Some(input) = prompt_next_change(solution.answer(), prompter)? {
@@ -82,7 +82,7 @@ pub(super) fn change_inputs(
             *query = before;
             continue;
         };
-        show_solution(&changed, verbose, prompter.terminal)?;
+        show_solution(query, &changed, args, prompter.terminal)?;
         writeln!(prompter.terminal.out(), "\n{}", describe_changes(&solution, &changed))?;
         prompter.terminal.flush()?;
         solution = changed;
@@ -127,10 +127,22 @@ fn solve_or_reprompt(query: &mut Query, prompter: &mut Prompter<'_>) -> Result<O
     }
 }
 
-fn show_solution(solution: &Solution, verbose: bool, terminal: &mut Terminal) -> Result<(), CliError> {
+fn show_solution(
+    query: &Query,
+    solution: &Solution,
+    args: &WindowArgs,
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    // The price of a lower timeout comes with the question about that edit.
+    let mut shown = solution.clone();
+    if let Some(price) =
+        query.lowering_warning(solution).filter(|_| args.asks_before_editing() && query.owner().is_some())
+    {
+        shown.answers_mut().for_each(|answer| answer.notes.retain(|note| *note != price));
+    }
     let style = terminal.look;
     writeln!(terminal.out())?;
-    text::write(solution, verbose, style, terminal.out())?;
+    text::write(&shown, args.verbose, style, terminal.out())?;
     terminal.flush()
 }
 
@@ -178,7 +190,13 @@ fn prompt_input(
         InputName::Restart if request.driver.is_none() => "pause or restart?".to_owned(),
         _ => format!("{}?", Driver::word_for(request.driver, input)),
     };
-    let parse = |typed: &str| if typed == "?" { Err(hint.clone()) } else { parse_reply(input, typed) };
+    let parse = |typed: &str| match typed {
+        "?" => Err(hint.clone()),
+        _ if is_copied_from_setting(input, request.driver, typed) => {
+            parse_reply(input, &format!("{typed}ms"))
+        }
+        _ => parse_reply(input, typed),
+    };
     let Some(parsed) = prompter.ask(&question, proposed.as_deref(), parse)? else {
         return Ok(Reply::Back);
     };
@@ -221,6 +239,16 @@ fn initial_value(request: &Request, input: InputName) -> Option<String> {
         InputName::MaxPollInterval => Some("300s".to_owned()),
         _ => None,
     }
+}
+
+/// Whether a number without a unit is the value of a Kafka `.ms` setting. A small one could as well mean seconds.
+fn is_copied_from_setting(input: InputName, driver: Option<Driver>, typed: &str) -> bool {
+    let is_setting = match input {
+        InputName::Timeout | InputName::BrokerMax | InputName::Sweep | InputName::MaxPollInterval => true,
+        InputName::CommitInterval => matches!(driver, Some(Driver::Streams | Driver::Connect)),
+        _ => false,
+    };
+    is_setting && typed.parse::<u64>().is_ok_and(|number| number >= 1000)
 }
 
 /// Parses an answer; `None` if it is unknown, or optional and "none". Unlike flags, durations require a unit.

@@ -55,14 +55,14 @@ pub(super) fn require_one_client(
     Ok(())
 }
 
-/// Writes the inputs of the clients to `ackward.toml`, and says what was written.
+/// Writes the inputs of the clients to `ackward.toml`, and says what was written. Returns the files.
 pub(super) fn write(
     args: &WindowArgs,
     sizing: &Sizing,
     clients: &[ToSave<'_>],
     will_edit: bool,
     terminal: &mut Terminal,
-) -> Result<(), CliError> {
+) -> Result<Vec<String>, CliError> {
     if !clients.iter().all(|client| can_save(client.query)) {
         return Err(CliError::Unread(NO_CLIENT.into()));
     }
@@ -113,8 +113,11 @@ pub(super) fn write(
                 } else {
                     ""
                 };
+                // Another writer may need the value, which is then saved.
+                let result =
+                    if clients.len() == 1 { "was not saved" } else { "does not apply to every client" };
                 terminal.warning(&format!(
-                    "the {} of {} was not saved, because it is {} from {}{remedy}",
+                    "the {} of {} {result}, because it is {} from {}{remedy}",
                     input.description(),
                     typed.value,
                     own.value,
@@ -123,7 +126,7 @@ pub(super) fn write(
             }
         }
     }
-    Ok(())
+    Ok(saved.into_iter().map(|one| one.path).collect())
 }
 
 /// Returns what is left to do if the pause reaches a limit of any client.
@@ -133,13 +136,15 @@ fn step_for_pause(sized: &[(Query, Solution)]) -> Option<String> {
         return Some("raise the limits that each client's warning lists".into());
     }
     // librdkafka's lines can include the timeout, which is written by now.
-    reached.limits.retain(|limit| !limit.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
+    reached.limits.retain(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS);
     Some(reached.remedy())
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.
 pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], terminal: &mut Terminal) {
-    let mut text = match sizing.first_failure() {
+    let poll_interval =
+        sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
+    let mut text = match sizing.first_failure(poll_interval) {
         Ok(None) => match step_for_pause(sized) {
             Some(step) => {
                 format!(

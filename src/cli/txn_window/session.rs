@@ -1,19 +1,25 @@
-//! Sizes one client at the prompt, and ends by offering to write its timeout and to save its inputs.
+//! Sizes one client at the prompt, and ends by offering to write its timeout and limits, and to save its inputs.
 
 use std::slice;
 
-use super::{args::WindowArgs, output, prompt, save, terminal_input::Prompter};
+use super::{
+    args::WindowArgs,
+    limits::{self, AcceptedLimits},
+    output, prompt, save,
+    terminal_input::{Decision, Prompter},
+};
 use crate::{
+    analysis::fix::finish_writes_on_signal,
     analysis::rows::ListedClient,
-    base::{source::slash_path, text::shell_word},
+    base::{sort::sorted_unique, source::slash_path, text::shell_word},
     cli::{CliError, Status},
     engine::lint::NoNotices,
     engine::{
         lint::Notices,
         sizing::{Query, Sizing, ToSave, write_timeouts},
     },
-    kafka::Role,
-    render::{join_and, txn_window::command::command},
+    kafka::{Role, key},
+    render::{escaped, join_and, txn_window::command::command},
     txn_window::advice::{Advice, Solution},
     txn_window::driver::Driver,
 };
@@ -26,11 +32,11 @@ pub(super) struct Session<'a> {
     pub(super) found: Option<&'a ListedClient>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Decision {
-    Yes,
-    No,
-    ChangeInputs,
+/// What the user or the flags chose to write. Nothing is written before the last answer.
+struct Choices {
+    edits_timeout: bool,
+    limits: AcceptedLimits,
+    saves_inputs: bool,
 }
 
 impl Session<'_> {
@@ -38,51 +44,132 @@ impl Session<'_> {
     pub(super) fn run(mut self, mut query: Query, is_one_of_several: bool) -> Result<Status, CliError> {
         let args = self.args;
         let sizing = &self.ask_questions(&mut query)?;
-        let Some(mut solution) = prompt::show_result(&mut query, args.verbose, &mut self.prompter)? else {
+        let Some(mut solution) = prompt::show_result(&mut query, args, &mut self.prompter)? else {
             let needs_result =
                 args.save || args.fix || args.diff || !args.prints_text() || !args.vary.is_empty();
             return Ok(if needs_result { Status::Failed } else { Status::Clean });
         };
         // Without a client's file there is nothing to offer, so the session ends with the menu.
         let mut shows_menu = !save::can_save(&query);
-        let [edit, store] = loop {
+        let choices = loop {
             if shows_menu {
-                solution = prompt::change_inputs(&mut query, solution, args.verbose, &mut self.prompter)?;
+                solution = prompt::change_inputs(&mut query, solution, args, &mut self.prompter)?;
             }
             shows_menu = true;
             writeln!(self.prompter.terminal.err())?;
-            let edit = self.offer_edit(&query, &solution)?;
-            let store =
-                if edit == Decision::ChangeInputs { edit } else { self.offer_save(&query, &solution)? };
-            if store != Decision::ChangeInputs {
-                break [edit, store].map(|decision| decision == Decision::Yes);
+            if let Some(choices) = self.make_offers(sizing, &query, &solution)? {
+                break choices;
             }
         };
-        let terminal = self.prompter.terminal;
         output::require_own_timeouts(args, slice::from_ref(&solution))?;
-        if store {
-            save::write(args, sizing, &[ToSave { query: &query, is_one_of_several }], edit, terminal)?;
-        } else if !edit {
-            writeln!(terminal.out(), "{}", command(solution.answer(), &selection(args, self.found)))?;
-            if !save::can_save(&query) && !sizing.isolated {
-                terminal.note(
-                    "to check this window on every commit, add the client's file and --save to that command",
-                );
-            }
+
+        let mut changed = Vec::new();
+        if choices.saves_inputs {
+            let client = ToSave { query: &query, is_one_of_several };
+            changed = save::write(args, sizing, &[client], choices.edits_timeout, self.prompter.terminal)?;
+        } else if !choices.edits_timeout && choices.limits.is_empty() {
+            self.print_command(&query, &solution)?;
         }
         if !args.prints_text() {
-            output::print_solutions(args, slice::from_ref(&solution), &[], terminal)?;
+            output::print_solutions(args, slice::from_ref(&solution), &[], self.prompter.terminal)?;
         }
-        let sized = [(query, solution)];
-        // Without these flags, the user was asked about the edit after its price was stated.
-        let accepts_risk = args.unsafe_fixes || !(args.fix || args.diff);
-        let status = if edit {
-            output::apply_advice(args, sizing, &sized, accepts_risk, terminal)?
-        } else {
-            Status::Clean
+
+        let result = self.edit_files(sizing, (query, solution), &choices, &mut changed);
+        if result.is_err() && !changed.is_empty() {
+            let names = join_and(&sorted_unique(changed));
+            self.prompter
+                .terminal
+                .warning(&escaped(&format!("a write failed after these files were changed: {names}")));
+        }
+        result
+    }
+
+    /// Asks what to write. Returns `None` if the user wants to change an input.
+    fn make_offers(
+        &mut self,
+        sizing: &Sizing,
+        query: &Query,
+        solution: &Solution,
+    ) -> Result<Option<Choices>, CliError> {
+        let edits_timeout = match self.offer_edit(query, solution)? {
+            Decision::ChangeInputs => return Ok(None),
+            decision => decision == Decision::Yes,
         };
-        if store || edit && !args.diff && status == Status::Clean {
-            save::report_outcome(sizing, &sized, terminal);
+
+        // `--fix` alone leaves out an unsafe edit.
+        let is_written =
+            edits_timeout && (self.accepts_risk() || query.unsafe_fix_reason(solution).is_none());
+        let new_timeout = solution.advice.timeout().filter(|_| is_written);
+        let Some(limits) =
+            limits::offer(self.args, sizing, (query, solution), new_timeout, &mut self.prompter)?
+        else {
+            return Ok(None);
+        };
+
+        let polls_in_time = solution.answer().poll.is_none_or(|poll| poll.is_within_limit())
+            || limits.raised.iter().any(|limit| limit.id == key::MAX_POLL_INTERVAL_MS);
+        Ok(match self.offer_save(query, solution, solution.fits_with(new_timeout) && polls_in_time)? {
+            Decision::ChangeInputs => None,
+            decision => Some(Choices { edits_timeout, limits, saves_inputs: decision == Decision::Yes }),
+        })
+    }
+
+    /// Whether an unsafe edit may be made. The dialogue states its price before it asks.
+    const fn accepts_risk(&self) -> bool {
+        self.args.unsafe_fixes || self.args.asks_before_editing()
+    }
+
+    /// Prints the command that gives the same result without questions.
+    fn print_command(&mut self, query: &Query, solution: &Solution) -> Result<(), CliError> {
+        let terminal = &mut *self.prompter.terminal;
+        writeln!(terminal.out(), "{}", command(solution.answer(), &selection(self.args, self.found)))?;
+        if !save::can_save(query) && !self.sizing.isolated {
+            terminal.note(
+                "to check this window on every commit, add the client's file and --save to that command",
+            );
+        }
+        Ok(())
+    }
+
+    /// Writes the timeout and the limits, and prints the closing lines. Adds each written file to `changed`.
+    fn edit_files(
+        &mut self,
+        sizing: &Sizing,
+        mut sized: (Query, Solution),
+        choices: &Choices,
+        changed: &mut Vec<String>,
+    ) -> Result<Status, CliError> {
+        let accepts_risk = self.accepts_risk();
+        let terminal = &mut *self.prompter.terminal;
+        let mut status = Status::Clean;
+        if choices.edits_timeout {
+            status = output::apply_advice(
+                self.args,
+                sizing,
+                slice::from_ref(&sized),
+                accepts_risk,
+                changed,
+                terminal,
+            )?;
+        }
+
+        let (query, solution) = &mut sized;
+        let is_edited = status == Status::Clean
+            && !self.args.diff
+            && (choices.edits_timeout || !choices.limits.is_empty());
+        if is_edited {
+            finish_writes_on_signal();
+            choices.limits.write(sizing, changed, terminal)?;
+            solution.pause_limits =
+                solution.pause_limits.take().and_then(|all| all.without(&choices.limits.raised));
+        }
+
+        if query.owner().is_some() && !self.args.diff {
+            let new_timeout = solution.advice.timeout().filter(|_| is_edited && choices.edits_timeout);
+            limits::report_remaining(solution, new_timeout, &choices.limits, terminal);
+        }
+        if choices.saves_inputs || is_edited {
+            save::report_outcome(sizing, &[sized], terminal);
         }
         Ok(status)
     }
@@ -141,15 +228,18 @@ impl Session<'_> {
 
     /// Offers to write the recommended timeout, if that is possible and allowed.
     fn offer_edit(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
-        if self.args.fix || self.args.diff {
+        if !self.args.asks_before_editing() {
             return Ok(Decision::Yes);
+        }
+        let price = query.lowering_warning(solution).filter(|_| query.owner().is_some());
+        if let Some(price) = &price {
+            self.prompter.terminal.warning(&format!("{}; raise the ceiling if you can", price.message));
         }
         let Advice::Set(timeout) = solution.advice else { return Ok(Decision::No) };
         if query.owner().is_none() || solution.has_given_timeout() || self.sizing.given.is_some() {
             return Ok(Decision::No);
         }
 
-        let price = query.price_of_lowering(solution);
         if let Some(risk) =
             query.unsafe_fix_reason(solution).filter(|_| price.is_none() && !self.args.unsafe_fixes)
         {
@@ -165,14 +255,19 @@ impl Session<'_> {
         }
         let setting = timeout.format_assignment(solution.answer().timeout_key);
         let files = join_and(&edits.files.keys().collect::<Vec<_>>());
-        let question = format!("write {setting} to {files}?");
-        let Some(price) = price else { return self.offer(&question, has_fitting_timeout(solution)) };
-
-        self.prompter.terminal.warning(&price);
-        self.offer(&question, false)
+        self.prompter.offer(
+            &format!("write {setting} to {files}?"),
+            price.is_none() && solution.answer().input_to_change().is_none(),
+        )
     }
 
-    fn offer_save(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
+    /// Offers to save the inputs. Enter accepts that only if the window `will_pass` after the chosen edits.
+    fn offer_save(
+        &mut self,
+        query: &Query,
+        solution: &Solution,
+        will_pass: bool,
+    ) -> Result<Decision, CliError> {
         if !self.args.save
             && (self.args.diff
                 || self.sizing.isolated
@@ -187,28 +282,8 @@ impl Session<'_> {
         }
         self.prompter
             .explain("With saved inputs, `ackward check` and its hook report a timeout that does not fit.")?;
-        self.offer("save these inputs in ackward.toml?", has_fitting_timeout(solution))
+        self.prompter.offer("save these inputs in ackward.toml?", will_pass)
     }
-
-    /// Asks a question, which Enter accepts if it `is_proposed`.
-    fn offer(&mut self, question: &str, is_proposed: bool) -> Result<Decision, CliError> {
-        let proposed = if is_proposed { "yes" } else { "no" };
-        let decision = self.prompter.ask(
-            &format!("{question} (yes, no, change)"),
-            Some(proposed),
-            |typed| match &*typed.to_lowercase() {
-                "y" | "yes" => Ok(Decision::Yes),
-                "n" | "no" => Ok(Decision::No),
-                "c" | "change" => Ok(Decision::ChangeInputs),
-                _ => Err("type \"yes\" or \"no\", or \"change\" to change an input".into()),
-            },
-        )?;
-        Ok(decision.unwrap_or(Decision::ChangeInputs))
-    }
-}
-
-fn has_fitting_timeout(solution: &Solution) -> bool {
-    solution.answer().input_to_change().is_none()
 }
 
 /// Returns the arguments that name the client's files, with its release and profiles. Empty if it has no file.

@@ -61,7 +61,13 @@ impl<'a> Prompter<'a> {
                 }
                 line => line.map_err(prompt_error)?,
             };
-            match parse(proposed.filter(|_| typed.trim().is_empty()).unwrap_or(typed.trim())) {
+            let reply = match typed.trim() {
+                "" => proposed.unwrap_or_default(),
+                "q" => return Err(CliError::Cancelled),
+                "help" => "?",
+                other => other,
+            };
+            match parse(reply) {
                 Ok(answer) => return Ok(Some(answer)),
                 Err(reason) => self.explain(&reason)?,
             }
@@ -107,12 +113,34 @@ impl<'a> Prompter<'a> {
         })
     }
 
+    /// Asks a question, which Enter accepts if it `is_proposed`.
+    pub(super) fn offer(&mut self, question: &str, is_proposed: bool) -> Result<Decision, CliError> {
+        let proposed = if is_proposed { "yes" } else { "no" };
+        let parse = |typed: &str| match &*typed.to_lowercase() {
+            "y" | "yes" => Ok(Decision::Yes),
+            "n" | "no" => Ok(Decision::No),
+            "c" | "change" => Ok(Decision::ChangeInputs),
+            _ => Err("type \"yes\" or \"no\", or \"change\" to change an input".into()),
+        };
+
+        let decision = self.ask(&format!("{question} (yes, no, change)"), Some(proposed), parse)?;
+        Ok(decision.unwrap_or(Decision::ChangeInputs))
+    }
+
     /// Prints an indented paragraph for the next question, wrapped between words.
     pub(super) fn explain(&mut self, text: &str) -> Result<(), CliError> {
         self.terminal.flush()?;
         let paragraph = self.terminal.error_style().fill_prose(&escaped(text), "  ", "  ");
         Ok(writeln!(self.terminal.err(), "{paragraph}")?)
     }
+}
+
+/// The reply to an offer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Decision {
+    Yes,
+    No,
+    ChangeInputs,
 }
 
 fn new_editor(escape: &Escape) -> Result<DefaultEditor, CliError> {

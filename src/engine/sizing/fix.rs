@@ -1,14 +1,17 @@
-//! Computes the edits of `txn-window --fix`, and rejects those that would cause an error.
+//! Computes the edits of `txn-window`, and rejects those that would add a finding.
 
 use super::options::Sizing;
 use crate::{
-    analysis::report::Report,
+    analysis::{finding::Severity, report::Report},
     base::source::Source,
     engine::lint::{
         Scope, check_with_overlay, new_errors,
-        window::{self, Query, SizingError, TimeoutEdits},
+        window::{
+            self, Query, SizingError, TimeoutEdits,
+            limit_edits::{self, LimitEdit},
+        },
     },
-    txn_window::millis::Millis,
+    txn_window::{millis::Millis, pause::PauseLimit},
 };
 
 /// Computes the edits that set each query's timeout in its client's configuration.
@@ -21,6 +24,39 @@ pub(crate) fn write_timeouts(
         let known = check(sizing, query, edits, before)?;
         let report = check(sizing, query, edits, after)?;
         Ok(new_errors(&known, &report).into_values().min())
+    })
+}
+
+/// Computes the edits that raise the limits which a pause reaches, for the files that get no new error or warning.
+pub(crate) fn raise_limits<'a>(
+    sizing: &Sizing,
+    profiles: &[String],
+    query: &'a Query,
+    limits: &'a [PauseLimit],
+    timeout_edits: &TimeoutEdits,
+) -> Result<Vec<LimitEdit<'a>>, SizingError> {
+    let mut harmless = Vec::new();
+    for edit in limit_edits::find(&sizing.sizer(profiles)?, query, limits, timeout_edits)? {
+        let known = check(sizing, query, timeout_edits, &edit.before)?;
+        let report = check(sizing, query, timeout_edits, &edit.after)?;
+        if !has_new_warning(&known, &report) {
+            harmless.push(edit);
+        }
+    }
+    Ok(harmless)
+}
+
+/// Whether a rule has more warnings or errors than before. Places do not count, because an edit moves them.
+fn has_new_warning(before: &Report, after: &Report) -> bool {
+    after.findings.iter().filter(|finding| finding.severity > Severity::Info).any(|finding| {
+        let count = |report: &Report| {
+            report
+                .findings
+                .iter()
+                .filter(|one| one.rule == finding.rule && one.severity >= finding.severity)
+                .count()
+        };
+        count(after) > count(before)
     })
 }
 

@@ -32,8 +32,12 @@ pub use crate::compat::renamed::sizing::*;
 pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
-    super::lint::window::{Acceptance, Overview, SizedClient, takes_precedence},
-    fix::write_timeouts,
+    super::lint::window::{
+        Acceptance, Overview, SizedClient,
+        limit_edits::{LimitEdit, raised_limits},
+        takes_precedence,
+    },
+    fix::{raise_limits, write_timeouts},
     outcome::Failure,
     save::ToSave,
     survey::Survey,

@@ -3,7 +3,9 @@
 use super::Sizing;
 use crate::{
     analysis::report::SecretsCache,
+    base::rule_id,
     engine::lint::{Check, Error, NoNotices, Scope},
+    txn_window::millis::Millis,
 };
 
 /// The finding to correct first, among those that fail the check.
@@ -14,8 +16,9 @@ pub(crate) struct Failure {
 }
 
 impl Sizing {
-    /// Checks the working directory as a plain run does. Returns `None` if it passes.
-    pub(crate) fn first_failure(&self) -> Result<Option<Failure>, Error> {
+    /// Checks the working directory as a plain run does. Returns `None` if it passes. `poll_interval` is the one that the
+    /// report has advised.
+    pub(crate) fn first_failure(&self, poll_interval: Option<Millis>) -> Result<Option<Failure>, Error> {
         let Self { here, config, isolated, .. } = self;
         let scope = Scope {
             here: here.clone(),
@@ -37,7 +40,10 @@ impl Sizing {
         let line =
             run.report.position(first).map(|position| format!(":{}", position.line)).unwrap_or_default();
         let advice = first.help.as_deref().unwrap_or(&first.message);
-        let advice = SecretsCache::new(&run.report).file(first.file).scrub(advice).into_owned();
+        let advice = match poll_interval.filter(|_| first.rule == rule_id::POLL_INTERVAL_BELOW_SESSION) {
+            Some(interval) => format!("set max.poll.interval.ms={}", interval.get()),
+            None => SecretsCache::new(&run.report).file(first.file).scrub(advice).into_owned(),
+        };
         let step = format!("{}{line}: {advice}", run.report.file(first.file).source().name());
         Ok(Some(Failure { step, others: failing.len() - 1 }))
     }

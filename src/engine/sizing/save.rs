@@ -50,6 +50,17 @@ struct Target {
     edit: PipelineEdit,
 }
 
+impl Target {
+    /// Saves the `typed` inputs of a further writer, although the files of the earlier writers supply them.
+    fn keep_needed_inputs(&mut self, typed: &[(&'static str, Option<String>)]) {
+        for (key, value) in self.edit.inputs.iter_mut().filter(|(_, value)| value.is_none()) {
+            if let Some((_, needed)) = typed.iter().find(|(other, _)| other == key) {
+                value.clone_from(needed);
+            }
+        }
+    }
+}
+
 impl Sizing {
     /// Writes the inputs that came from flags or the prompt. `name` names the first new pipeline. `has_profile` says
     /// that the user chose an environment, so that the others must not get these inputs.
@@ -94,14 +105,16 @@ impl Sizing {
         for client in clients {
             let query = client.query;
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
-            let is_covered = targets.iter().any(|known| match &query.pipeline {
+            let covering = targets.iter_mut().find(|known| match &query.pipeline {
                 Some(own) => own.name == known.edit.name && own.config_file().as_ref() == Some(&known.config),
                 None => {
                     files.contains(&known.writer)
                         && known.id.as_ref().is_none_or(|id| query.client_id().as_ref() == Some(id))
                 }
             });
-            if !is_covered {
+            if let Some(known) = covering {
+                known.keep_needed_inputs(&self.typed_inputs(query, &|path| slash_path(path)));
+            } else {
                 targets.push(self.target(client, self.writer_file(query, has_profile), name, &targets)?);
             }
         }

@@ -341,3 +341,31 @@ fn the_hook_blocks_a_shorter_timeout_a_weaker_reader_and_a_writer_that_gives_up(
         blocks("guarantee-lost", &|project| Case { uses_transactions: false, ..case }.write_clients(project))
     });
 }
+
+#[test]
+fn the_reader_of_another_application_does_not_change_the_window() {
+    let grid = Grid::load();
+    let writer = grid.writer.iter().find(|one| one.name.starts_with("a factory")).unwrap();
+    let readers: Vec<_> = grid.reader.iter().filter(|one| one.name.starts_with("an application")).collect();
+    assert_eq!(readers.len(), 2);
+
+    for reader in readers {
+        let case = Case { isolation: "committed", ..grid.broken(writer, reader) };
+        let alone = case.project(false).json(&format!("txn-window ledger {INPUTS}"));
+        let paired = case.project(true).json(&format!("txn-window --pipeline books {INPUTS}"));
+        for field in ["inputs", "demands", "notes"] {
+            assert_eq!(paired.get(field).unwrap(), &alone[field], "{}", case.describe());
+        }
+    }
+}
+
+#[test]
+fn an_input_is_saved_if_any_covered_writer_needs_it() {
+    let grid = Grid::load();
+    let case = grid.sound_cases().into_iter().find(|case| case.writer.name.ends_with("a second writer"));
+    let project = case.unwrap().project(true);
+
+    project.run_line(&format!("txn-window --pipeline books {INPUTS} --save")).assert_status(0);
+    assert!(project.read("ackward.toml").contains("commit-interval"));
+    project.run_line("txn-window --pipeline books --check").assert_status(0);
+}

@@ -5,6 +5,7 @@ mod law;
 mod members;
 mod one_application;
 mod pipelines;
+mod saved_writers;
 mod summary;
 
 use serde_json::Value;

@@ -21,6 +21,8 @@ mod pairing;
 mod pause_limits;
 #[cfg(unix)]
 mod prompt;
+#[cfg(unix)]
+mod prompt_limits;
 mod remedies;
 mod repairs;
 mod save;

@@ -388,3 +388,23 @@ fn the_reports_show_the_lines_that_they_ask_for() {
         assert!(out.contains("set these lines yourself") && out.contains("max.block.ms=210000"), "{out}");
     }
 }
+
+#[test]
+fn one_report_advises_one_poll_interval() {
+    let project = Project::repository(&[
+        ("producer.properties", "bootstrap.servers=k:9092\ntransactional.id=a\n"),
+        (
+            "consumer.properties",
+            "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\nisolation.level=read_committed\nmax.poll.interval.ms=30000\n",
+        ),
+    ]);
+    let command = "txn-window producer.properties consumer.properties --commit-interval 30s --commit-latency 12s --restart 3m";
+
+    let out = project.run_line(command).out;
+    assert_eq!(out.matches("max.poll.interval.ms=270000").count(), 3, "{out}");
+    assert!(!out.contains("=90000") && !out.contains("or more"), "{out}");
+    assert_eq!(project.json(command)["recommended_max_poll_interval_ms"], 270_000);
+
+    let closing = project.run_line(&format!("{command} --fix")).err;
+    assert!(closing.contains("max.poll.interval.ms=270000"), "{closing}");
+}

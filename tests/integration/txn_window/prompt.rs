@@ -224,7 +224,7 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
         ("restart?", "3m"),
         ("visibility limit?", "8m"),
         ("to job.sql?", "no"),
-        ("save these inputs in ackward.toml?", ""),
+        ("save these inputs in ackward.toml? (yes, no, change) [no]", "yes"),
     ] {
         session.exp_string(question).unwrap();
         send_line(&mut session, reply);
@@ -253,10 +253,11 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
 
 const PASTED: &str = "30s\r12s\r3m\r8m";
 const EDIT: &str = "write transaction.timeout.ms=450000 to producer.properties?";
-const SAVE: &str = "save these inputs in ackward.toml?";
+pub(super) const LIMITS: &str = "write these limits? (yes, no, change) [no]";
+pub(super) const SAVE: &str = "save these inputs in ackward.toml?";
 
 /// Gives each reply after its question, and returns the exit status and all output.
-fn converse(project: &Project, flags: &str, replies: &[(&str, &str)]) -> (i32, String) {
+pub(super) fn converse(project: &Project, flags: &str, replies: &[(&str, &str)]) -> (i32, String) {
     let (mut session, mut output) =
         (start_session(project, &flags.split_whitespace().collect::<Vec<_>>()), String::new());
     for (question, reply) in replies {
@@ -277,9 +278,9 @@ fn unsized_producer() -> Project {
 #[test]
 fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
     for (flags, offers, is_edited, is_saved) in [
-        ("producer.properties", &[(EDIT, ""), (SAVE, "")][..], true, true),
+        ("producer.properties", &[(EDIT, ""), (LIMITS, ""), (SAVE, "")][..], true, true),
         (".", &[(EDIT, "no"), (SAVE, "y")], false, true),
-        ("", &[(EDIT, "yes"), (SAVE, "no")], true, false),
+        ("", &[(EDIT, "yes"), (LIMITS, "no"), (SAVE, "no")], true, false),
         ("producer.properties --fix", &[(SAVE, "no")], true, false),
         ("--save", &[(EDIT, "no")], false, true),
         ("--fix --save", &[], true, true),
@@ -331,6 +332,7 @@ fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
         ("restart?", "3m"),
         ("what next?", ""),
         (EDIT, ""),
+        (LIMITS, ""),
         (SAVE, ""),
     ];
     assert_eq!(converse(&project, "", &replies).0, 0);
@@ -353,9 +355,9 @@ fn the_prompt_lowers_a_flink_timeout_only_if_the_user_accepts_its_price() {
             (status, is_edited),
             "{flags}: {output}"
         );
-        // The price comes once with the result, and again just before the question.
         let price = "the job survives an outage of 458 s instead of 888 s";
-        assert_eq!(unwrapped(&output).matches(price).count(), 1 + offers.len(), "{flags}: {output}");
+        assert_eq!(unwrapped(&output).matches(price).count(), 1, "{flags}: {output}");
+        assert_eq!(output.contains("--unsafe-fixes"), offers.is_empty(), "{flags}: {output}");
     }
 }
 
@@ -364,8 +366,15 @@ fn the_chosen_type_counts_like_the_flag_and_a_question_mark_asks_again() {
     let project = unsized_producer();
     project
         .write("consumer.properties", "bootstrap.servers=kafka:9092\ngroup.id=g\nsession.timeout.ms=20000\n");
-    let replies =
-        [(TYPE, "loop"), ("commit interval?", "?"), ("commit interval?", PASTED), (EDIT, ""), (SAVE, "")];
+    let replies = [
+        (TYPE, "loop"),
+        ("commit interval?", "?"),
+        ("commit interval?", PASTED),
+        (EDIT, ""),
+        ("offsets of consumer.properties?", ""),
+        (LIMITS, ""),
+        (SAVE, ""),
+    ];
     let (_, output) = converse(&project, "producer.properties", &replies);
     assert_eq!(
         ["Esc goes back", "beginTransaction()"].map(|text| output.matches(text).count()),
@@ -402,4 +411,38 @@ fn profiles_with_the_window_of_their_base_are_one_choice() {
 
         start_session(&project, &["."]).exp_string(first_question).unwrap();
     }
+}
+
+#[test]
+fn a_large_number_means_milliseconds_where_the_question_asks_for_a_setting() {
+    let replies = [
+        ("commit latency?", "60000"),
+        ("commit latency?", "help"),
+        ("commit latency?", "12s"),
+        ("what next?", "7"),
+        ("? [900s]", "30"),
+        ("? [900s]", "600000"),
+        ("what next?", ""),
+    ];
+    let flags = "--isolated --for plain --commit-interval 30s --pause 20s --visibility 8m";
+    let (_, output) = converse(&Project::new(), flags, &replies);
+
+    assert_eq!(output.matches("add a unit").count(), 2, "{output}");
+    assert_eq!(unwrapped(&output).matches("or type \"unknown\"").count(), 3, "{output}");
+    assert!(output.contains("--restart 20s") && output.contains("--broker-max 600s"), "{output}");
+}
+
+#[test]
+fn q_cancels_and_says_that_an_accepted_edit_was_not_written() {
+    let project = unsized_producer();
+    let replies = [
+        (TYPE, ""),
+        ("commit interval?", "30s\r12s\r20s\r8m"),
+        ("to producer.properties?", "yes"),
+        (SAVE, "q"),
+    ];
+    let (_, output) = converse(&project, "", &replies);
+
+    assert!(output.contains("cancelled; nothing was written"), "{output}");
+    assert!(!project.read("producer.properties").contains("timeout"));
 }

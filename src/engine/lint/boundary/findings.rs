@@ -78,7 +78,9 @@ impl<'a> ReaderFindings<'a> {
 
     fn describe(&self, writer: Writer<'_>) -> &'static str {
         let document = &self.inventory.files[writer.id.file].parts()[writer.id.part];
-        if writer.row.inner.is_some() || Host::of(document) == Some(Host::Flink) {
+        if writer.is_by_window {
+            "a producer with a saved transaction window"
+        } else if writer.row.inner.is_some() || Host::of(document) == Some(Host::Flink) {
             "an application that writes in transactions"
         } else {
             "a producer with a transactional.id"

@@ -37,6 +37,8 @@ pub(crate) struct BoundaryResults {
     pub(crate) members: HashMap<String, PipelineDeclaration>,
     /// The readers that a pipeline or another rule compared with a writer.
     pub(crate) compared_readers: HashSet<ClientId>,
+    /// The producers with a saved window whose transactional id comes from Flink or from code.
+    pub(crate) with_id_elsewhere: HashSet<ClientId>,
     /// The ids of the writers that a pipeline compared with a consumer of another service.
     pub(super) paired_writers: HashSet<String>,
 }
@@ -59,6 +61,9 @@ pub(crate) fn compare_pipelines(
         let clients = PipelineClients::of(pipeline, &members, &writer_test, inventory);
         let ids = clients.producers.iter().chain(&clients.readers).map(|row| row.id());
         results.members.extend(ids.map(|id| (id, pipeline.declaration.clone())));
+        if let Some(file) = file_of_sized_producer(pipeline, &members) {
+            results.with_id_elsewhere.extend(clients.with_id_elsewhere(file, inventory));
+        }
 
         let unknown_readers = clients.compare(inventory, &mut findings, &mut results);
         if !clients.is_affected {
@@ -106,8 +111,25 @@ impl<'a> PipelineClients<'a> {
         let is_affected = files.any(|file| file.interest == Interest::Requested)
             || clients.any(|id| inventory.files[id.file].affected[id.part]);
         drop(clients);
-        let writers = producers.iter().filter_map(|row| writer_test.find_in(row)).collect();
+        let mut writers: Vec<_> = producers.iter().filter_map(|row| writer_test.find_in(row)).collect();
+        if writers.is_empty()
+            && let Some(file) = file_of_sized_producer(pipeline, members)
+        {
+            writers = writer_test.find_by_window(file, &producers);
+        }
         Self { producers, writers, readers, is_affected }
+    }
+
+    /// Returns the clients of the sized `file` that are writers, or that code makes one.
+    fn with_id_elsewhere(&self, file: &LoadedFile, inventory: &Inventory) -> Vec<ClientId> {
+        let by_window = self.writers.iter().filter(|writer| writer.is_by_window);
+        let mut clients: Vec<_> = by_window.flat_map(|writer| clients_of(writer.row, inventory)).collect();
+
+        let is_plain = file.plain_role(0).is_some() && file.task.applied.compares_all_pipeline_clients();
+        if is_plain && self.writers.iter().any(|writer| writer.row.call.is_some()) {
+            clients.extend(inventory.index_of(file.document.source()).map(|file| ClientId { file, part: 0 }));
+        }
+        clients
     }
 
     /// Compares each reader with the writers, and returns those whose answer is unknown.
@@ -162,6 +184,21 @@ impl<'a> PipelineClients<'a> {
             None => results.notes.extend(describe(|cell| cell)),
         }
     }
+}
+
+/// Returns the `producer` of a pipeline with a saved window. Beside Streams or Connect, it may only feed the framework.
+fn file_of_sized_producer<'a>(
+    pipeline: &ResolvedPipeline,
+    members: &MemberFiles<'a>,
+) -> Option<&'a LoadedFile> {
+    let has_framework =
+        pipeline.files().any(|(key, _)| matches!(key, Role::Streams | Role::Connector | Role::ConnectWorker));
+    if has_framework || !pipeline.declaration.has_saved_window {
+        return None;
+    }
+
+    let (_, path) = pipeline.files().find(|(key, _)| *key == Role::Producer)?;
+    members.file(path)
 }
 
 /// Whether a pipeline compares two of its clients, under the preset of the reader's `file`.

@@ -15,6 +15,7 @@ use crate::{
         },
         window::{Participant, is_writer, participants_of},
     },
+    kafka::DeliveryGuarantee,
 };
 
 /// Returns the clients that a row stands for. It has several if it merges the branches or callers of a construction.
@@ -35,6 +36,8 @@ pub(super) fn clients_of<'a>(
 pub(super) struct Writer<'a> {
     pub(super) row: &'a ListedClient,
     pub(super) id: ClientId,
+    /// Whether only a saved window says that it uses transactions.
+    pub(super) is_by_window: bool,
 }
 
 impl Writer<'_> {
@@ -65,7 +68,38 @@ impl<'a> WriterTest<'a> {
     /// `transactional` may still be unknown.
     pub(super) fn find_in<'r>(&self, row: &'r ListedClient) -> Option<Writer<'r>> {
         let id = clients_of(row, self.inventory).find(|id| self.is_writer(*id, row))?;
-        Some(Writer { row, id })
+        Some(Writer { row, id, is_by_window: false })
+    }
+
+    /// Returns the `producers` of a plain properties `file` that are writers because that file has a saved window.
+    pub(super) fn find_by_window<'r>(
+        &self,
+        file: &LoadedFile,
+        producers: &[&'r ListedClient],
+    ) -> Vec<Writer<'r>> {
+        let source = file.document.source();
+        let has_no_id =
+            |row: &ListedClient| row.has_guarantee(DeliveryGuarantee::Transactional) == Some(false);
+        let in_code: Vec<_> = producers.iter().filter(|row| row.call.is_some()).collect();
+        if !in_code.is_empty() && in_code.iter().all(|row| has_no_id(row)) {
+            return Vec::new();
+        }
+
+        let mut writers = Vec::new();
+        for &row in producers {
+            let Some(id) = clients_of(row, self.inventory).next() else { continue };
+            let producer = &self.participants(id)[0];
+            let is_of_plain_file = match producer.document.client().filter(|_| row.call.is_some()) {
+                Some(client) => {
+                    !has_no_id(row) && client.whole_files().any(|own| own.name() == source.name())
+                }
+                None => producer.has_plain_files(),
+            };
+            if is_of_plain_file && producer.may_get_transactional_id() {
+                writers.push(Writer { row, id, is_by_window: true });
+            }
+        }
+        writers
     }
 
     fn is_writer(&self, id: ClientId, row: &ListedClient) -> bool {

@@ -182,8 +182,14 @@ fn drop_unaffected_clients(found: &mut Vec<ClientViolation>, file: &LoadedFile, 
 }
 
 /// Adds the findings of the pipelines' readers. A reader may also have been compared with a writer in its own
-/// application or directory. It then keeps that finding, unless the pipeline's is more severe.
+/// application or directory. It then keeps that finding, unless the pipeline's is more severe. The timeout of a writer is
+/// not called ignored.
 fn add_pipeline_results(all: &mut Vec<ClientViolation>, boundary: &mut BoundaryResults) {
+    all.retain(|found| {
+        found.violation.finding.rule != rule_id::TRANSACTION_TIMEOUT_WITHOUT_TRANSACTIONAL_ID
+            || !boundary.with_id_elsewhere.contains(&found.client)
+    });
+
     let mut from_pipelines = std::mem::take(&mut boundary.findings);
     all.retain_mut(|found| {
         if found.violation.finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS {

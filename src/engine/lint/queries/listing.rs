@@ -94,12 +94,12 @@ impl Listing {
         let named: Vec<_> =
             (0..inventory.files.len()).filter(|index| inventory.files[*index].task.input.named).collect();
         let producers =
-            DeployedClients::of(&inventory, &context, &named, &saved.writers().collect(), |_| true);
+            DeployedClients::of(&inventory, &context, &named, &saved.files().iter().collect(), |_| true);
         Ok(Self { producers, saved, is_complete: !failed })
     }
 }
 
-/// Loads the requested files, and the writer's file of each window that they may concern.
+/// Loads the requested files, and the files of each window that they may concern.
 fn read(
     request: &FileRequest,
     saved: &SavedWindows,
@@ -107,10 +107,10 @@ fn read(
     notices: &mut dyn Notices,
 ) -> Result<Inventory, Error> {
     let members: HashSet<PathBuf> = context.pipelines.members().into_iter().collect();
-    let mut writers = saved.requested_writers();
-    writers.extend(saved.writers().filter(|path| members.contains(*path)).cloned());
+    let mut partners = saved.requested_writers();
+    partners.extend(saved.files().into_iter().filter(|path| members.contains(path)));
 
-    Inventory::load(request, &sorted_unique(writers), notices, |inventory, notices| {
+    Inventory::load(request, &sorted_unique(partners), notices, |inventory, notices| {
         load_siblings(inventory, request, notices)
     })
 }

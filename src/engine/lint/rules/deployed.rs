@@ -209,7 +209,8 @@ impl DeployedClients {
         self.by_file.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
 
-    /// Returns the configurations that a pipeline's file contributes to. Empty if the run has not loaded it.
+    /// Returns the configurations that a pipeline's file contributes to, and the consumers that it stands for.
+    /// Empty if the run has not loaded it.
     pub(crate) fn configurations(&self, path: &Path) -> &[Configuration] {
         self.configurations.get(path).map_or(&[], Vec::as_slice)
     }
@@ -234,7 +235,14 @@ fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory
             roles: file.client(id).classification.roles(),
         }
     };
-    clients.into_iter().map(configuration).collect()
+    let mut all: Vec<_> = clients.into_iter().map(configuration).collect();
+
+    // An application file or a listener's source file also stands for consumers that take no setting from it.
+    let is_consumer = |one: &Configuration| one.roles.contains(&Role::Consumer);
+    if !all.iter().any(is_consumer) {
+        all.extend(index.select(path).clients.into_iter().map(configuration).filter(is_consumer));
+    }
+    all
 }
 
 fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {

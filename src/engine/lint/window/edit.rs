@@ -34,7 +34,7 @@ use crate::{
 const REFERENCED: &str = "another setting refers to its value and would change too";
 
 /// The edits that set the timeouts, not yet written to disk.
-#[derive(Default)]
+#[derive(Default, Clone)]
 pub(crate) struct TimeoutEdits {
     /// The original and the edited contents of each changed file, by file name.
     pub(crate) files: BTreeMap<String, [Source; 2]>,
@@ -130,7 +130,7 @@ impl<'a> TimeoutWriter<'a> {
 
     /// Adds the first acceptable edit to `edits`.
     fn write(&self, edits: &mut TimeoutEdits) -> Result<Written, SizingError> {
-        let before = self.load(edits, None)?;
+        let before = reload(self.sizer, self.owner, edits, None)?;
         // The branches and containers of one client have the same id, and one edit has to reach them all.
         let same: Vec<_> = before.iter().filter(|one| is_same_client(one, self.owner)).collect();
         let id = |one: &Participant| one.document.identity().id(Some(Role::Producer), None);
@@ -174,7 +174,7 @@ impl<'a> TimeoutWriter<'a> {
                 reason = "the edit would also change the other profiles".into();
                 continue;
             }
-            let after = self.load(edits, Some(&changed))?;
+            let after = reload(self.sizer, self.owner, edits, Some(&changed))?;
             let timeout_after = |one| self.timeout_of(after.iter().find(|other| is_same_client(one, other))?);
             let is_shortened = |one| {
                 let is_own = |query: &Query| query.owner().is_some_and(|owner| is_same_client(one, owner));
@@ -221,29 +221,6 @@ impl<'a> TimeoutWriter<'a> {
         (self.sizer.lookup.profiles.is_some() && declared.shares_last_file).then(|| {
             "the edit would also change the other environments; give this one a file of its own".into()
         })
-    }
-
-    /// Reloads the clients of the owner's file with `edits` and `changed` applied.
-    fn load(&self, edits: &TimeoutEdits, changed: Option<&Source>) -> Result<Vec<Participant>, SizingError> {
-        let mut texts: HashMap<&str, &Source> =
-            edits.files.iter().map(|(name, [_, new])| (&**name, new)).collect();
-        texts.extend(changed.map(|source| (source.name(), source)));
-        let input = &self.owner.input;
-        let owner_source = texts
-            .get(&*input.shown)
-            .map_or_else(|| self.sizer.read(input), |source| Ok((*source).clone()))?;
-        let mut clients = Participant::load(
-            input,
-            &owner_source,
-            &self.sizer.lookup.with_overlay(texts.into_values()),
-            &mut NoNotices,
-        )?;
-        // A flag may have given the file a role that its content does not show.
-        if !self.owner.document.is_part() && clients.iter().all(|one| one.role != self.owner.role) {
-            clients
-                .push(Participant { document: Arc::new(reader::read(owner_source)), ..self.owner.clone() });
-        }
-        Ok(clients)
     }
 
     fn timeout_of(&self, client: &Participant) -> Option<i64> {
@@ -310,6 +287,29 @@ impl<'a> TimeoutWriter<'a> {
     }
 }
 
+/// Loads the clients of the `owner`'s file again, with `edits` and `changed` applied.
+pub(super) fn reload(
+    sizer: &Sizer<'_>,
+    owner: &Participant,
+    edits: &TimeoutEdits,
+    changed: Option<&Source>,
+) -> Result<Vec<Participant>, SizingError> {
+    let mut texts: HashMap<&str, &Source> =
+        edits.files.iter().map(|(name, [_, new])| (&**name, new)).collect();
+    texts.extend(changed.map(|source| (source.name(), source)));
+    let input = &owner.input;
+    let owner_source =
+        texts.get(&*input.shown).map_or_else(|| sizer.read(input), |source| Ok((*source).clone()))?;
+
+    let lookup = sizer.lookup.with_overlay(texts.into_values());
+    let mut clients = Participant::load(input, &owner_source, &lookup, &mut NoNotices)?;
+    // A flag may have given the file a role that its content does not show.
+    if !owner.document.is_part() && clients.iter().all(|one| one.role != owner.role) {
+        clients.push(Participant { document: Arc::new(reader::read(owner_source)), ..owner.clone() });
+    }
+    Ok(clients)
+}
+
 pub(crate) fn is_same_client(one: &Participant, other: &Participant) -> bool {
     let identity = |client: &Participant| {
         let document = &client.document;
@@ -324,7 +324,7 @@ pub(crate) fn is_same_client(one: &Participant, other: &Participant) -> bool {
 }
 
 /// Applies a change to `source`. The inner result is an error if another setting would change too.
-fn apply(source: &Source, change: Change) -> Option<Result<Source, SideEffect>> {
+pub(super) fn apply(source: &Source, change: Change) -> Option<Result<Source, SideEffect>> {
     let edit = Edit::of(FileId(0), change);
     let changed = Source::new(source.name(), apply_edits(source, std::slice::from_ref(&edit))?);
     let [before, after] = [source, &changed].map(|source| reader::read(source.clone()));

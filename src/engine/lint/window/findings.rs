@@ -34,7 +34,7 @@ use crate::{
 pub(super) fn check_files(
     participants: &[Participant],
     facts: BrokerFacts,
-    driver: Option<Driver>,
+    gets_id_elsewhere: bool,
     working_dir: &Path,
 ) -> Vec<(VersionSet, Note)> {
     let context = Context { here: working_dir.to_owned(), facts: Some(facts), ..Context::default() };
@@ -50,7 +50,7 @@ pub(super) fn check_files(
         let Ok(checked) = context.check_file(&task, &part.document) else { continue };
         let secrets = Secrets::of(&part.document);
         for finding in checked.findings {
-            if driver.is_some_and(Driver::generates_transactional_id) && presumes_no_transactions(&finding) {
+            if gets_id_elsewhere && presumes_no_transactions(&finding) {
                 continue;
             }
             let known = affected_window_key(&finding);

@@ -11,6 +11,7 @@ use crate::{
     base::version::VersionSet,
     engine::lint::{request::files::Input, rules::deployed::DeployedClient},
     txn_window::{
+        driver::Driver,
         inputs::InputName,
         measurements::Measurements,
         millis::group_thousands,
@@ -56,7 +57,10 @@ impl Sizer<'_> {
         let maximum = flags.and_then(|flags| flags.broker_max).or_else(|| configured?.broker_max);
         let known =
             findings::with_broker_max(facts.clone(), maximum.map(|Duration(duration)| duration.millis));
-        let found = findings::check_files(&participants, known, driver, &self.lookup.here);
+        let is_saved_writer = |one: &Participant| one.has_plain_files() && one.may_get_transactional_id();
+        let gets_id_elsewhere = driver.is_some_and(Driver::generates_transactional_id)
+            || configured.is_some() && participants.iter().any(is_saved_writer);
+        let found = findings::check_files(&participants, known, gets_id_elsewhere, &self.lookup.here);
         let named = participants.len();
         let unknown_poll = client
             .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));

@@ -62,7 +62,7 @@ fn survivable_outage(solution: &Solution, timeout: Millis) -> Millis {
 }
 
 /// Compares the longest survivable outage before and after the timeout is lowered.
-pub(super) fn price_of_lowering(solution: &Solution) -> Option<String> {
+fn price_of_lowering(solution: &Solution) -> Option<String> {
     let new = solution.advice.timeout()?;
     let current = solution.current_timeout()?;
 

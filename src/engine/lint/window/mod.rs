@@ -15,6 +15,8 @@ mod flink;
 mod inputs;
 mod job_limits;
 mod librdkafka;
+#[cfg(feature = "system")]
+pub(crate) mod limit_edits;
 mod misfit;
 mod overview;
 mod participant;

@@ -6,7 +6,7 @@ use super::error::SizingError;
 use crate::{
     base::{
         source::Source,
-        version::{Version, VersionSet},
+        version::{Family, Version, VersionSet},
     },
     engine::lint::{
         FileSettings, Lookup, Notices, Task, load_clients, request::files::Input,
@@ -15,9 +15,10 @@ use crate::{
     input::{
         client::LayeredClient,
         document::{Document, Entry, Host},
+        layout::is_properties,
         reader::is_source_code,
     },
-    kafka::{Role, Value, key},
+    kafka::{KeyId, Role, Value, key},
     model::{
         classify::{classify, classify_as},
         resolve::{ClientConfig, Closeness, ResolvedClient},
@@ -99,6 +100,15 @@ impl Participant {
         self.document.declared().is_some() && matches!(self.role, Role::Producer | Role::Streams)
     }
 
+    /// Whether the client takes all of its settings from plain properties files, whichever library it uses.
+    pub(crate) fn has_plain_files(&self) -> bool {
+        let document = &self.document;
+        let is_of_other_library = document.family() != Family::Java
+            && is_properties(document.source().file_name())
+            && document.client().is_some_and(|client| client.name.is_none());
+        document.is_whole_file() || is_of_other_library
+    }
+
     pub(crate) fn is_flink(&self) -> bool {
         Host::of(&self.document) == Some(Host::Flink)
     }
@@ -117,6 +127,29 @@ impl Participant {
     /// Whether the client may be transactional. False only if it certainly has no transactional id.
     pub(crate) fn may_use_transactions(&self, release: Version) -> bool {
         self.resolve(release, |_, client| client.effective.guarantees.transactional).flatten() != Some(false)
+    }
+
+    /// Whether a saved window may be right that Flink or code gives this producer a transactional id.
+    pub(crate) fn may_get_transactional_id(&self) -> bool {
+        if self.role != Role::Producer
+            || self.applied.complete
+            || !self.applied.compares_all_pipeline_clients()
+        {
+            return false;
+        }
+        let Some(release) = self.applied.clients.newest() else { return false };
+        let Some(id) = key::TRANSACTIONAL_ID.counterpart(release.family()) else { return false };
+
+        let accepts_id = self.resolve(release, |config, client| {
+            let prefix = config.prefix(client.inner, &[release]);
+            let line = [(format!("{prefix}{}", id.name()), "id".to_owned())];
+            let changed = config.with_changes(&line, &[], &prefix);
+            changed.resolve_one(client.inner, release).is_some_and(|after| {
+                after.refusals.len() <= client.effective.refusals.len()
+                    && after.guarantees.transactional != Some(false)
+            })
+        });
+        accepts_id == Some(true)
     }
 
     /// Resolves the client on `release` and passes it to `read`. For a framework, resolves the producer that
@@ -140,8 +173,13 @@ impl Participant {
 
     /// Returns the `max.poll.interval.ms` of a consumer, or of a framework's input consumer.
     pub(crate) fn poll_interval(&self, release: Version) -> Option<Millis> {
-        self.read_as_written(release, Role::Consumer, |_, consumer| {
-            consumer.effective.value(key::MAX_POLL_INTERVAL_MS)?.as_number().map(Millis::new)
+        self.duration(release, Role::Consumer, key::MAX_POLL_INTERVAL_MS)
+    }
+
+    /// Returns a setting in milliseconds of the client of `role` that handles the application's records.
+    pub(super) fn duration(&self, release: Version, role: Role, key: KeyId) -> Option<Millis> {
+        self.read_as_written(release, role, |_, client| {
+            client.effective.value(key)?.as_number().map(Millis::new)
         })
     }
 

@@ -119,9 +119,14 @@ impl<'a> LimitSearch<'a> {
         let of_producer = of_producer.filter(|limit| {
             !self.is_librdkafka() || limit.line_number.is_some() && limit.current > Millis::ZERO
         });
-        let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).collect();
-        let shortest = limits.iter().map(|limit| limit.current).chain(poll.as_ref().map(spare)).min()?;
-        limits.extend(poll.into_iter().chain(idle));
+        let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).chain(poll).collect();
+        for limit in &mut limits {
+            let available = if limit.id == key::MAX_POLL_INTERVAL_MS { spare(limit) } else { limit.current };
+            limit.longest_pause = Some(self.margin.longest_pause_within(available));
+        }
+        let longest_pause = limits.iter().filter_map(|limit| limit.longest_pause).min()?;
+
+        limits.extend(idle);
         if self.is_librdkafka() {
             self.keep_librdkafka_starting(&mut limits);
         }
@@ -131,7 +136,7 @@ impl<'a> LimitSearch<'a> {
             Some(_) => None,
         };
         let remarks = remark.into_iter().chain(of_type.map(Into::into)).collect();
-        Some(PauseLimits { longest_pause: self.margin.longest_pause_within(shortest), limits, remarks })
+        Some(PauseLimits { longest_pause, limits, remarks })
     }
 
     /// Adds the lines without which librdkafka would reject the others: a message timeout must not exceed the
@@ -251,10 +256,12 @@ impl<'a> LimitSearch<'a> {
             let template = format!("the broker's {key}");
             let session = PauseLimit {
                 client: Role::Consumer,
+                id: key::SESSION_TIMEOUT_MS,
                 path: None,
                 line_number: None,
                 key,
                 current,
+                longest_pause: None,
                 required: None,
                 template,
             };
@@ -365,16 +372,18 @@ impl<'a> LimitSearch<'a> {
         })
     }
 
-    fn limit(&self, client: Role, key: KeyId, current: Millis) -> PauseLimit {
-        let key = key.counterpart(self.clients.request.client.family()).unwrap_or(key).name();
+    fn limit(&self, client: Role, id: KeyId, current: Millis) -> PauseLimit {
+        let key = id.counterpart(self.clients.request.client.family()).unwrap_or(id).name();
         let template = Syntax::Properties.format_line(key, PauseLimit::VALUE);
         PauseLimit {
             client,
+            id,
             path: None,
             line_number: None,
             key: key.into(),
             template,
             current,
+            longest_pause: None,
             required: Some(rounded(self.needed.wide())),
         }
     }

@@ -111,8 +111,8 @@ impl Query {
     }
 
     /// Returns what a Flink job gives up if its timeout is lowered as advised. `None` for any other advice.
-    pub(crate) fn price_of_lowering(&self, solution: &Solution) -> Option<String> {
-        job_limits::price_of_lowering(solution).filter(|_| self.lowers_flink_timeout(solution))
+    pub(crate) fn lowering_warning(&self, solution: &Solution) -> Option<Note> {
+        job_limits::lowered_timeout_warning(solution).filter(|_| self.lowers_flink_timeout(solution))
     }
 
     /// Returns the reason why applying the advised timeout requires `--unsafe-fixes`, or `None` if it is
@@ -178,9 +178,10 @@ impl Query {
             advised_timeout: solution.advice.timeout(),
         };
         let (reached, unknown_limits) = check_pause(&clients, solution.answer());
-        solution.pause_limits = reached;
+        solution.set_pause_limits(reached);
+        solution.unknown_limits.clone_from(&unknown_limits);
         let notes = [
-            job_limits::lowered_timeout_warning(&solution).filter(|_| self.lowers_flink_timeout(&solution)),
+            self.lowering_warning(&solution),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),
             solution

@@ -24,6 +24,7 @@ from variants import (
     RELEASE,
     ROOT,
     Variant,
+    dialogue_variants,
     is_librdkafka,
     outage_variants_of,
     type_of,
@@ -91,7 +92,7 @@ def proxy_for(fault: str) -> Proxy:
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("scenario", choices=["advice", "outages"])
+    parser.add_argument("scenario", choices=["advice", "outages", "dialogue"])
     parser.add_argument("--record", action="store_true", help="write the fixture, unless a trial goes wrong")
     parser.add_argument("--application", action="append", choices=APPLICATIONS, help="run only this one; may be repeated")
     return parser.parse_args()
@@ -103,6 +104,10 @@ def main() -> int:
     if arguments.scenario == "outages":
         variants = [variant for application in applications for variant in outage_variants_of(application)]
         batches = [[Trial(variant, "dropped-packets", workload, 1) for variant, workload in product(variants, WORKLOADS)]]
+    elif arguments.scenario == "dialogue":
+        variants = dialogue_variants()
+        cases = product(variants, ["outage", "dropped-packets"], WORKLOADS)
+        batches = [[Trial(variant, fault, workload, 1) for variant, fault, workload in cases]]
     else:
         variants = [variant for application in applications for variant in variants_of(application)]
         # Together, the applications overload two cores, and then miss their limits for that reason alone.

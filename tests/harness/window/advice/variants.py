@@ -16,6 +16,8 @@ LIBRDKAFKA_RELEASE = "2.16.0"
 PAUSE_MS = 180_000
 # The lengths of the outages that must be survived with the advice for each.
 OUTAGES_MS = [120_000, 180_000, 240_000]
+# Just beyond the default of max.block.ms.
+DIALOGUE_PAUSE_MS = 70_000
 
 PRODUCER = """bootstrap.servers=localhost:9092
 key.serializer=org.apache.kafka.common.serialization.StringSerializer
@@ -109,6 +111,13 @@ def outage_variants_of(application: str) -> list[Variant]:
     """Returns the application with all advised lines, once for each length of outage."""
     fixed = [fixed_variant(application, pause_ms, "900s") for pause_ms in OUTAGES_MS]
     return [replace(one, variant="advised", applied_files=paste(one.applied_files, one.pause_limits["limits"])) for one in fixed]
+
+
+def dialogue_variants() -> list[Variant]:
+    """Returns the loop after a no and after a yes to the dialogue's question about the client's limits."""
+    fixed = fixed_variant("loop", DIALOGUE_PAUSE_MS, "480s")
+    advised = paste(fixed.applied_files, fixed.pause_limits["limits"])
+    return [replace(fixed, variant="timeout-only"), replace(fixed, variant="advised", applied_files=advised)]
 
 
 def variants_of(application: str) -> list[Variant]:

@@ -1,0 +1,143 @@
+//! Edits plain properties files to raise the client's limits that a pause reaches.
+//!
+//! Each file's edit is tried in memory. It is kept only if the reloaded clients have the new values.
+
+use super::{
+    edit::{TimeoutEdits, apply, is_same_client, reload},
+    error::SizingError,
+    participant::Participant,
+    query::Query,
+    sizer::Sizer,
+};
+use crate::{
+    base::{sort::group_by_key, source::Source},
+    input::{
+        config_source::is_application_file,
+        document::{NewEntry, Syntax},
+        reader,
+    },
+    kafka::{Role, key},
+    txn_window::{inputs::InputName, pause::PauseLimit},
+};
+
+/// The edit that raises all limits of one file.
+pub(crate) struct LimitEdit<'a> {
+    /// The contents with the new timeout, if that goes in the same file.
+    pub(crate) before: Source,
+    pub(crate) after: Source,
+    pub(crate) limits: Vec<&'a PauseLimit>,
+    /// The consumer that the file belongs to, unless the writer reads it too.
+    pub(crate) separate_consumer: Option<&'a Participant>,
+}
+
+/// Returns an edit for each file whose limits can all be raised. They follow the edits of the timeout.
+pub(crate) fn find<'a>(
+    sizer: &Sizer<'_>,
+    query: &'a Query,
+    limits: &'a [PauseLimit],
+    timeout_edits: &TimeoutEdits,
+) -> Result<Vec<LimitEdit<'a>>, SizingError> {
+    let mut uses = Vec::new();
+    // The lines for librdkafka can include the timeout, which has its own edit.
+    for limit in limits.iter().filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
+        uses.extend(
+            clients_with(limit, query).map(|client| (client.document.source().name(), (client, limit))),
+        );
+    }
+
+    let mut edits = Vec::new();
+    for (name, uses) in group_by_key(uses) {
+        if !uses.iter().all(|(client, limit)| is_editable(client, sizer) && is_from_files(limit, query)) {
+            continue;
+        }
+
+        let (client, _) = uses[0];
+        let mut limits: Vec<_> = uses.iter().map(|(_, limit)| *limit).collect();
+        limits.dedup();
+        let before = timeout_edits.files.get(name).map_or(client.document.source(), |[_, new]| new).clone();
+        let Some(after) =
+            limits.iter().copied().try_fold(before.clone(), |text, limit| with_limit(&text, limit))
+        else {
+            continue;
+        };
+
+        let old = reload(sizer, client, timeout_edits, None)?;
+        let new = reload(sizer, client, timeout_edits, Some(&after))?;
+        if uses.iter().all(|(client, limit)| only_raises(limit, client, query, [&old, &new])) {
+            edits.push(LimitEdit {
+                before,
+                after,
+                limits,
+                separate_consumer: (!query.reads(name)).then_some(client),
+            });
+        }
+    }
+    edits.sort_by_key(|edit| edit.separate_consumer.is_some());
+    Ok(edits)
+}
+
+/// Returns the limits that `edits` raise for every client that has them.
+pub(crate) fn raised_limits(edits: &[LimitEdit<'_>], query: &Query) -> Vec<PauseLimit> {
+    let is_edited =
+        |client: &Participant| edits.iter().any(|edit| edit.after.name() == client.document.source().name());
+    let written = edits.iter().flat_map(|edit| edit.limits.iter().copied());
+
+    written.filter(|limit| clients_with(limit, query).all(is_edited)).cloned().collect()
+}
+
+/// Returns the clients that have a limit. Several environments of a declared consumer can share its line.
+fn clients_with<'a>(limit: &'a PauseLimit, query: &'a Query) -> impl Iterator<Item = &'a Participant> {
+    let has_limit = move |client: &&Participant| {
+        let path = client.read_as_written(query.request.client, limit.client, |_, resolved| {
+            let source = resolved.entry(limit.id).map_or(client.document.source(), |entry| entry.source());
+            Some(source.name().to_owned())
+        });
+        path.is_some() && path == limit.path
+    };
+
+    let all = query.participants.iter().chain(&query.other_consumers);
+    all.filter(move |client| client.role == limit.client || client.role == Role::Streams).filter(has_limit)
+}
+
+/// Whether a client's own file is a plain properties file, in which a line affects no unselected environment.
+fn is_editable(client: &Participant, sizer: &Sizer<'_>) -> bool {
+    let document = &client.document;
+    if let Some(declared) = document.declared() {
+        return sizer.lookup.profiles.is_none() || !declared.shares_last_file;
+    }
+
+    client.has_plain_files()
+        && reader::read(document.source().clone()).syntax() == Syntax::Properties
+        && !is_application_file(document.source().file_name())
+}
+
+/// Whether the report used the files' value of a limit. A poll interval may also be given, or saved.
+fn is_from_files(limit: &PauseLimit, query: &Query) -> bool {
+    let poll_interval = query.request.sources.get(InputName::MaxPollInterval);
+    limit.id != key::MAX_POLL_INTERVAL_MS || poll_interval.is_none_or(|own| !own.origin.is_override())
+}
+
+/// Returns a file with the required value of a limit, if there is one and no other setting changes with it.
+fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
+    let value = limit.required?.get().to_string();
+    let document = reader::read(source.clone());
+
+    let change = match document.entries().rev().find(|entry| entry.raw_key() == limit.key) {
+        Some(entry) => entry.with_value(&value),
+        None => document.with_entry(None, NewEntry::new(&limit.key, &value)),
+    };
+    apply(source, change?)?.ok()
+}
+
+/// Whether an edit gives `client` the required value, and lowers it for none of the file's `old` clients.
+fn only_raises(
+    limit: &PauseLimit,
+    client: &Participant,
+    query: &Query,
+    [old, new]: [&[Participant]; 2],
+) -> bool {
+    let value = |one: &Participant| one.duration(query.request.client, limit.client, limit.id);
+    let new_value = |one: &Participant| value(new.iter().find(|other| is_same_client(one, other))?);
+
+    new_value(client) == limit.required && old.iter().all(|one| new_value(one) >= value(one))
+}

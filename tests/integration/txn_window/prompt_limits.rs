@@ -1,0 +1,258 @@
+//! The dialogue's offer to write the client's limits, driven through a pseudo-terminal.
+
+use std::{collections::BTreeSet, fs};
+
+use rayon::prelude::*;
+
+use super::prompt::{LIMITS, SAVE, converse};
+use crate::project::{Project, unwrapped};
+
+/// All inputs but the pause, for which the dialogue then asks.
+const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --visibility 8m";
+const PAUSE: (&str, &str) = ("pause?", "3m");
+const TIMEOUT: (&str, &str) = ("(yes, no, change) [yes]", "yes");
+const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=till\n";
+const CONSUMER: &str = "group.id=till\nisolation.level=read_committed\nenable.auto.commit=false\n";
+const PRODUCER_LIMITS: &str = "max.block.ms = 50000\ndelivery.timeout.ms=90000\n";
+const CONSUMER_LIMITS: &str = "session.timeout.ms=30000\nmax.poll.interval.ms=120000\n";
+const TWO_FILES: &str = "producer.properties consumer.properties --for loop";
+
+struct Application {
+    arguments: &'static str,
+    config: &'static str,
+    /// Each file's name, its lines, and the lines that write its limits.
+    files: &'static [(&'static str, &'static [&'static str], &'static [&'static str])],
+}
+
+const LOOP: Application = Application {
+    arguments: TWO_FILES,
+    config: "client = '3.9.1'\n",
+    files: &[
+        ("producer.properties", &[PRODUCER], &[PRODUCER_LIMITS]),
+        ("consumer.properties", &["bootstrap.servers=k:9092\n", CONSUMER], &[CONSUMER_LIMITS]),
+    ],
+};
+
+const APPLICATIONS: [Application; 6] = [
+    Application {
+        arguments: "producer.properties --for plain",
+        files: &[("producer.properties", &[PRODUCER], &[PRODUCER_LIMITS])],
+        ..LOOP
+    },
+    LOOP,
+    Application {
+        arguments: "kafka.properties --for loop",
+        files: &[("kafka.properties", &[PRODUCER, CONSUMER], &[PRODUCER_LIMITS, CONSUMER_LIMITS])],
+        ..LOOP
+    },
+    Application {
+        arguments: "streams.properties",
+        files: &[(
+            "streams.properties",
+            &["bootstrap.servers=k:9092\napplication.id=till\nprocessing.guarantee=exactly_once_v2\n"],
+            &["producer.max.block.ms=50000\nsession.timeout.ms=30000\n"],
+        )],
+        ..LOOP
+    },
+    Application {
+        config: "client = 'librdkafka-2.6.1'\n",
+        files: &[
+            ("producer.properties", &[PRODUCER], &["message.timeout.ms=50000\n"]),
+            ("consumer.properties", &[CONSUMER], &[CONSUMER_LIMITS]),
+        ],
+        ..LOOP
+    },
+    Application {
+        arguments: "till/producer.properties --for plain",
+        config: "client = '3.9.1'\n[[properties]]\nfiles = ['common.properties', '{service}/producer.properties']\n",
+        files: &[
+            ("common.properties", &["acks=all\n"], &[PRODUCER_LIMITS]),
+            ("till/producer.properties", &[PRODUCER], &[]),
+        ],
+    },
+];
+
+impl Application {
+    fn project(&self, has_limits: bool) -> Project {
+        let project = Project::repository(&[("ackward.toml", self.config)]);
+        for (name, lines, limits) in self.files {
+            let limits = if has_limits { limits.concat() } else { String::new() };
+            project.write(name, format!("{}# as agreed\n{limits}", lines.concat()).replace('\n', "\r\n"));
+        }
+        project
+    }
+
+    fn texts(&self, project: &Project) -> Vec<String> {
+        self.files.iter().map(|(name, ..)| project.read(name)).collect()
+    }
+}
+
+/// Gives the pause, accepts the timeout, and then gives `replies`.
+fn reply(project: &Project, arguments: &str, replies: &[(&str, &str)]) -> (i32, String) {
+    let (status, output) =
+        converse(project, &format!("{arguments} {INPUTS}"), &[&[PAUSE, TIMEOUT], replies].concat());
+    (status, unwrapped(&output))
+}
+
+fn failing_rules(project: &Project) -> BTreeSet<String> {
+    let report = project.json("check");
+    let findings = report["findings"].as_array().unwrap().iter();
+    findings
+        .filter(|finding| finding["severity"] != "info")
+        .map(|finding| finding["rule"].to_string())
+        .collect()
+}
+
+/// Runs a law on each application, with default and with written limits.
+fn for_each_case(law: fn(&Application, &Project)) {
+    APPLICATIONS.par_iter().for_each(|application| {
+        for has_limits in [false, true] {
+            law(application, &application.project(has_limits));
+        }
+    });
+}
+
+#[test]
+fn after_yes_nothing_is_left_to_do_and_check_has_no_new_warning() {
+    for_each_case(|application, project| {
+        let known = failing_rules(project);
+        let before = application.texts(project);
+
+        let (status, output) = reply(project, application.arguments, &[(LIMITS, "yes"), (SAVE, "")]);
+        assert!(status == 0 && !output.contains("survives a pause of at most"), "{output}");
+        assert!(project.read("ackward.toml").contains("[pipeline.transaction]"), "{output}");
+
+        let again = project.json(&format!("txn-window {} {INPUTS} --pause 3m", application.arguments));
+        assert!(again["advice"]["action"] == "keep" && again["pause_limits"].is_null(), "{output}\n{again}");
+        assert!(failing_rules(project).is_subset(&known), "{output}");
+
+        for ((name, ..), old) in application.files.iter().zip(before) {
+            let new = project.read(name);
+            assert!(new.contains("# as agreed\r\n") && !new.replace("\r\n", "").contains('\n'), "{new:?}");
+            assert!(*name != "common.properties" || new == old, "a shared file was edited: {new}");
+        }
+    });
+}
+
+#[test]
+fn after_no_the_closing_lines_give_the_pause_that_the_client_survives() {
+    for_each_case(|application, project| {
+        let (_, output) = reply(project, application.arguments, &[(LIMITS, ""), (SAVE, "no")]);
+        assert_names_real_pause(project, application.arguments, &output);
+    });
+}
+
+fn assert_names_real_pause(project: &Project, arguments: &str, output: &str) {
+    let (_, end) = output.split_once("survives a pause of at most ").expect(output);
+    let pause = end.split_once(", not 180 s").unwrap().0.replace(' ', "");
+    let report = |pause: &str| project.json(&format!("txn-window {arguments} {INPUTS} --pause {pause}"));
+
+    let at_limit = report(&pause);
+    assert!(at_limit["pause_limits"].is_null(), "{output}");
+    assert_eq!(
+        at_limit["inputs"]["restart_ms"].as_u64().unwrap(),
+        report("3m")["pause_limits"]["longest_pause_ms"]
+    );
+}
+
+#[test]
+fn a_consumer_that_is_not_named_is_edited_only_if_the_user_confirms_it() {
+    for (answer, is_edited) in [("", false), ("yes", true)] {
+        let project = LOOP.project(false);
+        let replies = [("offsets of consumer.properties?", answer), (LIMITS, "yes"), (SAVE, "no")];
+        let (_, output) = reply(&project, "producer.properties --for loop", &replies);
+
+        assert!(
+            output.contains("- producer.properties: max.block.ms=210000")
+                && output.contains("send() and the commit"),
+            "{output}"
+        );
+        assert_eq!(project.read("consumer.properties").contains("session.timeout.ms"), is_edited);
+        assert_eq!(output.contains("at most 25 s, not 180 s"), !is_edited, "{output}");
+        assert_eq!(output.contains("name another file with --consumer"), !is_edited, "{output}");
+    }
+}
+
+#[test]
+fn the_closing_lines_count_a_declined_timeout_and_name_an_unknown_limit() {
+    let text = format!("{PRODUCER}max.block.ms=${{BLOCK}}\ndelivery.timeout.ms=300000\n");
+    let project = Project::repository(&[("producer.properties", &text)]);
+
+    let flags = format!("producer.properties --for plain {INPUTS}");
+    let (_, output) = converse(&project, &flags, &[PAUSE, (TIMEOUT.0, "no"), (SAVE, "")]);
+    assert!(unwrapped(&output).contains("at most 18 s, not 180 s note: max.block.ms is unknown"), "{output}");
+    assert!(!project.path().join("ackward.toml").exists());
+}
+
+#[test]
+fn a_file_stays_unchanged_if_one_of_its_limits_cannot_be_written() {
+    let requirement = "[[require]]\nsettings = { 'session.timeout.ms' = { max = 60000 } }\n";
+
+    for (config, flags) in
+        [(requirement, ""), ("", "--max-poll-interval 100s"), ("", "--broker server.properties")]
+    {
+        let project = LOOP.project(true);
+        project.write("ackward.toml", format!("{}{config}", LOOP.config));
+        if flags.contains("server") {
+            project.write("server.properties", "broker.id=1\ngroup.max.session.timeout.ms=60000\n");
+        }
+        let consumer = project.read("consumer.properties");
+        let arguments = format!("{TWO_FILES} {flags}");
+
+        let (_, output) = reply(&project, &arguments, &[(LIMITS, "yes"), (SAVE, "no")]);
+        assert_eq!(project.read("consumer.properties"), consumer, "{output}");
+        assert!(project.read("producer.properties").contains("max.block.ms = 210000"), "{output}");
+        assert_names_real_pause(&project, &arguments, &output);
+    }
+}
+
+#[test]
+fn ctrl_c_after_two_yeses_leaves_every_file_unchanged() {
+    let project = LOOP.project(true);
+    let before = LOOP.texts(&project);
+
+    let (_, output) = reply(&project, TWO_FILES, &[(LIMITS, "yes"), (SAVE, "\u{3}")]);
+    assert!(output.contains("nothing was written"), "{output}");
+    assert_eq!((LOOP.texts(&project), &*project.read("ackward.toml")), (before, LOOP.config));
+}
+
+#[test]
+fn a_failed_write_names_the_files_that_were_changed() {
+    let project = LOOP.project(false);
+    let path = project.path().join("consumer.properties");
+    let mut permissions = fs::metadata(&path).unwrap().permissions();
+    permissions.set_readonly(true);
+    fs::set_permissions(path, permissions).unwrap();
+
+    let (status, output) = reply(&project, TWO_FILES, &[(LIMITS, "yes"), (SAVE, "yes")]);
+    assert_eq!(status, 2, "{output}");
+    assert!(output.contains("were changed: ackward.toml and producer.properties"), "{output}");
+}
+
+#[test]
+fn the_files_that_the_dialogue_writes_committed_after_an_outage_on_a_real_broker() {
+    let recorded = fs::read_to_string("fixtures/window/dialogue.jsonl").unwrap();
+    let runs: Vec<serde_json::Value> =
+        recorded.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+
+    for (variant, answer) in [("timeout-only", "no"), ("advised", "yes")] {
+        let run = runs.iter().find(|run| run["variant"] == variant).unwrap();
+        let project = Project::new();
+        for (name, text) in run["files"].as_object().unwrap() {
+            project.write(name, text.as_str().unwrap());
+        }
+
+        let pause = format!("{}ms", run["pause_ms"]);
+        let flags = format!("{TWO_FILES} {INPUTS} --client 4.4.0 --isolated");
+        converse(&project, &flags, &[("pause?", &pause), TIMEOUT, (LIMITS, answer)]);
+        for (name, text) in run["applied_files"].as_object().unwrap() {
+            assert_eq!(project.read(name), text.as_str().unwrap(), "{variant}");
+        }
+
+        let trials = run["trials"].as_array().unwrap();
+        assert!(
+            !trials.is_empty() && trials.iter().all(|trial| trial["committed"] == (answer == "yes")),
+            "{variant}"
+        );
+    }
+}
