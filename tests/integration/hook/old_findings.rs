@@ -1,10 +1,7 @@
 //! An old finding blocks only if its mistake changes, or if it would now fail a plain run.
 
 use super::{CLIENT, DELETED, HOOK, edit, outcome, staged};
-use crate::{
-    poms::pom,
-    project::{failing, unwrapped},
-};
+use crate::project::unwrapped;
 
 const WEAK: &str = "bootstrap.servers=k:9092\nclient.id=clicks\nacks=1\n";
 const OLD: &str = "clicks/producer.properties";
@@ -62,23 +59,16 @@ fn a_strong_line_leaves_a_mistake_old() {
 
 #[test]
 fn a_mistake_beside_a_strong_line_is_new_if_its_severity_rises() {
-    let settings = "bootstrap.servers=k:9092\ngroup.id=dues\nisolation.level=read_committed\n";
-    let code = |statement| {
-        format!(
-            "import org.apache.kafka.clients.consumer.*;\nclass A {{ Object open(java.io.Reader in) throws Exception {{\n\
-             var p = new java.util.Properties();\np.load(in);\n{statement}\nreturn new KafkaConsumer<>(p, a, b); }} }}\n"
-        )
-    };
-    let before = [
-        ("pom.xml", &*pom("kafka-clients")),
-        ("conf/consumer.properties", settings),
-        ("src/main/java/A.java", &code("p.put(\"enable.auto.commit\", System.getenv(\"AUTO\"));")),
-    ];
+    let settings = "bootstrap.servers=k:9092\nmax.in.flight.requests.per.connection=10\n";
+    let with_strong_line = format!("{settings}acks=all\n");
 
-    assert_eq!(
-        failing(&staged(&before, &[("src/main/java/A.java", &code(""))]), HOOK),
-        ["read-committed-with-auto-commit consumer.properties:3"]
-    );
+    for (severity, status) in [("warning", 0), ("error", 1)] {
+        let config = format!("{}\nseverity.idempotence-silently-off-by-in-flight = '{severity}'\n", CLIENT.1);
+        let project =
+            staged(&[CLIENT, (OLD, settings)], &[("ackward.toml", &config), (OLD, &with_strong_line)]);
+
+        project.run_line(HOOK).assert_status(status);
+    }
 }
 
 #[test]
