@@ -141,7 +141,7 @@ fn classifies_files_by_content() {
         // Other dialects.
         (
             "spring.kafka.producer.acks=1\nbootstrap.servers=a:1",
-            "spring: spring.kafka.producer.acks on line 1 is a setting of another product",
+            "producer: the settings from line 1 configure a producer in Spring",
         ),
         (
             "mp.messaging.incoming.a.connector=smallrye-kafka",
