@@ -108,7 +108,10 @@ fn assert_finds_recorded_clients(release: &Release, preset: &str) {
     let is_unlinked = |row: &str| {
         release.preset >= "2026.4" && preset < "2026.4" && linked.iter().any(|part| row.contains(part))
     };
-    let is_compared = |row: &&str| (preset != "2026.1" || !is_newer(row)) && !is_unlinked(row);
+    // Several prefixes in one file are clients only from preset 2027.1.
+    let is_unread = |row: &str| preset < "2027.1" && row.contains("/several/kafka.properties");
+    let is_compared =
+        |row: &&str| (preset != "2026.1" || !is_newer(row)) && !is_unlinked(row) && !is_unread(row);
     let found = effective_clients(&project);
     let expected: Vec<_> = recorded.lines().filter(is_compared).collect();
     assert_eq!(
