@@ -144,6 +144,8 @@ fn no_output_contains_a_planted_secret() {
     let forms = planter.write_fixtures(&project, number("SECRETS_VARIANTS", sample_size(1, 4)));
     // Unlike --client, this leaves the files of other libraries to their own readers.
     project.write("ackward.toml", b"client = \"3.9.1\"\n");
+    // The commands run in parallel, and --write-baseline does not create its directory.
+    fs::create_dir(project.path().join("out")).unwrap();
     // Pass each file explicitly, because a directory run does not read every format.
     let paths: BTreeSet<&str> = planter.planted.iter().map(|(_, path)| path.as_str()).collect();
     let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
