@@ -118,8 +118,7 @@ fn a_weak_default_in_code_does_not_lower_the_finding_of_a_file() {
             ("\"true\"", true),
             ("\"false\"", false),
             ("System.getenv(\"AUTO\")", false),
-            // As the default of a lookup, this is a second weak default, which cures nothing either.
-            ("System.getProperty(\"auto\", \"true\")", write.contains("all.get")),
+            ("System.getProperty(\"auto\", \"true\")", false),
         ] {
             let write = write.replace("KEY", "\"enable.auto.commit\"").replace("VALUE", value);
             let project = module_with_run_time_path(

@@ -167,9 +167,12 @@ impl Machine<'_> {
                     }
                     None => return Some(found),
                 };
+                // All defaults share one guard, so the loaded value hides what a deployment puts in the fallback.
+                // Writing that result back may therefore change the map.
+                let is_plain = !matches!(fallback, SymbolicValue::Choice(_));
+                let key = key.value.known_text().filter(|_| is_plain);
                 let state = &mut self.heap.maps[map];
-                state.last_lookup =
-                    key.value.known_text().map(|key| (key.clone(), state.log.len(), found.clone()));
+                state.last_lookup = key.map(|key| (key.clone(), state.log.len(), found.clone()));
                 Some(self.map_alternatives(&found, |_, found| {
                     if *found == SymbolicValue::Null { &fallback } else { found }.clone()
                 }))
