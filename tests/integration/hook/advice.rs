@@ -142,3 +142,20 @@ fn a_loss_by_a_new_release_quotes_no_line_that_nobody_wrote() {
         "{out}"
     );
 }
+
+#[test]
+fn the_hook_offers_to_remove_a_rejected_key_unless_the_base_had_it() {
+    let code = |more| format!("from kafka import KafkaProducer\nKafkaProducer(acks='all'{more})\n");
+    let idempotent = code(", enable_idempotence=True");
+    let old_release = ("ackward.toml", "client = 'kafka-python-2.0.2'");
+    let new_release = ("ackward.toml", "client = 'kafka-python-2.2.15'");
+
+    let added = staged(&[old_release, ("send.py", &code(""))], &[("send.py", &idempotent)]);
+    let downgraded = staged(&[new_release, ("send.py", &idempotent)], &[old_release]);
+
+    for (project, is_offered) in [(added, true), (downgraded, false)] {
+        let out = unwrapped(&project.run_line(HOOK).out);
+        assert!(out.contains("[unknown-key-rejected]"), "{out}");
+        assert_eq!(out.contains(", or remove"), is_offered, "{out}");
+    }
+}

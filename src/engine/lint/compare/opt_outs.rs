@@ -11,7 +11,7 @@ use crate::{
     },
     engine::lint::pass::subjects::Subjects,
     input::{document::ClientIdentity, evidence::guarantee_key},
-    kafka::DeliveryGuarantee,
+    kafka::{DeliveryGuarantee, KeyId},
 };
 
 /// Drops the opt-out from the help of each finding, if the hook would block the commit that follows it.
@@ -42,12 +42,16 @@ fn would_be_a_loss(gives_up: GivesUp, finding: &Finding, [before, now]: [&Listed
         before.has_guarantee_as_written(guarantee) == Some(true)
             && now.has_guarantee_as_written(guarantee) != Some(true)
     };
+    // A client that fails to start loses every guarantee. Removing a key that the base lacked only undoes that.
+    let only_stops_client =
+        |key| now.never_starts() && KeyId::named(key).is_some() && before.lines.setting(key).is_none();
+
     match gives_up {
         GivesUp::Idempotence => may_have_had(DeliveryGuarantee::Idempotent),
         GivesUp::Delivery => may_have_had(DeliveryGuarantee::AcksAll),
         // Removing a broken delivery setting ends its finding, but does not bring back what the working one gave.
         GivesUp::Setting => {
-            finding.keys.iter().any(|key| guarantee_key(key).is_some())
+            finding.keys.iter().filter_map(|key| guarantee_key(key)).any(|key| !only_stops_client(key))
                 && DeliveryGuarantee::ALL.into_iter().any(is_lost)
         }
     }
