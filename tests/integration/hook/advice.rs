@@ -159,3 +159,12 @@ fn the_hook_offers_to_remove_a_rejected_key_unless_the_base_had_it() {
         assert_eq!(out.contains(", or remove"), is_offered, "{out}");
     }
 }
+
+#[test]
+fn a_misspelt_processing_guarantee_is_not_blocked_as_a_missing_id() {
+    let file = |key| format!("bootstrap.servers=k:9092\napplication.id=tally\n{key}=exactly_once_v2\n");
+    let run = hook("streams.properties", &file("processing.guarantee"), &file("processing.guarante"));
+
+    let out = unwrapped(&run.out);
+    assert!(out.contains("lost `transactional`: this change deletes `processing.guarantee="), "{out}");
+}

@@ -209,12 +209,21 @@ impl<'a> Loss<'a> {
         reason.unwrap_or_default() + &release_clause(client)
     }
 
+    /// Whether a framework derived the lost settings from the `deleted` line. Its users never write those themselves.
+    fn ends_exactly_once(&self, deleted: &SettingLine) -> bool {
+        match self.verdict {
+            Verdict::GaveUp(_) => true,
+            Verdict::Lost(_) => deleted.key == STREAMS_SWITCH,
+            _ => false,
+        }
+    }
+
     /// Returns the reason, with the setting that the change deleted.
     fn reason_with_deletion(&self) -> String {
         let reason = self.reason();
         match self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_))) {
             None => reason,
-            Some(line) if self.is_only_unset(&line.quote) || matches!(self.verdict, Verdict::GaveUp(_)) => {
+            Some(line) if self.is_only_unset(&line.quote) || self.ends_exactly_once(line) => {
                 format!("this change deletes `{}`", line.quote)
             }
             Some(line) => format!("{reason}; this change deletes `{}`", line.quote),
@@ -404,7 +413,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     report.add(finding, &rows, &remedy, shortfall);
 }
 
-/// Returns the reason for an answer. A value that nobody wrote must not look like a line of the change.
+/// Returns the reason for an answer. A derived value must not look like a line of the change.
 fn describe_answer(ListedGuarantee { answer, .. }: &ListedGuarantee) -> String {
     match (answer.basis, &answer.value) {
         (Basis::Derived(cause), Some(value)) => {
