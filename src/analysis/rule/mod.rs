@@ -70,7 +70,7 @@ pub use options::Options;
 pub(crate) use override_policy::rejects_override;
 pub use refusal::rule_for_refusal;
 pub(crate) use required_value::{PROCESSING_GUARANTEE, PROCESSING_MODES, ValueConstraint};
-pub(crate) use steps::{ClientPart, ConcernedClients, RemainingStep, steps_to_commit};
+pub(crate) use steps::{ClientPart, ConcernedClients, RemainingStep, step_to_commit};
 pub(crate) use target::CheckTarget;
 pub use target::File;
 

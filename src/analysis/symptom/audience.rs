@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::catalog::Symptom;
 use crate::{
-    analysis::rule::{RemainingStep, Rule, steps_to_commit},
+    analysis::rule::{RemainingStep, Rule, step_to_commit},
     base::sort::sorted_unique,
     base::text::to_sentence,
     input::{client::Effect, document::Host},
@@ -23,7 +23,7 @@ const FRAMEWORKS: [&str; 7] =
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct ClientTraits {
     names: BTreeSet<&'static str>,
-    steps_to_commit: Vec<RemainingStep>,
+    step_to_commit: Option<RemainingStep>,
 }
 
 impl ClientTraits {
@@ -70,7 +70,7 @@ impl Audience {
         let needs_commits = effective.role == Role::Consumer && client.inner.is_none();
         ClientTraits {
             names: traits,
-            steps_to_commit: if needs_commits { steps_to_commit(document) } else { Vec::new() },
+            step_to_commit: if needs_commits { step_to_commit(document) } else { None },
         }
     }
 
@@ -137,7 +137,7 @@ impl Audience {
 fn steps_for_client(effect: Effect, traits: &ClientTraits) -> Vec<RemainingStep> {
     let has = |name| traits.contains(name);
     let is_concerned = match effect {
-        Effect::AutoCommitOff => return traits.steps_to_commit.clone(),
+        Effect::AutoCommitOff => return Vec::from_iter(traits.step_to_commit),
         Effect::ManualAckMode => has("spring"),
         Effect::TransactionalId => !["consumer", "connect", "flink", "streams"].into_iter().any(has),
         Effect::ExactlyOnce | Effect::NewApplicationId => has("streams"),

@@ -25,7 +25,7 @@ const SETTINGS: [(DeliveryGuarantee, &str); 3] = [
 /// The duties of the code, which no setting provides, with the tags of [`crate::analysis::symptom::Audience`].
 const DUTIES: [&str; 7] = [
     "[unless spring, streams, connect, flink, quarkus] Send the records between the start and the commit of a transaction, and abort it after an error.",
-    "[unless spring, streams, connect, flink, quarkus] In a poll loop, commit the consumer's offsets in that transaction, with sendOffsetsToTransaction. After an abort, seek back to the first aborted record, or stop.",
+    "[unless spring, streams, connect, flink, quarkus] After an abort, a poll loop must seek back to the first aborted record, or stop.",
     "[for spring] In Spring Boot, transaction-id-prefix gives the id. Send from a listener whose container has a KafkaTransactionManager, so that the container commits the offsets in the same transaction.",
     "[for quarkus] Send with KafkaTransactions, and pass it the incoming message, so that it commits the offsets in the same transaction.",
     "[for streams] In Streams, processing.guarantee=exactly_once_v2 gives all three settings and runs the transactions.",
@@ -54,7 +54,8 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
         write_section(heading, lines, style, out)?;
     }
     let duties = DUTIES.iter().map(|duty| audience.select(duty)).filter(|duty| !duty.is_empty());
-    write_section("what the code must still do", duties, style, out)?;
+    let commits = audience.remaining_steps(&[Effect::AutoCommitOff]);
+    write_section("what the code must still do", duties.chain(commits), style, out)?;
     let steps = audience.remaining_steps(&[Effect::TransactionalId, Effect::ExactlyOnce]);
     Ok(write_section("before you deploy", steps, style, out)?)
 }

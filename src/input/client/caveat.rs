@@ -1,6 +1,6 @@
 //! Facts outside a client's Kafka settings that limit its guarantees.
 
-use super::file_span::FileSpan;
+use super::{correction::Correction, file_span::FileSpan};
 use crate::{base::version::VersionSet, kafka::DeliveryGuarantee};
 
 /// A framework property, an annotation or other code that takes a guarantee away, or may do so.
@@ -18,6 +18,8 @@ pub(crate) struct Caveat {
     pub(crate) at: Option<FileSpan>,
     /// The setting that removes the caveat, if there is one.
     pub(crate) remedy: Option<String>,
+    /// The remedy's change, if it leaves a step that a comparison with the client's settings would not find.
+    pub(crate) correction: Option<Correction>,
     pub(crate) releases: VersionSet,
 }
 
@@ -39,7 +41,7 @@ impl Caveat {
     pub(crate) fn new(guarantee: DeliveryGuarantee, reason: impl Into<String>, at: Option<FileSpan>) -> Self {
         let effect = CaveatEffect::MayRemove;
         let releases = VersionSet::ALL;
-        Self { guarantee, effect, reason: reason.into(), at, remedy: None, releases }
+        Self { guarantee, effect, reason: reason.into(), at, remedy: None, correction: None, releases }
     }
 
     /// Creates the caveat of a `mode`, such as `receiveAutoAck`, that acknowledges records before they are

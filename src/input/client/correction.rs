@@ -47,7 +47,7 @@ pub(crate) enum Receiver {
     Own,
     /// The client of the finding if its role reads the setting, and otherwise one that is not in view.
     ByRole,
-    /// Another client, which is known to lack the setting.
+    /// A client that is known to lack the setting, whatever the resolved settings of the finding's client say.
     Other,
 }
 

@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::{
     base::version::releases,
     input::assembly::{Files, FrameworkVersion, InputKind},
-    input::client::{Caveat, FrameworkCommits, LayeredClient},
+    input::client::{Caveat, Correction, LayeredClient, Receiver},
     kafka::{DeliveryGuarantee, Role},
 };
 
@@ -30,14 +30,11 @@ pub(crate) fn add_legacy_caveats(client: &mut LayeredClient) {
 fn source_caveat(client: &LayeredClient) -> Option<Caveat> {
     let reason = "before Flink 1.14, a table leaves auto-commit on unless checkpoints are enabled";
     let caveat = Caveat::new(DeliveryGuarantee::ManualCommit, reason, None);
-    // The settings already have the newer connector's default, so no comparison of values would find this step.
-    let step = if client.framework_commits == Some(FrameworkCommits::Seen) {
-        ""
-    } else {
-        "; Flink then commits only on checkpoints"
-    };
-    let remedy = Some(format!("'properties.enable.auto.commit' = 'false'{step}"));
-    (!is_written(client, "enable.auto.commit")).then_some(Caveat { remedy, ..caveat })
+    // The settings already have the newer connector's default, so no comparison of values would find this change.
+    let correction =
+        Correction::suggests_manual_commits().map(|own| Correction { receiver: Receiver::Other, ..own });
+    let remedy = Some("'properties.enable.auto.commit' = 'false'".into());
+    (!is_written(client, "enable.auto.commit")).then_some(Caveat { remedy, correction, ..caveat })
 }
 
 /// Without checkpoints, the sink sets no transactional id. Old releases then lose what only that id gave them.

@@ -58,3 +58,19 @@ fn a_client_that_is_named_like_its_role_is_named_once() {
     let output = project.run(&["explain", "duplicates", "."]).out;
     assert!(output.contains("berths: producer ("), "{output}");
 }
+
+#[test]
+fn the_question_about_exactly_once_gives_each_consumer_its_own_way_to_commit() {
+    let listener = "spring.kafka.consumer.group-id=g\nspring.kafka.listener.ack-mode=manual\n";
+    for (file, release, step) in [
+        (("consumer.properties", CONSUMER), "librdkafka-2.6.1", "commit its offsets: in the transaction"),
+        (("application.properties", listener), "3.9.1", "every listener must acknowledge"),
+    ] {
+        let run =
+            Project::with(&[file]).run(&["explain", "Do I have exactly-once?", ".", "--client", release]);
+
+        let out = unwrapped(&run.out);
+        let (_, duties) = out.split_once("what the code must still do").unwrap();
+        assert!(duties.contains(step) && !duties.contains("with sendOffsetsToTransaction."), "{out}");
+    }
+}

@@ -230,6 +230,7 @@ impl DemandCheck<'_> {
         let is_written_no = holds.is_some() || condition.is_met_by(&client.effective) == Some(false);
         if let Some(caveat) = caveat {
             details.arguments.extend(caveat.remedy.clone().map(|line| (Argument::Meant, line)));
+            details.corrections.extend(caveat.correction.clone());
         } else if let Some(remedy) =
             is_written_no.then(|| find_remedy(requirement, condition, config, client, file)).flatten()
         {

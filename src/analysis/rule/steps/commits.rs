@@ -16,11 +16,11 @@ use crate::{
 /// and Connect need nothing, and are not passed to this.
 ///
 /// Only a poll loop is told to call its consumer. In a record listener, `commitSync` commits the rest of the poll too.
-pub(crate) fn steps_to_commit(consumer: &Document) -> Vec<RemainingStep> {
+pub(crate) fn step_to_commit(consumer: &Document) -> Option<RemainingStep> {
     if consumer.family() != Family::Java {
-        return vec![RemainingStep::CommitInOtherLoop];
+        return Some(RemainingStep::CommitInOtherLoop);
     }
-    let Some(client) = consumer.client() else { return vec![RemainingStep::CommitInJavaLoop] };
+    let Some(client) = consumer.client() else { return Some(RemainingStep::CommitInJavaLoop) };
 
     let step = match (Host::of(consumer), client.framework_commits) {
         (Some(Host::Spring), _) if !has_listener_container(client) => {
@@ -28,7 +28,7 @@ pub(crate) fn steps_to_commit(consumer: &Document) -> Vec<RemainingStep> {
         }
         (_, Some(FrameworkCommits::OnAcknowledgement)) => RemainingStep::Acknowledge,
         (Some(Host::Spring), _) if has_manual_ack_mode(consumer) => RemainingStep::Acknowledge,
-        (Some(Host::Spring), _) | (_, Some(FrameworkCommits::Seen)) => return Vec::new(),
+        (Some(Host::Spring), _) | (_, Some(FrameworkCommits::Seen)) => return None,
         (_, Some(FrameworkCommits::SwitchedOff { has_checkpoints: true })) => RemainingStep::SwitchCommitsOn,
         (_, Some(FrameworkCommits::SwitchedOff { has_checkpoints: false })) => {
             RemainingStep::SwitchCommitsAndCheckpointsOn
@@ -42,7 +42,7 @@ pub(crate) fn steps_to_commit(consumer: &Document) -> Vec<RemainingStep> {
         _ if client.inference.is_some() => RemainingStep::CommitInLoopBesideListeners,
         _ => RemainingStep::CommitInJavaLoop,
     };
-    vec![step]
+    Some(step)
 }
 
 /// Whether one of Spring's consumers runs in a container. One that code takes from the factory has none.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
-    commits::{is_created_by_factory_call, steps_to_commit},
+    commits::{is_created_by_factory_call, step_to_commit},
     step::RemainingStep,
 };
 use crate::{
@@ -32,7 +32,7 @@ impl ClientPart<'_> {
     /// only its settings are visible and not the code that uses it.
     pub(super) fn commits_offsets(self) -> Option<bool> {
         let client = self.part.client().filter(|_| self.may_consume())?;
-        if matches!(steps_to_commit(self.part)[..], [] | [RemainingStep::Acknowledge]) {
+        if matches!(step_to_commit(self.part), None | Some(RemainingStep::Acknowledge)) {
             return Some(true);
         }
 

@@ -1,6 +1,6 @@
 //! Chooses the steps that remain for the clients which a piece of advice concerns, and adds them to its finding.
 
-use super::{commits::steps_to_commit, compliance::ClientPart, step::RemainingStep};
+use super::{commits::step_to_commit, compliance::ClientPart, step::RemainingStep};
 use crate::{
     analysis::finding::Finding,
     analysis::rule::{
@@ -42,15 +42,13 @@ impl<'a> ConcernedClients<'a> {
     fn commit_steps(&self) -> Vec<RemainingStep> {
         let is_seen = self.all_commit().is_some();
         let of_unseen = self.own.iter().filter(|client| !is_seen && client.commits_offsets().is_none());
-        let mut steps: Vec<_> = of_unseen.flat_map(|client| steps_to_commit(client.part)).collect();
+        let mut steps: Vec<_> = of_unseen.filter_map(|client| step_to_commit(client.part)).collect();
 
         for client in self.all() {
             let Some(commits) = client.commits_offsets() else { continue };
             // Listeners are not searched for their acknowledgements.
             steps.extend(
-                steps_to_commit(client.part)
-                    .into_iter()
-                    .filter(|step| !commits || *step == RemainingStep::Acknowledge),
+                step_to_commit(client.part).filter(|step| !commits || *step == RemainingStep::Acknowledge),
             );
         }
         sorted_unique(steps)
@@ -60,7 +58,7 @@ impl<'a> ConcernedClients<'a> {
     fn steps_of_loops_outside_transactions(&self) -> impl Iterator<Item = RemainingStep> {
         let loops =
             self.all().filter(|client| client.commits_offsets() == Some(true) && !client.sends_offsets());
-        loops.flat_map(|client| steps_to_commit(client.part)).filter(|step| step.is_for_poll_loop())
+        loops.filter_map(|client| step_to_commit(client.part)).filter(|step| step.is_for_poll_loop())
     }
 
     /// Whether every consumer commits its offsets without auto-commit, or `None` if its code is not in view.

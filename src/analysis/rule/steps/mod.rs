@@ -17,6 +17,5 @@ mod step;
 
 pub(super) use self::effects::effective_corrections;
 pub(crate) use self::{
-    commits::steps_to_commit, compliance::ClientPart, concerned_clients::ConcernedClients,
-    step::RemainingStep,
+    commits::step_to_commit, compliance::ClientPart, concerned_clients::ConcernedClients, step::RemainingStep,
 };

@@ -128,6 +128,19 @@ fn a_table_of_old_flink_may_commit_automatically() {
 }
 
 #[test]
+fn a_table_of_old_flink_is_told_to_enable_checkpoints_only_if_it_has_none() {
+    for (setting, is_told) in [("", true), ("SET 'execution.checkpointing.interval' = '10s';\n", false)] {
+        let script = format!("{setting}{}SELECT * FROM a;", table(", 'properties.group.id'='g'"));
+        let project =
+            Project::repository(&[("pom.xml", &flink("1.13.6")), ("src/main/resources/job.sql", &script)]);
+
+        let help = project.json("check --require manual-commit")["findings"][0]["help"].to_string();
+        assert!(help.contains("'properties.enable.auto.commit' = 'false'"), "{help}");
+        assert_eq!(help.contains("the job must enable checkpoints"), is_told, "{help}");
+    }
+}
+
+#[test]
 fn an_old_sink_without_checkpoints_loses_what_its_transactional_id_gave() {
     for (statement, expected) in [
         ("", "unknown"),
