@@ -33,8 +33,9 @@ fn a_connector_gets_advice_even_if_another_client_lacks_inputs() {
 
 #[test]
 fn fix_sets_the_longest_timeout_on_the_worker_if_overrides_are_forbidden() {
-    let worker = format!("{WORKER}connector.client.config.override.policy=None\n");
-    for paths in [".", "--worker worker.properties --connector a.properties"] {
+    let named = "--worker worker.properties --connector a.properties";
+    for (policy, paths) in [("None", "."), ("None", named), ("Allowlist", ".")] {
+        let worker = format!("{WORKER}connector.client.config.override.policy={policy}\n");
         let project = Project::repository(&[
             ("worker.properties", &worker),
             ("a.properties", &connector("a", 60_000)),

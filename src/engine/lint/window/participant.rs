@@ -4,6 +4,7 @@ use std::{cmp::Reverse, sync::Arc};
 
 use super::error::SizingError;
 use crate::{
+    analysis::rule::rejects_override,
     base::{
         source::Source,
         version::{Family, Version, VersionSet},
@@ -201,9 +202,8 @@ impl Participant {
 
     /// Whether this is a worker whose policy forbids connectors to override the timeout.
     fn forbids_override(&self) -> bool {
-        let policy = self.document.last("connector.client.config.override.policy");
-        let name = policy.and_then(|policy| policy.value.trim().rsplit('.').next()).unwrap_or_default();
-        matches!(name.trim_end_matches("ConnectorClientConfigOverridePolicy"), "None" | "Principal")
+        let rejects = |release| rejects_override(&self.document, key::TRANSACTION_TIMEOUT_MS, release);
+        self.role == Role::ConnectWorker && self.applied.clients.newest().is_some_and(rejects)
     }
 
     pub(crate) fn uses_two_phase_commit(&self, release: Version) -> bool {
