@@ -39,28 +39,40 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     }
 
     let mut sizing = build_sizing(args)?;
+    let has_repaired = args.save && sizing.repair_pipelines(terminal)?;
+    if has_repaired && sizing.is_empty() && !args.fix {
+        return Ok(Status::Clean);
+    }
     if args.save {
-        if sizing.repair_pipelines(terminal)? && sizing.is_empty() && !args.fix {
-            return Ok(Status::Clean);
-        }
         save::prepare(args, &mut sizing)?;
     }
 
-    match Mode::choose(args, &sizing, terminal)? {
-        Mode::Discovered(survey) => solve_discovered_clients(args, &sizing, survey, terminal),
+    match size_clients(args, &sizing, terminal) {
+        // The usual message says that nothing was written.
+        Err(CliError::Cancelled) if has_repaired => {
+            terminal.note("cancelled; only the pipeline's paths were repaired");
+            Ok(Status::Failed)
+        }
+        result => result,
+    }
+}
+
+fn size_clients(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
+    match Mode::choose(args, sizing, terminal)? {
+        Mode::Discovered(survey) => solve_discovered_clients(args, sizing, survey, terminal),
         Mode::WorkingDirectory(project, survey) => solve_discovered_clients(args, &project, survey, terminal),
         Mode::ProjectGate(mut pipelines) => {
-            let fails = gate::cover_project(args, &sizing, &mut pipelines, terminal)?;
-            let status = solve_all(args, &sizing, pipelines, terminal)?;
+            let fails = gate::cover_project(args, sizing, &mut pipelines, terminal)?;
+            let status = solve_all(args, sizing, pipelines, terminal)?;
             Ok(if fails { Status::Failed } else { status })
         }
         Mode::GateWithoutClient(pipelines) => {
-            solve_all(args, &sizing, pipelines, terminal)?;
+            solve_all(args, sizing, pipelines, terminal)?;
             terminal.flush()?;
             terminal.warning(gate::NO_CLIENT);
             Ok(Status::Findings)
         }
-        Mode::Requested(pipelines) => solve_all(args, &sizing, pipelines, terminal),
+        Mode::Requested(pipelines) => solve_all(args, sizing, pipelines, terminal),
     }
 }
 

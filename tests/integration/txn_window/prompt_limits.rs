@@ -217,6 +217,18 @@ fn ctrl_c_after_two_yeses_leaves_every_file_unchanged() {
 }
 
 #[test]
+fn ctrl_c_after_save_has_repaired_a_path_says_so() {
+    let project = LOOP.project(true);
+    let pipeline = "[[pipeline]]\nname = 'till'\nproducer = 'old/producer.properties'\n";
+    project.write("ackward.toml", format!("{}{pipeline}", LOOP.config));
+
+    let flags = format!("producer.properties --for plain --save {INPUTS}");
+    let (status, output) = converse(&project, &flags, &[(PAUSE.0, "\u{3}")]);
+    assert!(!project.read("ackward.toml").contains("old/"), "{output}");
+    assert!(status == 2 && output.contains("cancelled; only the pipeline's paths were repaired"), "{output}");
+}
+
+#[test]
 fn a_failed_write_names_the_files_that_were_changed() {
     let project = LOOP.project(false);
     let path = project.path().join("consumer.properties");
