@@ -16,7 +16,9 @@ use crate::{
     },
     kafka::{Role, key},
     render::{escaped, join_and},
-    txn_window::{advice::Solution, driver::Driver, millis::Millis, pause::PauseLimit},
+    txn_window::{
+        advice::Solution, assessment::Assessment, driver::Driver, millis::Millis, pause::PauseLimit,
+    },
 };
 
 /// The limits that the user agreed to raise.
@@ -158,10 +160,8 @@ pub(super) fn report_remaining(
     terminal: &mut Terminal,
 ) {
     let inputs = &solution.answer().inputs;
-    let work = inputs.commit_interval.wide() + inputs.commit_latency.wide();
-    let by_timeout = new_timeout
-        .or(solution.current_timeout())
-        .map(|timeout| Millis::from_wide((timeout.wide() - work).max(0)));
+    let timeout = new_timeout.or(solution.current_timeout());
+    let by_timeout = timeout.map(|timeout| Assessment::of(timeout, inputs).survives.unwrap_or_default());
     let by_limits = solution.pause_limits.as_ref().map(|remaining| remaining.longest_pause);
 
     if let Some(longest) =

@@ -32,7 +32,7 @@ pub(super) struct Session<'a> {
     pub(super) found: Option<&'a ListedClient>,
 }
 
-/// What the user or the flags chose to write. Nothing is written before the last answer.
+/// The edits that the user or the flags chose. None of them is written before the last answer.
 struct Choices {
     edits_timeout: bool,
     limits: AcceptedLimits,

@@ -6,6 +6,9 @@ use crate::input::document::UNKNOWN;
 
 const CONNECTOR_NAME: &str = "name";
 
+/// Spring's ack modes in which listeners acknowledge their records, in lower case and without separators.
+pub(crate) const MANUAL_ACK_MODES: [&str; 2] = ["manual", "manualimmediate"];
+
 /// A change after which an application loses or repeats records, or stops, unless its user takes a further step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -106,7 +109,7 @@ fn possible_effect(key: &str, value: Option<&str>) -> Option<Effect> {
         return may_be(&["false", "0"]).then_some(Effect::AutoCommitOff);
     }
     if is_named(&["ackmode"]) {
-        return may_be(&["manual", "manualimmediate"]).then_some(Effect::ManualAckMode);
+        return may_be(&MANUAL_ACK_MODES).then_some(Effect::ManualAckMode);
     }
     // The binder's switch from before it had an ack mode.
     if is_named(&["autocommitoffset"]) {

@@ -30,7 +30,7 @@ mod workload;
 
 pub(crate) use call::ConstructionCall;
 pub(crate) use caveat::{Caveat, CaveatEffect};
-pub(crate) use correction::{Correction, Effect, Receiver};
+pub(crate) use correction::{Correction, Effect, MANUAL_ACK_MODES, Receiver};
 pub(crate) use declared::{
     DeclaredClient, DeclaredFile, DeclaredInstance, VaryingKey, describe_declared_environments,
 };

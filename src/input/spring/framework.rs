@@ -21,7 +21,9 @@ use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     base::rule_id,
     input::assembly::InputKind,
-    input::client::{Caveat, FrameworkCommits, LayerSetting, OffsetLink, OffsetRoute, OtherReader},
+    input::client::{
+        Caveat, FrameworkCommits, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute, OtherReader,
+    },
     input::config_source::{
         AppFramework, BoundClients, ClientDraft, Environment, LaunchContext, PropertyDefinition, Versions,
         audit, is_for_other_role, relaxed_name,
@@ -164,7 +166,7 @@ fn binder_clients(binder: &Binder<'_>, code: &RequestedClients) -> Vec<ClientDra
                 if binding.role == ClientKind::Consumer {
                     reactive::record_acknowledgement(own, binding, code, &mut client);
                     let mode = binding.option(own.environment, "ack-mode").and_then(|(_, mode)| mode);
-                    if matches!(mode.as_deref(), Some("manual" | "manualimmediate")) {
+                    if mode.is_some_and(|mode| MANUAL_ACK_MODES.contains(&&*mode)) {
                         client.framework_commits = Some(FrameworkCommits::OnAcknowledgement);
                     }
                 }

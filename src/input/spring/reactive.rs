@@ -6,7 +6,7 @@ use super::{
     declared::{FunctionBean, RequestedClients},
 };
 use crate::input::{
-    client::Caveat,
+    client::{Caveat, MANUAL_ACK_MODES},
     config_source::{ClientDraft, Environment},
 };
 
@@ -47,7 +47,7 @@ pub(super) fn record_acknowledgement(
     if let Some((definition, mode)) = binding.option(environment, "ack-mode") {
         // The client is listed under the profile that chooses its mode.
         draft.declared = (definition.property.file_span(), definition.rank);
-        if matches!(mode.as_deref(), Some("manual" | "manualimmediate")) {
+        if mode.as_deref().is_some_and(|mode| MANUAL_ACK_MODES.contains(&mode)) {
             return;
         }
     }

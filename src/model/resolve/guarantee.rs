@@ -78,7 +78,7 @@ pub(crate) struct GuaranteeStatus {
 pub(crate) enum Basis {
     /// A file or a framework gives the key its value.
     Assigned,
-    /// Nothing sets the key. The client chooses its value, for this reason.
+    /// The key is not set. The client derives its value, for this reason.
     Derived(&'static str),
     /// The key has the default of its release.
     Default,

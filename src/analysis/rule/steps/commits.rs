@@ -4,7 +4,7 @@ use super::step::RemainingStep;
 use crate::{
     base::version::Family,
     input::{
-        client::{FrameworkCommits, LayeredClient},
+        client::{FrameworkCommits, LayeredClient, MANUAL_ACK_MODES},
         config_source::relaxed_name,
         document::{Document, Host},
         reader::is_source_code,
@@ -57,7 +57,7 @@ pub(super) fn is_created_by_factory_call(client: &LayeredClient) -> bool {
 
 pub(super) fn has_manual_ack_mode(document: &Document) -> bool {
     let mode = document.last(ACK_MODE).map(|mode| relaxed_name(mode.trimmed()));
-    matches!(mode.as_deref(), Some("manual" | "manualimmediate"))
+    mode.is_some_and(|mode| MANUAL_ACK_MODES.contains(&&*mode))
 }
 
 /// Whether a HOCON block is that of Alpakka or Pekko. Any other block is only inferred to be a client.
