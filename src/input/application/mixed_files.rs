@@ -22,6 +22,8 @@ pub(crate) enum FileUse {
     PlainClient,
     /// The bare keys, if there are any, are the application's own settings.
     Framework,
+    /// A framework reads the file, but it also looks like a plain client's. Its bare `retries=0` may be for either.
+    MaybeBoth,
     Both,
 }
 
@@ -51,11 +53,16 @@ impl FileUse {
             }
         };
 
+        let may_have_weak_client = bare.contains(&key::RETRIES)
+            && looks_like_client_file(file)
+            && file.last(key::RETRIES.name()).is_some_and(|entry| entry.value.trim() == "0");
+
         if !file.entries().any(|entry| is_framework_key(entry.key)) {
             // An application can get all of its Kafka settings from the shared files of a config server.
             let is_of_application = matches!(loading, Loading::Seen(_))
                 && file.entries().any(|entry| entry.key.starts_with("spring."))
-                && !bare.contains(&key::BOOTSTRAP_SERVERS);
+                && !bare.contains(&key::BOOTSTRAP_SERVERS)
+                && !may_have_weak_client;
             return if is_of_application && !has_client { Self::Framework } else { Self::PlainClient };
         }
 
@@ -66,6 +73,9 @@ impl FileUse {
         }
         if has_client {
             return Self::Both;
+        }
+        if may_have_weak_client {
+            return Self::MaybeBoth;
         }
 
         // Nothing shows that a framework gets this file, so its keys must not outvote a bare `acks`.

@@ -42,7 +42,7 @@ impl Gap {
     pub(crate) const UNCLAIMED_VARIABLE: &'static str = "unclaimed-variable";
     /// The kind of gap for a transaction timeout that reaches no known client, in a project that checks timeouts.
     pub(crate) const UNREAD_TIMEOUT: &'static str = "unread-timeout";
-    /// The kind of gap for a prefix that looks like a further client of its file.
+    /// The kind of gap for a prefix that looks like a further client of its file. The prefix may be empty.
     pub(crate) const UNREAD_PREFIX: &'static str = "unread-prefix";
     pub(crate) const FAILED_RENDER: &'static str = "render";
     /// The kind of gap for the values and patches of Argo CD and Flux.

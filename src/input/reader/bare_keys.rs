@@ -1,21 +1,22 @@
 //! Assembles the plain client of a file that a framework reads too.
 
-use std::{
-    path::{Path, PathBuf},
-    sync::Arc,
-};
+use std::path::{Path, PathBuf};
 
 #[cfg(feature = "tree-sitter")]
 use crate::input::code::{has_placeholder_in_code, is_property_source};
-use crate::input::{
-    application::{
-        Application, Applications, FileUse, Loading, config_repository_of, file_with_both_kinds_of_keys,
-        is_framework_key,
+use crate::{
+    input::{
+        application::{
+            Application, Applications, FileUse, Loading, config_repository_of, file_with_both_kinds_of_keys,
+            is_framework_key,
+        },
+        assembly::{Assembler, Assembly, Files},
+        client::{ClientLayer, LayeredClient},
+        config_source::is_yaml,
+        document::{Document, Gap},
+        evidence::Weakening,
     },
-    assembly::{Assembler, Assembly, Files},
-    client::{ClientLayer, LayeredClient},
-    config_source::is_yaml,
-    document::{Document, Gap},
+    kafka::{KeyId, key},
 };
 
 /// Assembles the client that a file's bare keys form. The root is the file, because many applications may load it.
@@ -27,30 +28,54 @@ impl Assembler for BareKeys {
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
-        let Some(file) = file_of_both(root, files) else { return Assembly::default() };
+        let Some(file) = file_with_both_kinds_of_keys(root, files) else { return Assembly::default() };
 
-        // No Kafka client loads YAML, so code must pass these keys on.
-        if is_yaml(root) {
-            let reason = "the file also has Kafka's own keys, but no client is known to receive them";
-            let gap = Gap::new("unclaimed-setting", "settings of unknown clients", reason);
-            return Assembly { gaps: vec![(file.source().clone(), gap)], ..Assembly::default() };
-        }
-
-        let mut layer = ClientLayer::of(&file);
-        layer.settings.retain(|setting| !is_framework_key(&setting.key));
-        Assembly { clients: vec![LayeredClient::of_files(&file, vec![layer])], ..Assembly::default() }
+        let gap = match use_of(&file, root, files) {
+            FileUse::PlainClient | FileUse::Framework => None,
+            FileUse::MaybeBoth => gap_for_served_weak_key(&file, root, files),
+            // No Kafka client loads YAML, so code must pass these keys on.
+            FileUse::Both if is_yaml(root) => {
+                gap_for_served_weak_key(&file, root, files).or_else(|| Some(gap_of_kind("unclaimed-setting")))
+            }
+            FileUse::Both => {
+                let mut layer = ClientLayer::of(&file);
+                layer.settings.retain(|setting| !is_framework_key(&setting.key));
+                return Assembly {
+                    clients: vec![LayeredClient::of_files(&file, vec![layer])],
+                    ..Assembly::default()
+                };
+            }
+        };
+        Assembly { gaps: Vec::from_iter(gap.map(|gap| (file.source().clone(), gap))), ..Assembly::default() }
     }
 }
 
-/// Returns the file at `path` if a framework reads it, and its bare keys are a client too.
-fn file_of_both(path: &Path, files: &Files) -> Option<Arc<Document>> {
-    let file = file_with_both_kinds_of_keys(path, files)?;
+fn gap_of_kind(kind: &'static str) -> Gap {
+    let reason = "the file also has Kafka's own keys, but no client is known to receive them";
+    Gap::new(kind, "settings of unknown clients", reason)
+}
 
+/// Returns a gap that fails a requirement, if a served file has a bare key with a weak value. Within a module, the text
+/// search already offers such a line to the module's clients.
+fn gap_for_served_weak_key(file: &Document, path: &Path, files: &Files) -> Option<Gap> {
+    config_repository_of(path, files)?;
+    // The reader of YAML already takes a map with an address for a client.
+    if is_yaml(path) && file.last(key::BOOTSTRAP_SERVERS.name()).is_some() {
+        return None;
+    }
+
+    let mut bare = file.entries().filter(|entry| KeyId::named(entry.key).is_some());
+    let (entry, weakening) = bare.find_map(|entry| Some((entry, Weakening::of(entry.key, entry.value)?)))?;
+    Some(Gap { role: Some(weakening.guarantee.role()), ..gap_of_kind(Gap::UNREAD_PREFIX).at(entry.key_span) })
+}
+
+/// Decides whose keys the file at `path` has, given the applications that load it.
+fn use_of(file: &Document, path: &Path, files: &Files) -> FileUse {
     let mut loaders = Applications.roots(path, files);
     let is_property_source = is_property_source(path, files);
     // No framework reads this file, so it is checked like any other.
     if loaders.is_empty() && !is_property_source {
-        return None;
+        return FileUse::PlainClient;
     }
     if config_repository_of(path, files).is_none() {
         loaders.retain(|root| root != path);
@@ -66,7 +91,7 @@ fn file_of_both(path: &Path, files: &Files) -> Option<Arc<Document>> {
         })
     };
     let loading = if loaders.is_empty() { Loading::NotSeen } else { Loading::Seen(&is_read) };
-    (FileUse::of(&file, loading) == FileUse::Both).then_some(file)
+    FileUse::of(file, loading)
 }
 
 #[cfg(not(feature = "tree-sitter"))]

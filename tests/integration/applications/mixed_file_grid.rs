@@ -218,3 +218,27 @@ fn no_weak_value_is_silent_no_client_is_listed_twice_and_no_needed_line_is_remov
         failures.join("\n")
     );
 }
+
+#[test]
+fn a_bare_key_of_a_served_file_fails_a_requirement_only_if_it_is_weak() {
+    let named = format!("{}[config-server]\ndirectory = 'config'\n", CLIENT.1);
+    let beside_spring = "bootstrap.servers=k:9092\nspring.kafka.producer.acks=all\nretries=";
+
+    for (config, name, start, strong) in [
+        (CLIENT.1, "producer.properties", beside_spring, "5"),
+        (&*named, "producer.properties", beside_spring, "5"),
+        (CLIENT.1, "producer.properties", "spring.application.name=a\nlinger.ms=5\nretries=", "5"),
+        (&*named, "loans.yml", "spring.kafka.producer.acks: all\nacks: ", "all"),
+    ] {
+        for (value, status) in [("0", 1), (strong, 0)] {
+            let project = Project::repository(&[
+                ("ackward.toml", config),
+                ("config/application.properties", "spring.kafka.bootstrap-servers=k:9092\n"),
+                (&format!("config/{name}"), &format!("{start}{value}\n")),
+            ]);
+
+            let run = project.run_line("check --require idempotent --as-written");
+            assert_eq!(run.status, status, "{config}{start}{value}\n{}", run.out);
+        }
+    }
+}

@@ -104,7 +104,7 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
         &file.document,
         Loading::Seen(&|key| placeholders.contains(key)),
     ) {
-        FileUse::Framework => true,
+        FileUse::Framework | FileUse::MaybeBoth => true,
         FileUse::Both => is_named,
         FileUse::PlainClient => false,
     };
