@@ -19,31 +19,24 @@ const WRITERS: [&str; 14] = [
     "singletonMap",
     "with",
 ];
-/// The starts of the names of calls that print, log or compare a text.
-const BYSTANDERS: [&str; 24] = [
+/// The starts of the names of calls that print or log a text.
+const PRINTERS: [&str; 12] = [
+    "debug", "error", "fatal", "info", "log", "print", "printf", "println", "severe", "trace", "warn",
+    "warning",
+];
+/// The starts of the names of the other calls that only format or compare a text.
+const BYSTANDERS: [&str; 12] = [
     "append",
     "assert",
     "compare",
-    "debug",
     "endsWith",
     "equals",
-    "error",
-    "fatal",
     "format",
     "if",
     "indexOf",
-    "info",
-    "log",
     "matches",
-    "print",
-    "printf",
-    "println",
-    "severe",
     "startsWith",
     "switch",
-    "trace",
-    "warn",
-    "warning",
     "write",
 ];
 /// The ends of the names of typed getters, such as `getString`.
@@ -119,6 +112,11 @@ pub(crate) fn declares(text: &str, name: &str) -> bool {
     })
 }
 
+/// Whether the first call on a line of code prints or logs.
+pub(crate) fn prints_message(line: &str) -> bool {
+    line.split_once('(').is_some_and(|(before, _)| PRINTERS.contains(&Call::ending(before).name))
+}
+
 fn whole_words<'t>(
     text: &'t str,
     word: &str,
@@ -164,8 +162,10 @@ fn classify_first_argument(text: &str, call: &Call<'_>) -> Access<'static> {
         let is_on_properties = matches!(kind, "" | "OrDefault") && is_properties(text, call.receiver);
         return if is_typed || is_on_properties { Access::Read } else { Access::Fetched };
     }
-    let is_bystander =
-        call.starts_with_any(&BYSTANDERS) || call.name == "contains" || call.name.ends_with("Exception");
+    let is_bystander = call.starts_with_any(&PRINTERS)
+        || call.starts_with_any(&BYSTANDERS)
+        || call.name == "contains"
+        || call.name.ends_with("Exception");
     let is_writer = call.name != "property" && call.starts_with_any(&WRITERS);
     if call.name.is_empty() || is_bystander || is_writer { Access::Other } else { Access::Passed }
 }

@@ -29,6 +29,7 @@ fn only_a_line_that_the_client_may_use_is_a_move() {
         (path, &job("Totals", MODE)),
     ];
     let constant = |text: &str| format!("class Modes {{ static final String TEXT = \"{text}\"; }}");
+    let method = |statement: &str| format!("class Modes {{ void run() {{\n{statement};\n}} }}");
     let other_application =
         "bootstrap.servers=k:9092\napplication.id=tally\nprocessing.guarantee=exactly_once_v2";
 
@@ -42,6 +43,9 @@ fn only_a_line_that_the_client_may_use_is_a_move() {
         ("dues/src/main/java/Modes.java", constant("running without exactly-once now"), false),
         ("dues/src/main/java/Modes.java", constant("the sink doesn't use exactly-once now"), false),
         ("dues/src/main/java/Modes.java", constant("exactly-once: {}"), false),
+        ("dues/src/main/java/Modes.java", method("log.info(\"exactlyOnce={}\", false)"), false),
+        ("dues/src/main/java/Modes.java", method("log.warn(\"not {}\", EXACTLY_ONCE_V2)"), false),
+        ("dues/src/main/java/Modes.java", method("Platform.select(EXACTLY_ONCE_V2)"), true),
         ("connect/worker.properties", "group.id=c\nexactly.once.source.support=disabled".into(), false),
         ("common/src/main/java/Modes.java", constant("exactly_once_v2"), true),
         ("mail/src/main/java/Modes.java", constant("exactly_once_v2"), false),

@@ -9,7 +9,7 @@ use crate::{
     engine::lint::{load::inventory::file_cache, request::file_request::FileRequest},
     input::{
         assembly::Files,
-        evidence::{Outline, squash, without_comments},
+        evidence::{Outline, access::prints_message, squash, without_comments},
         layout::is_source_code,
         ownership::{OwnedLine, service_of},
     },
@@ -85,8 +85,12 @@ fn may_only_feed(row: &ListedClient, client: &ListedClient) -> bool {
     row.is_of_plain_file() && row.inner.is_some() == client.inner.is_some() && is_same_application
 }
 
-/// Whether a line names exactly-once, in any spelling, other than in a sentence.
+/// Whether a line names exactly-once, in any spelling, other than in a sentence or a log message.
 fn may_select_mode(line: &str, source: &Source) -> bool {
+    if is_source_code(source.file_name()) && prints_message(line) {
+        return false;
+    }
+
     // Flink's checkpoints have a mode of the same name, and Connect has two such keys.
     let squashed = squash(line);
     if ["checkpoint", "exactlyoncesourcesupport", "exactlyoncesupport"]
