@@ -5,7 +5,10 @@ use std::{collections::BTreeSet, fs};
 use rayon::prelude::*;
 
 use super::prompt::{LIMITS, SAVE, converse};
-use crate::project::{Project, unwrapped};
+use crate::{
+    poms::pom,
+    project::{Project, unwrapped},
+};
 
 /// All inputs but the pause, for which the dialogue then asks.
 const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --visibility 8m";
@@ -203,6 +206,36 @@ fn a_file_stays_unchanged_if_one_of_its_limits_cannot_be_written() {
         assert_eq!(project.read("consumer.properties"), consumer, "{output}");
         assert!(project.read("producer.properties").contains("max.block.ms = 210000"), "{output}");
         assert_names_real_pause(&project, &arguments, &output);
+    }
+}
+
+#[test]
+fn a_limit_that_code_replaces_is_not_written_to_the_file() {
+    let path = "src/main/resources/consumer.properties";
+    let short_session = "p.put(\"session.timeout.ms\", \"10000\");";
+    let second_consumer = format!("new KafkaConsumer<>(p, keys, values);\n{short_session}");
+
+    for (statement, closing_line) in [
+        ("", None),
+        (short_session, Some("survives a pause of at most 5 s")),
+        (&*second_consumer, Some("survives a pause of at most")),
+    ] {
+        let code = format!(
+            "import org.apache.kafka.clients.consumer.*;\nclass Till {{ void run() throws Exception {{\n\
+             var p = new java.util.Properties();\np.load(Till.class.getResourceAsStream(\"/consumer.properties\"));\n\
+             {statement}\nnew KafkaConsumer<>(p, keys, values).poll(1);\n}} }}\n"
+        );
+        let project = Project::repository(&[
+            ("pom.xml", &pom("kafka-clients")),
+            ("producer.properties", PRODUCER),
+            (path, &format!("bootstrap.servers=k:9092\n{CONSUMER}")),
+            ("src/main/java/Till.java", &code),
+        ]);
+
+        let arguments = format!("producer.properties {path} --for loop");
+        let (_, output) = reply(&project, &arguments, &[(LIMITS, "yes"), (SAVE, "no")]);
+        assert_eq!(project.read(path).contains("session.timeout.ms"), closing_line.is_none(), "{output}");
+        assert!(closing_line.is_none_or(|line| output.contains(line)), "{output}");
     }
 }
 

@@ -129,7 +129,8 @@ fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
     apply(source, change?)?.ok()
 }
 
-/// Whether an edit gives `client` the required value, and lowers it for none of the file's `old` clients.
+/// Whether an edit gives `client` the required value, and lowers it for none of the file's `old` clients. Code that loads
+/// the file must not replace it with a lower one.
 fn only_raises(
     limit: &PauseLimit,
     client: &Participant,
@@ -139,5 +140,8 @@ fn only_raises(
     let value = |one: &Participant| one.duration(query.request.client, limit.client, limit.id);
     let new_value = |one: &Participant| value(new.iter().find(|other| is_same_client(one, other))?);
 
-    new_value(client) == limit.required && old.iter().all(|one| new_value(one) >= value(one))
+    let mut in_code = new.iter().filter(|one| one.is_in_main_code()).filter_map(value);
+    new_value(client) == limit.required
+        && in_code.all(|own| Some(own) >= limit.required)
+        && old.iter().all(|one| new_value(one) >= value(one))
 }

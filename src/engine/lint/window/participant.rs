@@ -110,6 +110,11 @@ impl Participant {
         document.is_whole_file() || is_of_other_library
     }
 
+    /// Whether code outside tests creates the client.
+    pub(super) fn is_in_main_code(&self) -> bool {
+        self.document.client().is_some_and(|client| client.call.is_some() && !client.is_test)
+    }
+
     pub(crate) fn is_flink(&self) -> bool {
         Host::of(&self.document) == Some(Host::Flink)
     }
@@ -283,6 +288,21 @@ pub(crate) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
     [clients, present(&[Role::Broker])].concat()
 }
 
+/// Returns the only consumer that loads the plain `file`, if its code replaces the file's session or poll interval.
+fn loader_with_own_limits<'a>(file: &Participant, all: &'a [Participant]) -> Option<&'a Participant> {
+    if file.role != Role::Consumer || !file.has_plain_files() {
+        return None;
+    }
+    let loaders: Vec<_> =
+        all.iter().filter(|one| one.role == Role::Consumer && one.is_in_main_code()).collect();
+    let [loader] = loaders[..] else { return None };
+
+    let is_set_in_code = |key: KeyId| {
+        loader.document.last(key.name()).is_some_and(|entry| is_source_code(entry.source().file_name()))
+    };
+    [key::SESSION_TIMEOUT_MS, key::MAX_POLL_INTERVAL_MS].into_iter().any(is_set_in_code).then_some(loader)
+}
+
 /// Selects the participant for a role, preferring a transactional one and then the one closest to the
 /// transactional producer. Emits a note if there were several candidates.
 pub(crate) fn select_for_role(
@@ -296,6 +316,10 @@ pub(crate) fn select_for_role(
         let closeness = producer.map(|producer| Closeness::of(&producer.document, false, &one.document));
         Reverse((one.is_transactional(), closeness))
     })?;
+    if let Some(loader) = loader_with_own_limits(picked, all) {
+        return Some(loader.clone());
+    }
+
     let count = candidates.clone().count();
     let uses_all =
         picked.is_declared_writer() || role == Role::Consumer && picked.document.declared().is_some();
