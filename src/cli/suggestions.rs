@@ -35,7 +35,7 @@ const FLAG_SYNONYMS: &[(&str, &[&str])] = &[
     ("quiet", &["silent"]),
     ("fix", &["w", "write", "autofix", "autocorrect"]),
     ("diff", &["dry-run", "fix-dry-run"]),
-    ("diff-base", &["new-from-rev", "since"]),
+    ("diff-base", &["base", "new-from-rev", "since"]),
     ("add-suppressions", &["add-noqa"]),
     ("stdin-filename", &["stdin-path", "stdin-filepath"]),
     ("client", &["target-version"]),

@@ -22,6 +22,9 @@ impl FromStr for FormatSpec {
             Some((format, file)) => (format, Some(file.into())),
             None => (text, None),
         };
+        if format == "html" {
+            return Err("`check` has no HTML format; did you mean `ackward guarantees --format html`?".into());
+        }
         Ok(Self { format: format.parse()?, file })
     }
 }

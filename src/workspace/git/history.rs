@@ -59,9 +59,8 @@ impl Git {
 
     /// Returns the merge base of `revision` and `HEAD`.
     pub fn base(&self, revision: &str) -> Result<String, GitError> {
-        let commit = format!("{revision}^{{commit}}");
-        let commit = run_git(&self.root, ["rev-parse", "--verify", "--quiet", "--end-of-options", &commit]);
-        if commit.is_err() && revision == "HEAD" {
+        let commit = self.commit_named(revision);
+        if commit.is_none() && revision == "HEAD" {
             // Before the first commit, everything is new.
             return run_git(&self.root, ["hash-object", "-t", "tree", "--stdin"])
                 .map(|empty| trimmed_output(&empty));
@@ -76,9 +75,16 @@ impl Git {
             };
             GitError(message + detail)
         };
-        let commit = trimmed_output(
-            &commit.map_err(|_| revision_error(format!("unknown git revision `{revision}`")))?,
-        );
+        let Some(commit) = commit else {
+            // A checkout in CI has the other branches only under the name of its remote.
+            let remote = format!("origin/{revision}");
+            let hint = if self.commit_named(&remote).is_some() {
+                format!(" (did you mean `{remote}`?)")
+            } else {
+                String::new()
+            };
+            return Err(revision_error(format!("unknown git revision `{revision}`{hint}")));
+        };
         let base = run_git(&self.root, ["merge-base", &commit, "HEAD"]);
         base.map(|base| trimmed_output(&base))
             .map_err(|_| revision_error(format!("`{revision}` and HEAD have no commit in common")))
@@ -89,11 +95,13 @@ impl Git {
         // A `pre-merge-commit` hook runs before git writes MERGE_HEAD. Only the name of a variable has the commit then.
         let in_hook =
             env::vars_os().filter_map(|(name, _)| Some(name.to_str()?.strip_prefix("GITHEAD_")?.to_owned()));
-        ["MERGE_HEAD".to_owned()].into_iter().chain(in_hook).find_map(|name| {
-            let arguments =
-                ["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{name}^{{commit}}")];
-            run_git(&self.root, arguments).ok().map(|commit| trimmed_output(&commit))
-        })
+        ["MERGE_HEAD".to_owned()].into_iter().chain(in_hook).find_map(|name| self.commit_named(&name))
+    }
+
+    fn commit_named(&self, revision: &str) -> Option<String> {
+        let arguments =
+            ["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{revision}^{{commit}}")];
+        run_git(&self.root, arguments).ok().map(|commit| trimmed_output(&commit))
     }
 
     /// Whether the index has exactly the files of `commit`.

@@ -51,6 +51,8 @@ fn a_usage_error_suggests_the_intended_argument() {
         ("check --sarif", "'--format sarif'?"),
         ("guarantees --csv", "'--format csv'?"),
         ("--exit-zero", "'--fail-on never'?"),
+        ("--base origin/main", "'--diff-base'?"),
+        ("check --format html", "`ackward guarantees --format html`?"),
         ("--no-color", "'--color never'?"),
         ("--rule duplicate-key", "'--select'?"),
         ("--explain duplicate-key", "'ackward explain'?"),

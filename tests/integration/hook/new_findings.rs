@@ -127,6 +127,18 @@ fn adding_ackward_toml_is_not_a_regression() {
 }
 
 #[test]
+fn a_base_that_exists_only_on_the_remote_is_suggested() {
+    let Repository(project) = Repository::with_files(&[("p.properties", BOOTSTRAP)]);
+    project.git(&["update-ref", "refs/remotes/origin/trunk", "HEAD"]);
+
+    let run = project.run_line("--diff-base trunk --client 3.9.1");
+    assert_eq!(
+        (run.status, &*run.err),
+        (2, "error: unknown git revision `trunk` (did you mean `origin/trunk`?)\n")
+    );
+}
+
+#[test]
 fn missing_base_revision_is_an_error() {
     let repository = Repository::with_files(&[("p.properties", BOOTSTRAP)]);
     let run = Run::of(&mut repository.0.command(&["--diff-base", "nowhere", "--client", "3.9.1"]), b"");
