@@ -125,7 +125,9 @@ fn grid(
     guarantees: &[DeliveryGuarantee],
     rows: &[&Row],
 ) -> Section {
-    let mut headings = vec!["Service", "Client", "Environment"];
+    let has_environments = report.rows.iter().any(|row| row.client.environments != ["default"]);
+    let mut headings = vec!["Service", "Client"];
+    headings.extend(has_environments.then_some("Environment"));
     headings.extend(guarantees.iter().map(|one| one.name()));
     headings.extend(guarantees.is_empty().then_some("Reason"));
     headings.extend(report.has_policy.then_some("Policy"));
@@ -140,7 +142,8 @@ fn grid(
             .chain(row.describe_outside_sources().map(Note))
             .chain(failure)
             .collect();
-        let mut cells = vec![vec![Name(row.service().into())], client, vec![Text(row.environments())]];
+        let mut cells = vec![vec![Name(row.service().into())], client];
+        cells.extend(has_environments.then(|| vec![Text(row.environments())]));
         cells.extend(guarantees.iter().map(|one| vec![lines.cell(report, row, *one)]));
         cells.extend(
             row.client.unread.clone().map(|reason| vec![Prose(reason), Place(row.client.location())]),

@@ -263,3 +263,13 @@ fn a_declared_value_is_shown_only_if_it_feeds_nothing_but_delivery_settings() {
         );
     }
 }
+
+#[test]
+fn the_column_of_environments_is_left_out_if_all_are_the_default() {
+    let project = Project::repository(&[("producer.properties", "bootstrap.servers=k:9092\nacks=all\n")]);
+    let plain = page(&project, "html");
+
+    assert_same_text(&page(&project, "markdown"), &plain);
+    assert!(plain.contains(">Client</th>") && !plain.contains(">Environment</th>"), "{plain}");
+    assert!(in_example(&["guarantees", "--format", "html"]).contains(">Environment</th>"));
+}
