@@ -44,13 +44,24 @@ pub(super) fn write_suggestions(
     if is_misspelt_setting || !hits.iter().any(|hit| hit.has_most_words || is_about_kafka(query)) {
         return Err(unknown_query_error(query, &hits));
     }
-    let introduction = "No exact match. These entries are the closest, and may not be your problem. Run `ackward explain NAME` for one.";
+    let introduction = if hits.first().is_some_and(|hit| has_name(hit, query)) {
+        "Run `ackward explain NAME` for a whole entry."
+    } else {
+        "No exact match. These entries are the closest, and may not be your problem. Run `ackward explain NAME` for one."
+    };
     writeln!(out, "{}", style.fill_prose(introduction, "", ""))?;
     for Hit { name, title, passage, .. } in &hits {
         let passage = passage.as_ref().map(|passage| format!("\n- {passage}")).unwrap_or_default();
         write_topic(&format!("\n{name}: {title}{passage}"), style, out)?;
     }
     Ok(write_section("similar names", names, style, out)?)
+}
+
+/// Whether the query is a compound name, such as that of a metric, and the passage has exactly that name.
+fn has_name(hit: &Hit, query: &str) -> bool {
+    let is_separator = |character: char| !character.is_alphanumeric() && character != '-';
+    let is_compound = query.chars().skip(1).any(|character| character == '-' || character.is_uppercase());
+    is_compound && hit.passage.as_ref().is_some_and(|text| text.split(is_separator).any(|word| word == query))
 }
 
 /// Lists further entries for a question, because its words may have matched the wrong one.

@@ -9,7 +9,7 @@ use crate::{
     base::version::{Version, VersionSet},
     input::client,
     kafka::{Default, Definition, Role, Value, key},
-    model::effective::{Certainty, Effective, Setting, StartupVerdict, ValueOrigin},
+    model::effective::{Certainty, Effective, Reason, Setting, StartupVerdict, ValueOrigin},
     model::resolve::{overridden_values, section_prefix},
     render::{escaped, key_filter::KeyFilter},
 };
@@ -50,6 +50,12 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
             more.unwrap_or_else(|| format!(" ({reason})"))
         );
     }
+    // A class of the application or of another library is no defect.
+    let is_unknown_class = matches!(refusal.reason, Reason::ClassNotFound | Reason::ClassNotFoundLate);
+    if is_unknown_class && rule.is_none() {
+        return format!("It starts only if the class{about} is on the class path.");
+    }
+
     let key = key.map(|key| format!("{key}: ")).unwrap_or_default();
     format!("Whether it starts depends on the environment ({key}{reason}){}.", more.unwrap_or_default())
 }

@@ -413,7 +413,7 @@ fn startup_with_a_custom_class_depends_on_the_environment() {
     let run = run_effective(&project, &["a.properties", "--role", "producer", "--client", "3.9.1"]);
     let text = unwrapped(&run.out);
     assert!(
-        text.contains("depends on the environment (partitioner.class: a class that cannot be loaded)."),
+        text.contains("It starts only if the class for partitioner.class is on the class path."),
         "{text}"
     );
 }

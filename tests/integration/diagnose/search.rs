@@ -81,3 +81,14 @@ fn an_invalid_argument_of_librdkafka_is_not_blamed_on_the_constructor() {
         assert!(out.contains("enable.auto.offset.store") && !out.contains("could not be created"), "{out}");
     }
 }
+
+#[test]
+fn a_name_that_a_passage_has_is_an_exact_match() {
+    for (name, is_exact) in
+        [("record-retry-rate", true), ("LastStableOffsetLag", true), ("record-retry", false)]
+    {
+        let out = suggestions(name);
+        assert!(out.contains(name), "{out}");
+        assert_eq!(out.contains("No exact match"), !is_exact, "{out}");
+    }
+}

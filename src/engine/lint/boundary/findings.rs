@@ -101,11 +101,9 @@ impl<'a> ReaderFindings<'a> {
         }
         let file = FileId(writer.id.file);
         let span = entry.map(|entry| entry.span()).or(writer.row.span);
-        finding.related.extend(span.map(|span| Related {
-            file,
-            span,
-            message: "writes in transactions".into(),
-        }));
+        let message =
+            if writer.is_by_window { "this producer has a saved window" } else { "writes in transactions" };
+        finding.related.extend(span.map(|span| Related { file, span, message: message.into() }));
     }
 
     pub(super) fn finish(mut self) -> BTreeMap<ClientId, ReaderFinding> {
