@@ -81,10 +81,32 @@ fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
     }
 }
 
-#[test]
-fn the_guide_for_plain_files_blocks_a_shared_line() {
+/// Follows one section of the guide for configuration repositories.
+fn follow_section(heading: &str) -> Project {
     let guide = include_str!("../../docs/check-a-config-repository.md");
-    let project = follow(guide.split("## Start with the hook").next().unwrap());
+    follow(guide.split("\n## ").find(|section| section.starts_with(heading)).unwrap())
+}
+
+#[test]
+fn the_guide_for_whole_files_requires_idempotence_only_in_production() {
+    let project = follow_section("Plain properties files");
+    assert_eq!(project.json("guarantees")["clients"][0]["service"], "mail");
+
+    project.write(
+        "services/mail/prod/producer.properties",
+        project.read("services/mail/dev/producer.properties"),
+    );
+    let run = project.run_line("--format concise");
+    assert!(
+        run.status == 1 && run.out.contains("prod/producer.properties:3:1: error[requirement-not-met]"),
+        "{}",
+        run.out
+    );
+}
+
+#[test]
+fn the_guide_for_layers_blocks_a_shared_line() {
+    let project = follow_section("Layers of properties files");
     project.commit();
     let path = "common/producer.properties";
     project.write(path, project.read(path).replace("acks=all", "acks=1"));

@@ -61,9 +61,11 @@ pub fn text(summary: &RepositorySummary) -> String {
          #[[require]]\n\
          #paths = [\"**\"]\n\
          #guarantees = [\"idempotent\", \"manual-commit\"]\n\n\
-         # The properties files that each client loads, in order. Otherwise each file is read alone.\n\
+         # The layout of your properties files. It gives each client the names of its service and its environment.\n\
          #[[properties]]\n\
-         #files = [\"common.properties\", \"{{service}}/{{name}}.properties\", \"{{service}}/{{env}}/{{name}}.properties\"]\n\
+         #files = [\"services/{{service}}/{{env}}/{{name}}.properties\"]\n\
+         # If a client loads several files, list them in order. Otherwise each file is read alone:\n\
+         #   files = [\"common.properties\", \"{{service}}/{{name}}.properties\", \"{{service}}/{{env}}/{{name}}.properties\"]\n\
          #environments = [\"dev\", \"prod\"]\n\n",
         Preset::DEFAULT.name
     );
