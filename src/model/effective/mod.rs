@@ -3,6 +3,25 @@
 //!
 //! This module implements the conditional behaviour that the key tables cannot express. It never fails or
 //! prints diagnostics: every problem with the settings is part of the result.
+//!
+//! The same settings give another guarantee on 3.0.0, which does not apply its default for idempotence:
+//!
+//! ```
+//! use ackward::{
+//!     effective::{RawSetting, resolve},
+//!     kafka::Role,
+//!     version::Version,
+//! };
+//!
+//! let settings = [RawSetting::from_entry("acks", "all", 0)];
+//! let is_idempotent = |release| {
+//!     let producer = resolve(Role::Producer, Version::parse(release)?, &settings, false)?;
+//!     producer.guarantees.idempotent
+//! };
+//!
+//! assert_eq!(is_idempotent("3.0.0"), Some(false));
+//! assert_eq!(is_idempotent("3.0.1"), Some(true));
+//! ```
 
 mod addresses;
 mod admin;
