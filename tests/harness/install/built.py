@@ -27,8 +27,8 @@ class BuiltFiles(Hosted):
         self.expect(self.attempt("command -v cargo || command -v rustc || command -v ackward"), 1)
 
     def install_archive(self, target):
-        """Runs the installation page's commands for prebuilt archives."""
-        commands = re.search(r"## Prebuilt.*?```sh\n(.*?)\n```", (TOP / "docs/installation.md").read_text(), re.DOTALL)[1]
+        """Downloads the release's install script, and installs a prebuilt archive with it."""
+        commands = 'curl -fsSLO "$RELEASES/v$VERSION/install.sh"\nsh install.sh --base-url "$RELEASES" --version "$VERSION"'
         variables = {"RELEASES": f"{self.url}/releases/download", "VERSION": VERSION}
         self.shell(f"{commands} --target {target} --dir bin", self.root, variables)
 
