@@ -209,9 +209,41 @@ fn a_file_stays_unchanged_if_one_of_its_limits_cannot_be_written() {
     }
 }
 
+const LOADED_FILE: &str = "src/main/resources/consumer.properties";
+
+/// Returns a loop whose code loads the consumer's file, and then runs `statement`.
+fn loop_with_loader(line: &str, statement: &str) -> Project {
+    let code = format!(
+        "import org.apache.kafka.clients.consumer.*;\nclass Till {{ void run() throws Exception {{\n\
+         var p = new java.util.Properties();\np.load(Till.class.getResourceAsStream(\"/consumer.properties\"));\n\
+         {statement}\nnew KafkaConsumer<>(p, keys, values).poll(1);\n}} }}\n"
+    );
+    Project::repository(&[
+        ("pom.xml", &pom("kafka-clients")),
+        ("producer.properties", PRODUCER),
+        (LOADED_FILE, &format!("bootstrap.servers=k:9092\n{CONSUMER}{line}\n")),
+        ("src/main/java/Till.java", &code),
+    ])
+}
+
+#[test]
+fn only_a_known_poll_interval_in_code_replaces_that_of_the_file() {
+    let open = "p.put(\"session.timeout.ms\", \"10000\"); p.putAll(Platform.overrides());";
+    for (line, statement, status) in [
+        ("", "p.put(\"max.poll.interval.ms\", \"20000\");", 1),
+        ("", "p.put(\"max.poll.interval.ms\", System.getenv(\"POLL\"));", 0),
+        ("", open, 0),
+        ("max.poll.interval.ms=20000", open, 1),
+    ] {
+        let flags = format!("--for loop {INPUTS} --pause 3m --timeout 450s --check");
+        let run = loop_with_loader(line, statement)
+            .run_line(&format!("txn-window producer.properties {LOADED_FILE} {flags}"));
+        assert_eq!(run.status, status, "{statement}\n{}{}", run.out, run.err);
+    }
+}
+
 #[test]
 fn a_limit_that_code_replaces_is_not_written_to_the_file() {
-    let path = "src/main/resources/consumer.properties";
     let short_session = "p.put(\"session.timeout.ms\", \"10000\");";
     let second_consumer = format!("new KafkaConsumer<>(p, keys, values);\n{short_session}");
 
@@ -220,21 +252,15 @@ fn a_limit_that_code_replaces_is_not_written_to_the_file() {
         (short_session, Some("survives a pause of at most 5 s")),
         (&*second_consumer, Some("survives a pause of at most")),
     ] {
-        let code = format!(
-            "import org.apache.kafka.clients.consumer.*;\nclass Till {{ void run() throws Exception {{\n\
-             var p = new java.util.Properties();\np.load(Till.class.getResourceAsStream(\"/consumer.properties\"));\n\
-             {statement}\nnew KafkaConsumer<>(p, keys, values).poll(1);\n}} }}\n"
-        );
-        let project = Project::repository(&[
-            ("pom.xml", &pom("kafka-clients")),
-            ("producer.properties", PRODUCER),
-            (path, &format!("bootstrap.servers=k:9092\n{CONSUMER}")),
-            ("src/main/java/Till.java", &code),
-        ]);
+        let project = loop_with_loader("", statement);
 
-        let arguments = format!("producer.properties {path} --for loop");
+        let arguments = format!("producer.properties {LOADED_FILE} --for loop");
         let (_, output) = reply(&project, &arguments, &[(LIMITS, "yes"), (SAVE, "no")]);
-        assert_eq!(project.read(path).contains("session.timeout.ms"), closing_line.is_none(), "{output}");
+        assert_eq!(
+            project.read(LOADED_FILE).contains("session.timeout.ms"),
+            closing_line.is_none(),
+            "{output}"
+        );
         assert!(closing_line.is_none_or(|line| output.contains(line)), "{output}");
     }
 }

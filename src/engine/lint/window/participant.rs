@@ -297,6 +297,12 @@ fn loader_with_own_limits<'a>(file: &Participant, all: &'a [Participant]) -> Opt
         all.iter().filter(|one| one.role == Role::Consumer && one.is_in_main_code()).collect();
     let [loader] = loaders[..] else { return None };
 
+    // If the code leaves the poll interval in doubt, the file's value is still the best evidence.
+    let poll_interval = loader.poll_interval(loader.applied.clients.newest()?);
+    if poll_interval.is_none() || loader.may_override(key::MAX_POLL_INTERVAL_MS.name()) {
+        return None;
+    }
+
     let is_set_in_code = |key: KeyId| {
         loader.document.last(key.name()).is_some_and(|entry| is_source_code(entry.source().file_name()))
     };
