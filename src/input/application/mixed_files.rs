@@ -55,6 +55,7 @@ impl FileUse {
 
         let may_have_weak_client = bare.contains(&key::RETRIES)
             && looks_like_client_file(file)
+            && (is_named_for("producer", file) || !is_named_for("consumer", file))
             && file.last(key::RETRIES.name()).is_some_and(|entry| entry.value.trim() == "0");
 
         if !file.entries().any(|entry| is_framework_key(entry.key)) {
@@ -112,10 +113,13 @@ fn is_only_for_clients(key: KeyId) -> bool {
     key.name().ends_with("serializer") || key != key::RETRIES && DeliveryUse::Code.includes(key.name())
 }
 
+fn is_named_for(role: &str, file: &Document) -> bool {
+    file.file_name().to_ascii_lowercase().contains(role)
+}
+
 fn looks_like_client_file(file: &Document) -> bool {
     // The console tools take the address from their command line, so their files often lack it.
-    let name = file.file_name().to_ascii_lowercase();
-    let is_named_for_role = name.contains("producer") || name.contains("consumer");
+    let is_named_for_role = is_named_for("producer", file) || is_named_for("consumer", file);
 
     file.syntax() == Syntax::Properties
         && (is_named_for_role || file.last(key::BOOTSTRAP_SERVERS.name()).is_some())

@@ -64,9 +64,14 @@ fn gap_for_served_weak_key(file: &Document, path: &Path, files: &Files) -> Optio
         return None;
     }
 
-    let mut bare = file.entries().filter(|entry| KeyId::named(entry.key).is_some());
-    let (entry, weakening) = bare.find_map(|entry| Some((entry, Weakening::of(entry.key, entry.value)?)))?;
-    Some(Gap { role: Some(weakening.guarantee.role()), ..gap_of_kind(Gap::UNREAD_PREFIX).at(entry.key_span) })
+    let bare = file.entries().filter(|entry| KeyId::named(entry.key).is_some());
+    let mut weak =
+        bare.filter_map(|entry| Some((entry, Weakening::of(entry.key, entry.value)?.guarantee.role())));
+    let (entry, role) = weak.next()?;
+
+    // A gap without a role concerns both producers and consumers.
+    let role = weak.all(|(_, other)| other == role).then_some(role);
+    Some(Gap { role, ..gap_of_kind(Gap::UNREAD_PREFIX).at(entry.key_span) })
 }
 
 /// Decides whose keys the file at `path` has, given the applications that load it.

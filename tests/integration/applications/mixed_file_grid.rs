@@ -229,6 +229,7 @@ fn a_bare_key_of_a_served_file_fails_a_requirement_only_if_it_is_weak() {
         (&*named, "producer.properties", beside_spring, "5"),
         (CLIENT.1, "producer.properties", "spring.application.name=a\nlinger.ms=5\nretries=", "5"),
         (&*named, "loans.yml", "spring.kafka.producer.acks: all\nacks: ", "all"),
+        (&*named, "loans.yml", "spring.kafka.producer.acks: all\nenable.auto.commit: true\nacks: ", "all"),
     ] {
         for (value, status) in [("0", 1), (strong, 0)] {
             let project = Project::repository(&[
@@ -241,4 +242,14 @@ fn a_bare_key_of_a_served_file_fails_a_requirement_only_if_it_is_weak() {
             assert_eq!(run.status, status, "{config}{start}{value}\n{}", run.out);
         }
     }
+}
+
+#[test]
+fn retries_in_the_served_file_of_a_consumer_is_no_producer() {
+    let project = Project::repository(&[
+        CLIENT,
+        ("config/application.properties", "spring.kafka.bootstrap-servers=k:9092\n"),
+        ("config/loan-consumer.properties", "spring.kafka.consumer.group-id=a\nretries=0\n"),
+    ]);
+    project.run_line("check --require idempotent --as-written").assert_status(0);
 }
