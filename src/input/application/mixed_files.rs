@@ -37,10 +37,7 @@ pub(crate) enum Loading<'a> {
 
 impl FileUse {
     pub(crate) fn of(file: &Document, loading: Loading<'_>) -> Self {
-        let mut bare = bare_keys(file);
-        if let Loading::Seen(is_read_elsewhere) = loading {
-            bare.retain(|key| !is_read_elsewhere(key.name()));
-        }
+        let bare = bare_keys(file, loading);
         if bare.is_empty() {
             return Self::Framework;
         }
@@ -96,8 +93,18 @@ pub(super) fn has_only_bare_address(file: &Document) -> bool {
         && !file.entries().any(|entry| is_framework_key(entry.key) && is_address(entry.key))
 }
 
-fn bare_keys(file: &Document) -> Vec<KeyId> {
-    file.entries().filter_map(|entry| KeyId::named(entry.key)).collect()
+/// Returns the bare keys that may be a plain client's, because no placeholder reads them.
+pub(crate) fn possible_client_keys(file: &Document, loading: Loading<'_>) -> Vec<KeyId> {
+    without_placeholder_values(bare_keys(file, loading), file)
+}
+
+/// Returns the bare keys that no placeholder outside their file reads.
+fn bare_keys(file: &Document, loading: Loading<'_>) -> Vec<KeyId> {
+    let mut keys: Vec<_> = file.entries().filter_map(|entry| KeyId::named(entry.key)).collect();
+    if let Loading::Seen(is_read_elsewhere) = loading {
+        keys.retain(|key| !is_read_elsewhere(key.name()));
+    }
+    keys
 }
 
 /// Removes the keys that only hold the value for another key of their file.

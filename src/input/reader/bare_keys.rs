@@ -1,6 +1,9 @@
 //! Assembles the plain client of a file that a framework reads too.
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::HashSet,
+    path::{Path, PathBuf},
+};
 
 #[cfg(feature = "tree-sitter")]
 use crate::input::code::{has_placeholder_in_code, is_property_source};
@@ -8,7 +11,7 @@ use crate::{
     input::{
         application::{
             Application, Applications, FileUse, Loading, config_repository_of, file_with_both_kinds_of_keys,
-            is_framework_key,
+            is_framework_key, possible_client_keys,
         },
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient},
@@ -30,13 +33,18 @@ impl Assembler for BareKeys {
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
         let Some(file) = file_with_both_kinds_of_keys(root, files) else { return Assembly::default() };
 
-        let gap = match use_of(&file, root, files) {
+        // If no framework reads the file, it is checked like any other.
+        let Some(loaders) = Loaders::of(root, files) else { return Assembly::default() };
+
+        let is_read = |key: &str| loaders.have_placeholder(key, files);
+        let loading = if loaders.roots.is_empty() { Loading::NotSeen } else { Loading::Seen(&is_read) };
+
+        let gap = match FileUse::of(&file, loading) {
             FileUse::PlainClient | FileUse::Framework => None,
-            FileUse::MaybeBoth => gap_for_served_weak_key(&file, root, files),
+            FileUse::MaybeBoth => gap_for_served_weak_key(&file, root, loading, files),
             // No Kafka client loads YAML, so code must pass these keys on.
-            FileUse::Both if is_yaml(root) => {
-                gap_for_served_weak_key(&file, root, files).or_else(|| Some(gap_of_kind("unclaimed-setting")))
-            }
+            FileUse::Both if is_yaml(root) => gap_for_served_weak_key(&file, root, loading, files)
+                .or_else(|| Some(gap_of_kind("unclaimed-setting"))),
             FileUse::Both => {
                 let mut layer = ClientLayer::of(&file);
                 layer.settings.retain(|setting| !is_framework_key(&setting.key));
@@ -57,14 +65,15 @@ fn gap_of_kind(kind: &'static str) -> Gap {
 
 /// Returns a gap that fails a requirement, if a served file has a bare key with a weak value. Within a module, the text
 /// search already offers such a line to the module's clients.
-fn gap_for_served_weak_key(file: &Document, path: &Path, files: &Files) -> Option<Gap> {
+fn gap_for_served_weak_key(file: &Document, path: &Path, loading: Loading<'_>, files: &Files) -> Option<Gap> {
     config_repository_of(path, files)?;
     // The reader of YAML already takes a map with an address for a client.
     if is_yaml(path) && file.last(key::BOOTSTRAP_SERVERS.name()).is_some() {
         return None;
     }
 
-    let bare = file.entries().filter(|entry| KeyId::named(entry.key).is_some());
+    let names: HashSet<_> = possible_client_keys(file, loading).into_iter().map(KeyId::name).collect();
+    let bare = file.entries().filter(|entry| names.contains(entry.key));
     let mut weak =
         bare.filter_map(|entry| Some((entry, Weakening::of(entry.key, entry.value)?.guarantee.role())));
     let (entry, role) = weak.next()?;
@@ -74,29 +83,37 @@ fn gap_for_served_weak_key(file: &Document, path: &Path, files: &Files) -> Optio
     Some(Gap { role, ..gap_of_kind(Gap::UNREAD_PREFIX).at(entry.key_span) })
 }
 
-/// Decides whose keys the file at `path` has, given the applications that load it.
-fn use_of(file: &Document, path: &Path, files: &Files) -> FileUse {
-    let mut loaders = Applications.roots(path, files);
-    let is_property_source = is_property_source(path, files);
-    // No framework reads this file, so it is checked like any other.
-    if loaders.is_empty() && !is_property_source {
-        return FileUse::PlainClient;
-    }
-    if config_repository_of(path, files).is_none() {
-        loaders.retain(|root| root != path);
-    }
-    if is_property_source {
-        loaders.extend(path.ancestors().find(|above| above.ends_with("resources")).map(Path::to_owned));
+/// The applications that are seen to load a file.
+struct Loaders {
+    roots: Vec<PathBuf>,
+    is_property_source: bool,
+}
+
+impl Loaders {
+    /// Returns `None` if no framework reads the file at `path`.
+    fn of(path: &Path, files: &Files) -> Option<Self> {
+        let mut roots = Applications.roots(path, files);
+        let is_property_source = is_property_source(path, files);
+        if roots.is_empty() && !is_property_source {
+            return None;
+        }
+
+        if config_repository_of(path, files).is_none() {
+            roots.retain(|root| root != path);
+        }
+        if is_property_source {
+            roots.extend(path.ancestors().find(|above| above.ends_with("resources")).map(Path::to_owned));
+        }
+        Some(Self { roots, is_property_source })
     }
 
-    let is_read = |key: &str| {
-        loaders.iter().any(|root| {
+    /// Whether a placeholder in their files or code reads `key`.
+    fn have_placeholder(&self, key: &str, files: &Files) -> bool {
+        self.roots.iter().any(|root| {
             Application::for_root(root, files).has_placeholder(key)
-                || has_placeholder_in_code(root, key, !is_property_source, files)
+                || has_placeholder_in_code(root, key, !self.is_property_source, files)
         })
-    };
-    let loading = if loaders.is_empty() { Loading::NotSeen } else { Loading::Seen(&is_read) };
-    FileUse::of(file, loading)
+    }
 }
 
 #[cfg(not(feature = "tree-sitter"))]

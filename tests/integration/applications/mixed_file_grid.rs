@@ -245,6 +245,24 @@ fn a_bare_key_of_a_served_file_fails_a_requirement_only_if_it_is_weak() {
 }
 
 #[test]
+fn a_served_key_that_a_placeholder_reads_fails_no_requirement() {
+    let config = format!("{}[config-server]\ndirectory = 'config'\n", CLIENT.1);
+    let placeholder = "mail.attempts: ${retries}\n";
+
+    for (in_own_file, in_shared_file, status) in [("", "", 1), (placeholder, "", 0), ("", placeholder, 0)] {
+        let project = Project::repository(&[
+            ("ackward.toml", &config),
+            ("config/application.yml", &format!("spring.kafka.bootstrap-servers: k:9092\n{in_shared_file}")),
+            (
+                "config/loans.yml",
+                &format!("spring.kafka.producer.acks: all\nacks: all\nretries: 0\n{in_own_file}"),
+            ),
+        ]);
+        project.run_line("check --require idempotent --as-written").assert_status(status);
+    }
+}
+
+#[test]
 fn retries_in_the_served_file_of_a_consumer_is_no_producer() {
     let project = Project::repository(&[
         CLIENT,
