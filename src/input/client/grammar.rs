@@ -76,6 +76,18 @@ impl Document {
         !self.is_part() || self.client().is_some_and(|client| client.has_whole_files)
     }
 
+    /// Whether this is a plain file that code outside tests loads for the client `other`. A declaration replaces what
+    /// code shows.
+    pub(crate) fn is_loaded_by(&self, other: &Self) -> bool {
+        let Some(client) = other.client().filter(|client| client.call.is_some() && !client.is_test) else {
+            return false;
+        };
+
+        self.is_whole_file()
+            && self.declared().is_none()
+            && client.whole_files().any(|file| file.name() == self.source().name())
+    }
+
     /// Returns the family of the client that this part configures.
     pub(crate) fn family(&self) -> Family {
         self.client().map_or(Family::Java, |client| client.library.family())

@@ -15,6 +15,8 @@ mod gate;
 mod guidance;
 mod hook;
 mod last_line;
+#[cfg(unix)]
+mod loaded_files;
 mod measurements;
 mod overview;
 mod pairing;

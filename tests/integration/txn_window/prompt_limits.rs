@@ -5,17 +5,14 @@ use std::{collections::BTreeSet, fs};
 use rayon::prelude::*;
 
 use super::prompt::{LIMITS, SAVE, converse};
-use crate::{
-    poms::pom,
-    project::{Project, unwrapped},
-};
+use crate::project::{Project, unwrapped};
 
 /// All inputs but the pause, for which the dialogue then asks.
-const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --visibility 8m";
+pub(super) const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --visibility 8m";
 const PAUSE: (&str, &str) = ("pause?", "3m");
 const TIMEOUT: (&str, &str) = ("(yes, no, change) [yes]", "yes");
-const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=till\n";
-const CONSUMER: &str = "group.id=till\nisolation.level=read_committed\nenable.auto.commit=false\n";
+pub(super) const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=till\n";
+pub(super) const CONSUMER: &str = "group.id=till\nisolation.level=read_committed\nenable.auto.commit=false\n";
 const PRODUCER_LIMITS: &str = "max.block.ms = 50000\ndelivery.timeout.ms=90000\n";
 const CONSUMER_LIMITS: &str = "session.timeout.ms=30000\nmax.poll.interval.ms=120000\n";
 const TWO_FILES: &str = "producer.properties consumer.properties --for loop";
@@ -91,7 +88,7 @@ impl Application {
 }
 
 /// Gives the pause, accepts the timeout, and then gives `replies`.
-fn reply(project: &Project, arguments: &str, replies: &[(&str, &str)]) -> (i32, String) {
+pub(super) fn reply(project: &Project, arguments: &str, replies: &[(&str, &str)]) -> (i32, String) {
     let (status, output) =
         converse(project, &format!("{arguments} {INPUTS}"), &[&[PAUSE, TIMEOUT], replies].concat());
     (status, unwrapped(&output))
@@ -206,62 +203,6 @@ fn a_file_stays_unchanged_if_one_of_its_limits_cannot_be_written() {
         assert_eq!(project.read("consumer.properties"), consumer, "{output}");
         assert!(project.read("producer.properties").contains("max.block.ms = 210000"), "{output}");
         assert_names_real_pause(&project, &arguments, &output);
-    }
-}
-
-const LOADED_FILE: &str = "src/main/resources/consumer.properties";
-
-/// Returns a loop whose code loads the consumer's file, and then runs `statement`.
-fn loop_with_loader(line: &str, statement: &str) -> Project {
-    let code = format!(
-        "import org.apache.kafka.clients.consumer.*;\nclass Till {{ void run() throws Exception {{\n\
-         var p = new java.util.Properties();\np.load(Till.class.getResourceAsStream(\"/consumer.properties\"));\n\
-         {statement}\nnew KafkaConsumer<>(p, keys, values).poll(1);\n}} }}\n"
-    );
-    Project::repository(&[
-        ("pom.xml", &pom("kafka-clients")),
-        ("producer.properties", PRODUCER),
-        (LOADED_FILE, &format!("bootstrap.servers=k:9092\n{CONSUMER}{line}\n")),
-        ("src/main/java/Till.java", &code),
-    ])
-}
-
-#[test]
-fn only_a_known_poll_interval_in_code_replaces_that_of_the_file() {
-    let open = "p.put(\"session.timeout.ms\", \"10000\"); p.putAll(Platform.overrides());";
-    for (line, statement, status) in [
-        ("", "p.put(\"max.poll.interval.ms\", \"20000\");", 1),
-        ("", "p.put(\"max.poll.interval.ms\", System.getenv(\"POLL\"));", 0),
-        ("", open, 0),
-        ("max.poll.interval.ms=20000", open, 1),
-    ] {
-        let flags = format!("--for loop {INPUTS} --pause 3m --timeout 450s --check");
-        let run = loop_with_loader(line, statement)
-            .run_line(&format!("txn-window producer.properties {LOADED_FILE} {flags}"));
-        assert_eq!(run.status, status, "{statement}\n{}{}", run.out, run.err);
-    }
-}
-
-#[test]
-fn a_limit_that_code_replaces_is_not_written_to_the_file() {
-    let short_session = "p.put(\"session.timeout.ms\", \"10000\");";
-    let second_consumer = format!("new KafkaConsumer<>(p, keys, values);\n{short_session}");
-
-    for (statement, closing_line) in [
-        ("", None),
-        (short_session, Some("survives a pause of at most 5 s")),
-        (&*second_consumer, Some("survives a pause of at most")),
-    ] {
-        let project = loop_with_loader("", statement);
-
-        let arguments = format!("producer.properties {LOADED_FILE} --for loop");
-        let (_, output) = reply(&project, &arguments, &[(LIMITS, "yes"), (SAVE, "no")]);
-        assert_eq!(
-            project.read(LOADED_FILE).contains("session.timeout.ms"),
-            closing_line.is_none(),
-            "{output}"
-        );
-        assert!(closing_line.is_none_or(|line| output.contains(line)), "{output}");
     }
 }
 

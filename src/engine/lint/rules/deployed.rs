@@ -125,13 +125,13 @@ impl DeployedClients {
             }
         }
 
-        let index = LazyCell::new(|| ClientIndex::new(inventory));
+        let clients = LazyCell::new(|| ClientIndex::new(inventory));
         let selected =
-            members.iter().flat_map(|path| index.select(path).clients.into_iter().map(|id| (id, *path)));
+            members.iter().flat_map(|path| clients.select(path).clients.into_iter().map(|id| (id, *path)));
         let standing_for: HashMap<_, _> = group_by_key(selected).into_iter().collect();
         let configurations = members
             .iter()
-            .map(|path| (PathBuf::clone(path), configurations_of(path, &index, inventory)))
+            .map(|path| (PathBuf::clone(path), configurations_of(path, &clients, inventory)))
             .collect();
 
         let mut all = Vec::new();
@@ -155,8 +155,10 @@ impl DeployedClients {
                 };
                 let worker = workers.get(&id).copied();
                 let (pairing, consumers) = match neighbours.remove(&id) {
-                    _ if named_consumers.len() == 1 => (Pairing::Known, named_consumers.clone()),
-                    Some(consumers) => (Pairing::Nearby, consumers),
+                    _ if named_consumers.len() == 1 => {
+                        (Pairing::Known, with_loaders(&named_consumers, &clients, inventory))
+                    }
+                    Some(consumers) => (Pairing::Nearby, with_loaders(&consumers, &clients, inventory)),
                     None => services.consumers_of(id, document(id)),
                 };
                 let paired = consumers.iter().filter(|_| pairing == Pairing::Known);
@@ -219,6 +221,22 @@ impl DeployedClients {
     pub(crate) fn standing_for(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
         self.by_member.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
+}
+
+/// Returns the `consumers` of plain files, followed by those in code that load one of these files.
+fn with_loaders(consumers: &[ClientId], index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<ClientId> {
+    let Inventory { files, cache, .. } = inventory;
+    let document = |id: ClientId| &files[id.file].parts()[id.part];
+
+    let mut all = consumers.to_vec();
+    for file in consumers.iter().copied().map(document) {
+        let users = sorted_unique(index.contributed_by(&cache.path(file.source())));
+        all.extend(users.into_iter().filter(|&id| {
+            file.is_loaded_by(document(id))
+                && files[id.file].client(id).classification.roles().contains(&Role::Consumer)
+        }));
+    }
+    all
 }
 
 fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {

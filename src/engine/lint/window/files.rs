@@ -107,7 +107,7 @@ impl Sizer<'_> {
                 } else {
                     let applied = lookup.settings_for(&input, notices)?;
                     let document = Arc::clone(&file);
-                    Participant { role, applied, input: input.clone(), document }
+                    Participant { role, applied, input: input.clone(), document, loaders: Vec::new() }
                 });
             }
             Ok(())

@@ -17,6 +17,7 @@ mod job_limits;
 mod librdkafka;
 #[cfg(feature = "system")]
 pub(crate) mod limit_edits;
+mod loaders;
 mod misfit;
 mod overview;
 mod participant;

@@ -36,6 +36,8 @@ pub(crate) struct Participant {
     /// The input file through which this participant was found.
     pub(crate) input: Input,
     pub(crate) document: Arc<Document>,
+    /// The clients in code that load this plain file, and may replace its values.
+    pub(super) loaders: Vec<Self>,
 }
 
 impl Participant {
@@ -47,7 +49,7 @@ impl Participant {
             client_from: release.from,
             ..FileSettings::clone(&task.applied)
         });
-        Self { role, applied, input: input.clone(), document }
+        Self { role, applied, input: input.clone(), document, loaders: Vec::new() }
     }
 
     /// Returns a participant for each role of a configuration that was found through `input`.
@@ -288,27 +290,6 @@ pub(crate) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
     [clients, present(&[Role::Broker])].concat()
 }
 
-/// Returns the only consumer that loads the plain `file`, if its code replaces the file's session or poll interval.
-fn loader_with_own_limits<'a>(file: &Participant, all: &'a [Participant]) -> Option<&'a Participant> {
-    if file.role != Role::Consumer || !file.has_plain_files() {
-        return None;
-    }
-    let loaders: Vec<_> =
-        all.iter().filter(|one| one.role == Role::Consumer && one.is_in_main_code()).collect();
-    let [loader] = loaders[..] else { return None };
-
-    // If the code leaves the poll interval in doubt, the file's value is still the best evidence.
-    let poll_interval = loader.poll_interval(loader.applied.clients.newest()?);
-    if poll_interval.is_none() || loader.may_override(key::MAX_POLL_INTERVAL_MS.name()) {
-        return None;
-    }
-
-    let is_set_in_code = |key: KeyId| {
-        loader.document.last(key.name()).is_some_and(|entry| is_source_code(entry.source().file_name()))
-    };
-    [key::SESSION_TIMEOUT_MS, key::MAX_POLL_INTERVAL_MS].into_iter().any(is_set_in_code).then_some(loader)
-}
-
 /// Selects the participant for a role, preferring a transactional one and then the one closest to the
 /// transactional producer. Emits a note if there were several candidates.
 pub(crate) fn select_for_role(
@@ -322,11 +303,10 @@ pub(crate) fn select_for_role(
         let closeness = producer.map(|producer| Closeness::of(&producer.document, false, &one.document));
         Reverse((one.is_transactional(), closeness))
     })?;
-    if let Some(loader) = loader_with_own_limits(picked, all) {
-        return Some(loader.clone());
-    }
-
-    let count = candidates.clone().count();
+    // The consumers that load a file are not alternatives to it. Each producer has a timeout of its own.
+    let is_included =
+        |one: &Participant| role == Role::Consumer && picked.document.is_loaded_by(&one.document);
+    let count = candidates.clone().filter(|one| !is_included(one)).count();
     let uses_all =
         picked.is_declared_writer() || role == Role::Consumer && picked.document.declared().is_some();
     if count > 1 && role != Role::Broker && !uses_all {
@@ -337,5 +317,5 @@ pub(crate) fn select_for_role(
         let hint = if has_profiles { "; select another with --profile" } else { "" };
         notices.note(&format!("{path}: using one of {count} {role} configurations ({label}){hint}"));
     }
-    Some(picked.clone())
+    Some(picked.with_loaders(all))
 }

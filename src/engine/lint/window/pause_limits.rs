@@ -4,6 +4,7 @@
 
 use super::{
     code_edits::insert_similar_line,
+    loaders::RunningClient,
     participant::{Participant, timeout_owner},
 };
 use crate::{
@@ -70,32 +71,50 @@ pub(super) fn check_pause(
             Some(Note::info("this library's own limits on a pause, such as a session, were not checked")),
         );
     }
-    let of_role = |role| clients.participants.iter().find(|one| one.role == role);
-    let consumers =
-        of_role(Role::Streams).or_else(|| of_role(Role::Consumer)).into_iter().chain(clients.other_consumers);
-    let mut searches: Vec<_> = consumers.map(|one| LimitSearch::new(clients, answer, Some(one))).collect();
-    if searches.is_empty() {
-        searches.push(LimitSearch::new(clients, answer, None));
-    }
+    let searches = LimitSearch::for_each_client(clients, answer);
     let reached = searches.iter().filter_map(LimitSearch::reached_limits).reduce(PauseLimits::merge);
     let unchecked_session = searches[0].unchecked_session().filter(|_| reached.is_none());
     (reached, searches.iter().find_map(LimitSearch::unknown_limits).or(unchecked_session))
 }
 
-/// The search for the limits of the producer and of one consumer.
+/// The search for the limits of one producer and one consumer.
 struct LimitSearch<'a> {
     clients: &'a PausedClients<'a>,
     answer: &'a Answer,
-    consumer: Option<&'a Participant>,
+    producer: Option<RunningClient<'a>>,
+    consumer: Option<RunningClient<'a>>,
     /// The pause with its margin.
     needed: Millis,
     margin: ReconnectMargin,
 }
 
 impl<'a> LimitSearch<'a> {
-    fn new(clients: &'a PausedClients<'a>, answer: &'a Answer, consumer: Option<&'a Participant>) -> Self {
+    /// Returns at least one search, and enough of them to cover every producer and consumer.
+    fn for_each_client(clients: &'a PausedClients<'a>, answer: &'a Answer) -> Vec<Self> {
+        let of_role = |role| clients.participants.iter().find(|one| one.role == role);
+        let input = of_role(Role::Streams).or_else(|| of_role(Role::Consumer));
+        let mut consumers =
+            input.into_iter().chain(clients.other_consumers).flat_map(Participant::running_clients);
+        let mut producers =
+            timeout_owner(clients.participants).into_iter().flat_map(Participant::running_clients);
+        let first_producer = producers.next();
+        let first_consumer = consumers.next();
+
+        let mut searches = vec![Self::new(clients, answer, first_producer, first_consumer)];
+        searches.extend(producers.map(|one| Self::new(clients, answer, Some(one), first_consumer)));
+        searches.extend(consumers.map(|one| Self::new(clients, answer, first_producer, Some(one))));
+        searches
+    }
+
+    fn new(
+        clients: &'a PausedClients<'a>,
+        answer: &'a Answer,
+        producer: Option<RunningClient<'a>>,
+        consumer: Option<RunningClient<'a>>,
+    ) -> Self {
         let margin = |heartbeat| ReconnectMargin::new(clients.request.client.family(), heartbeat);
-        let search = Self { clients, answer, consumer, needed: Millis::ZERO, margin: margin(Millis::ZERO) };
+        let search =
+            Self { clients, answer, producer, consumer, needed: Millis::ZERO, margin: margin(Millis::ZERO) };
         let heartbeat =
             search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
         let margin = margin(heartbeat.flatten().map_or(Millis::ZERO, |interval| interval.current));
@@ -278,7 +297,7 @@ impl<'a> LimitSearch<'a> {
         let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
         session.required = session.required.into_iter().chain([maximum]).chain(poll).min();
         let is_static = self
-            .consumer
+            .owner_of(Role::Consumer, key::GROUP_INSTANCE_ID)
             .and_then(|own| {
                 own.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
                     client.entry(key::GROUP_INSTANCE_ID).map(drop)
@@ -295,7 +314,7 @@ impl<'a> LimitSearch<'a> {
 
     /// Returns the group protocol, if it lets the broker set the session.
     fn broker_side_protocol(&self) -> Option<&'static str> {
-        let consumer = self.consumer?;
+        let consumer = self.consumer?.with_all_settings();
         if consumer.role == Role::Streams {
             let protocol = consumer.document.last(key::GROUP_PROTOCOL.name())?;
             return protocol.value.trim().eq_ignore_ascii_case("streams").then_some("streams");
@@ -318,7 +337,12 @@ impl<'a> LimitSearch<'a> {
         // Of several consumers, a flag describes only those without a line, and one file's value describes no other.
         let is_flag = self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
         let has_line = own.as_ref().is_some_and(|own| own.line_number.is_some());
-        let given = given.filter(|_| self.clients.other_consumers.is_empty() || is_flag && !has_line);
+        let applies = if self.clients.other_consumers.is_empty() {
+            is_flag || !self.consumer.is_some_and(RunningClient::loads_file)
+        } else {
+            is_flag && !has_line
+        };
+        let given = given.filter(|_| applies);
         let written = own.or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
         let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
         let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
@@ -342,12 +366,16 @@ impl<'a> LimitSearch<'a> {
             .then(|| PauseLimit { required: Some(rounded(poll.wide() + 1)), ..idle })
     }
 
+    /// Returns the file or the code in which the client of `role` must change `key`.
+    fn owner_of(&self, role: Role, key: KeyId) -> Option<&'a Participant> {
+        let client = if role == Role::Producer { self.producer } else { self.consumer };
+        Some(client?.owner_of(self.clients.request.client, role, key))
+    }
+
     /// Returns a setting of the client of `role`, or the release's default if that client has no file.
     fn setting(&self, role: Role, key: KeyId) -> Option<PauseLimit> {
         let release = self.clients.request.client;
-        let Some(own) =
-            (if role == Role::Producer { timeout_owner(self.clients.participants) } else { self.consumer })
-        else {
+        let Some(own) = self.owner_of(role, key) else {
             let default = key
                 .counterpart(release.family())?
                 .definition(role.client()?, release)?

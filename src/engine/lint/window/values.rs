@@ -97,12 +97,15 @@ pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
         if !parts.iter().any(|part| part.role == Role::Producer && part.input == consumer.input) {
             request.driver.get_or_insert(Driver::Loop);
         }
-        add_first_set_value(
-            request,
-            parts,
-            InputName::MaxPollInterval,
-            &[(Role::Consumer, "max.poll.interval.ms")],
-        );
+        match consumer.loader_with_shortest_poll_interval(request.client) {
+            Some(loader) => add_poll_interval_as_written(request, loader),
+            None => add_first_set_value(
+                request,
+                parts,
+                InputName::MaxPollInterval,
+                &[(Role::Consumer, "max.poll.interval.ms")],
+            ),
+        }
     }
     for part in
         parts.iter().filter(|part| matches!(part.role, Role::Streams | Role::ConnectWorker | Role::Connector))
@@ -117,15 +120,23 @@ pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
     }
 }
 
-/// Adds the poll interval of a consumer that the user did not name. Its value counts as it is written, even below an
-/// outside source.
+/// Adds the poll interval of a consumer that the user did not name.
 pub(super) fn add_paired_consumer(request: &mut Request, consumer: Option<&Participant>) {
+    let release = request.client;
+    let Some(owner) = consumer.map(|one| one.poll_interval_owner(release)) else { return };
+
+    if owner.poll_interval(release).is_some() {
+        request.driver.get_or_insert(Driver::Loop);
+        add_poll_interval_as_written(request, owner);
+    }
+}
+
+/// Adds a consumer's poll interval, even if an outside source may replace it.
+fn add_poll_interval_as_written(request: &mut Request, consumer: &Participant) {
     let input = InputName::MaxPollInterval;
     let release = request.client;
-    let Some((consumer, interval)) = consumer.and_then(|one| Some((one, one.poll_interval(release)?))) else {
-        return;
-    };
-    request.driver.get_or_insert(Driver::Loop);
+    let Some(interval) = consumer.poll_interval(release) else { return };
+
     let value = InputValue::of(consumer, "max.poll.interval.ms", release);
     let origin = value.entry.map_or_else(
         || Origin::Release(format!("the consumer's default: not set in {}", consumer.input.shown)),

@@ -1,0 +1,100 @@
+//! Relates a plain file to its *loaders*: the clients in code that load it, and may replace its values.
+//!
+//! The file stays the participant, because that is where a new line goes. A loader only owns the keys that it sets itself.
+
+use super::participant::Participant;
+use crate::{
+    base::version::Version,
+    kafka::{KeyId, Role, key},
+};
+
+/// A participant as one of its loaders runs it, or by itself if it has none.
+#[derive(Clone, Copy)]
+pub(super) struct RunningClient<'a> {
+    participant: &'a Participant,
+    loader: Option<&'a Participant>,
+}
+
+impl<'a> RunningClient<'a> {
+    pub(super) const fn loads_file(self) -> bool {
+        self.loader.is_some()
+    }
+
+    pub(super) fn with_all_settings(self) -> &'a Participant {
+        self.loader.unwrap_or(self.participant)
+    }
+
+    /// Returns the participant that decides `key` for the client of `role`.
+    pub(super) fn owner_of(self, release: Version, role: Role, key: KeyId) -> &'a Participant {
+        self.loader_that_sets(release, role, key).unwrap_or(self.participant)
+    }
+
+    fn loader_that_sets(self, release: Version, role: Role, key: KeyId) -> Option<&'a Participant> {
+        let loader = self.loader?;
+        let file = self.participant.document.source().name();
+
+        loader.read_as_written(release, role, |_, client| {
+            (client.entry(key)?.source().name() != file).then_some(loader)
+        })
+    }
+}
+
+impl Participant {
+    /// Returns this participant with those of its loaders among `all` that may take part in the transaction.
+    pub(super) fn with_loaders(&self, all: &[Self]) -> Self {
+        let is_loader = |one: &&Self| one.role == self.role && self.document.is_loaded_by(&one.document);
+        let mut loaders: Vec<_> = all.iter().filter(is_loader).cloned().collect();
+
+        if self.role == Role::Consumer && loaders.iter().any(Self::is_known_to_send_offsets) {
+            loaders.retain(Self::is_known_to_send_offsets);
+        }
+        Self { loaders, ..self.clone() }
+    }
+
+    fn is_known_to_send_offsets(&self) -> bool {
+        self.document.client().is_some_and(|client| client.offset_links.iter().any(|link| link.is_certain))
+    }
+
+    pub(super) fn running_clients(&self) -> Vec<RunningClient<'_>> {
+        if self.loaders.is_empty() {
+            return vec![RunningClient { participant: self, loader: None }];
+        }
+        self.loaders.iter().map(|loader| RunningClient { participant: self, loader: Some(loader) }).collect()
+    }
+
+    /// Returns the loader that sets the shortest poll interval, or `None` if the participant's own value counts.
+    pub(super) fn loader_with_shortest_poll_interval(&self, release: Version) -> Option<&Self> {
+        let mut intervals = Vec::new();
+        for client in self.running_clients().into_iter().filter(|client| client.loads_file()) {
+            // If the value in code is unknown, the file's is still the best evidence.
+            let loader = client.loader_that_sets(release, Role::Consumer, key::MAX_POLL_INTERVAL_MS);
+            let loader = loader.filter(|loader| loader.poll_interval(release).is_some());
+            intervals
+                .extend(loader.unwrap_or(self).poll_interval(release).map(|interval| (interval, loader)));
+        }
+
+        let (_, loader) = intervals.into_iter().min_by_key(|(interval, _)| *interval)?;
+        loader
+    }
+
+    /// Returns the consumer whose poll interval counts: this one, or one of its loaders.
+    pub(super) fn poll_interval_owner(&self, release: Version) -> &Self {
+        self.loader_with_shortest_poll_interval(release).unwrap_or(self)
+    }
+}
+
+/// Moves each of the `clients` that loads the file of another into the loaders of that file.
+pub(super) fn group_by_loaded_file(clients: &[Participant]) -> Vec<Participant> {
+    let in_code: Vec<_> = clients.iter().filter(|one| one.is_in_main_code()).cloned().collect();
+    let files: Vec<_> = clients.iter().filter(|one| one.document.is_whole_file()).collect();
+
+    let mut grouped = Vec::new();
+    for client in clients {
+        if !client.is_in_main_code() {
+            grouped.push(client.with_loaders(&in_code));
+        } else if !files.iter().any(|file| file.document.is_loaded_by(&client.document)) {
+            grouped.push(client.clone());
+        }
+    }
+    grouped
+}

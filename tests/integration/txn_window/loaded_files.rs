@@ -1,0 +1,115 @@
+//! The limits of a client whose code loads its properties file, and then changes it.
+
+use super::{
+    prompt::{LIMITS, SAVE},
+    prompt_limits::{CONSUMER, INPUTS, PRODUCER, reply},
+};
+use crate::{
+    poms::pom,
+    project::{Project, unwrapped},
+};
+
+const PRODUCER_FILE: &str = "src/main/resources/producer.properties";
+const CONSUMER_FILE: &str = "src/main/resources/consumer.properties";
+const SHORT_SESSION: &str = "p.put(\"session.timeout.ms\", \"10000\");";
+const SHORT_POLL: &str = "p.put(\"max.poll.interval.ms\", \"20000\");";
+const LONG_POLL: &str = "p.put(\"max.poll.interval.ms\", \"400000\");";
+const UNREAD_CHANGES: &str = "p.putAll(Platform.overrides());";
+
+/// Adds a class that loads the file of a `role`, runs `statement`, creates `client`, and then runs `usage`.
+fn add_loader(project: &Project, class: &str, role: &str, statement: &str, usage: &str) {
+    let package = role.to_lowercase();
+    let code = format!(
+        "import org.apache.kafka.clients.{package}.*;\nclass {class} {{ void run() throws Exception {{\n\
+         var p = new java.util.Properties();\np.load({class}.class.getResourceAsStream(\"/{package}.properties\"));\n\
+         {statement}\nvar client = new Kafka{role}<>(p, keys, values);\n{usage}\n}} }}\n"
+    );
+    project.write(&format!("src/main/java/{class}.java"), code);
+}
+
+/// Returns a loop whose consumer's file has `line`, and is loaded once for each of the `statements`.
+fn loop_with_loaders(line: &str, statements: &[&str]) -> Project {
+    let project = Project::repository(&[
+        ("pom.xml", &pom("kafka-clients")),
+        (PRODUCER_FILE, PRODUCER),
+        (CONSUMER_FILE, &format!("bootstrap.servers=k:9092\n{CONSUMER}{line}\n")),
+    ]);
+    for (index, statement) in statements.iter().enumerate() {
+        add_loader(&project, &format!("Till{index}"), "Consumer", statement, "client.poll(1);");
+    }
+    project
+}
+
+/// Checks the window with the consumer's file named, and with that file found beside the producer's.
+fn assert_check_status(project: &Project, status: i32) {
+    for consumer in [CONSUMER_FILE, ""] {
+        let flags = format!("--for loop {INPUTS} --pause 3m --timeout 450s --check");
+        project.run_line(&format!("txn-window {PRODUCER_FILE} {consumer} {flags}")).assert_status(status);
+    }
+}
+
+#[test]
+fn the_shortest_known_poll_interval_of_the_loaders_counts() {
+    let short_line = "max.poll.interval.ms=20000";
+
+    for (line, statements, status) in [
+        ("", &[SHORT_POLL][..], 1),
+        ("", &["", SHORT_POLL], 1),
+        ("", &["p.put(\"max.poll.interval.ms\", System.getenv(\"POLL\"));"], 0),
+        ("", &[UNREAD_CHANGES], 0),
+        (short_line, &[UNREAD_CHANGES], 1),
+        (short_line, &[LONG_POLL, LONG_POLL], 0),
+        (short_line, &[LONG_POLL, ""], 1),
+    ] {
+        assert_check_status(&loop_with_loaders(line, statements), status);
+    }
+}
+
+#[test]
+fn only_the_loader_whose_offsets_are_sent_counts() {
+    let sends_offsets = "client.poll(1); producer.sendOffsetsToTransaction(offsets, client.groupMetadata());";
+
+    for (in_loop, in_other, status) in [("", SHORT_POLL, 0), (SHORT_POLL, "", 1)] {
+        let project = loop_with_loaders("", &[in_other]);
+        add_loader(&project, "Loop", "Consumer", in_loop, sends_offsets);
+        assert_check_status(&project, status);
+    }
+}
+
+#[test]
+fn a_limit_that_code_replaces_is_not_written_to_the_file() {
+    for statements in [&[SHORT_SESSION][..], &["", SHORT_SESSION], &[SHORT_SESSION, SHORT_SESSION]] {
+        let project = loop_with_loaders("", statements);
+
+        let arguments = format!("{PRODUCER_FILE} {CONSUMER_FILE} --for loop");
+        let (_, output) = reply(&project, &arguments, &[(LIMITS, "yes"), (SAVE, "no")]);
+        assert!(!project.read(CONSUMER_FILE).contains("session.timeout.ms"), "{output}");
+        assert!(output.contains("survives a pause of at most 5 s"), "{output}");
+
+        for (index, statement) in statements.iter().enumerate() {
+            let place = format!("now 10000 at src/main/java/Till{index}.java:5");
+            assert_eq!(output.contains(&place), !statement.is_empty(), "{output}");
+        }
+    }
+}
+
+#[test]
+fn a_limit_that_code_leaves_alone_is_written_to_the_file() {
+    for statements in [&["", ""][..], &[LONG_POLL]] {
+        let project = loop_with_loaders("", statements);
+
+        let arguments = format!("{PRODUCER_FILE} {CONSUMER_FILE} --for loop");
+        let (_, output) = reply(&project, &arguments, &[(LIMITS, "yes"), (SAVE, "no")]);
+        assert!(project.read(CONSUMER_FILE).contains("session.timeout.ms=210000"), "{output}");
+        assert!(!output.contains("p.put") && !output.contains("survives a pause"), "{output}");
+    }
+}
+
+#[test]
+fn the_limit_that_code_gives_a_producer_counts() {
+    let project = loop_with_loaders("", &[]);
+    add_loader(&project, "Till", "Producer", "p.put(\"max.block.ms\", \"10000\");", "client.send(record);");
+
+    let run = project.run_line(&format!("txn-window {PRODUCER_FILE} --for plain {INPUTS} --pause 3m"));
+    assert!(unwrapped(&run.out).contains("allow a pause of at most 5 s"), "{}{}", run.out, run.err);
+}
