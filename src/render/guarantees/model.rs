@@ -182,6 +182,9 @@ impl ClientReport {
 }
 
 impl Row {
+    pub(super) fn has_named_environment(&self) -> bool {
+        self.client.environments != ["default"]
+    }
     pub(super) fn service(&self) -> &str {
         &self.client.identity.service
     }

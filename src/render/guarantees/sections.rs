@@ -125,7 +125,7 @@ fn grid(
     guarantees: &[DeliveryGuarantee],
     rows: &[&Row],
 ) -> Section {
-    let has_environments = report.rows.iter().any(|row| row.client.environments != ["default"]);
+    let has_environments = report.rows.iter().any(Row::has_named_environment);
     let mut headings = vec!["Service", "Client"];
     headings.extend(has_environments.then_some("Environment"));
     headings.extend(guarantees.iter().map(|one| one.name()));

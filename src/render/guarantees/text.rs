@@ -269,7 +269,7 @@ impl Grid {
         let width =
             |column: usize| lines.iter().map(|line| display_width(&line[column].0)).max().unwrap_or(0);
         let mut grid = Self { layout, widths: (0..headings.len()).map(width).collect(), lines };
-        if rows.iter().all(|row| row.client.environments == ["default"]) {
+        if !rows.iter().any(|row| row.has_named_environment()) {
             grid.omit_column(ENVIRONMENT);
         }
         grid

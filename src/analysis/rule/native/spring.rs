@@ -6,9 +6,10 @@ use crate::{
         definition::{Argument, FileRule, Variant},
         file_context::{FileContext, FindingBuilder},
         nearest,
+        steps::is_manual_ack_mode,
     },
     base::version::VersionSet,
-    input::client::{Correction, MANUAL_ACK_MODES},
+    input::client::Correction,
     input::document::{Document, Entry, Host, Syntax},
     input::spring,
     kafka::{Client, KeyId, Role, key, prefix::PrefixKind},
@@ -112,7 +113,7 @@ fn check_binding_brokers(cx: &mut FileContext<'_>) {
 /// Reports a manual acknowledgement mode combined with auto-commit. Since 1.1, the constructor of
 /// `KafkaMessageListenerContainer.ListenerConsumer` asserts against this.
 fn check_manual_ack(cx: &mut FileContext<'_>, mode: Entry<'_>) {
-    let is_manual = MANUAL_ACK_MODES.contains(&&*mode.value.trim().replace(['-', '_'], "").to_lowercase());
+    let is_manual = is_manual_ack_mode(mode);
     let commits = cx.file.document.last("enable.auto.commit");
     let commits = commits.filter(|entry| is_manual && entry.value.trim().eq_ignore_ascii_case("true"));
     if let Some(commits) = commits {

@@ -6,7 +6,7 @@ use crate::{
     input::{
         client::{FrameworkCommits, LayeredClient, MANUAL_ACK_MODES},
         config_source::relaxed_name,
-        document::{Document, Host},
+        document::{Document, Entry, Host},
         reader::is_source_code,
         spring::ACK_MODE,
     },
@@ -56,8 +56,11 @@ pub(super) fn is_created_by_factory_call(client: &LayeredClient) -> bool {
 }
 
 pub(super) fn has_manual_ack_mode(document: &Document) -> bool {
-    let mode = document.last(ACK_MODE).map(|mode| relaxed_name(mode.trimmed()));
-    mode.is_some_and(|mode| MANUAL_ACK_MODES.contains(&&*mode))
+    document.last(ACK_MODE).is_some_and(is_manual_ack_mode)
+}
+
+pub(crate) fn is_manual_ack_mode(mode: Entry<'_>) -> bool {
+    MANUAL_ACK_MODES.contains(&&*relaxed_name(mode.trimmed()))
 }
 
 /// Whether a HOCON block is that of Alpakka or Pekko. Any other block is only inferred to be a client.

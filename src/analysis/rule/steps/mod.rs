@@ -15,7 +15,7 @@ mod concerned_clients;
 mod effects;
 mod step;
 
-pub(super) use self::effects::effective_corrections;
+pub(super) use self::{commits::is_manual_ack_mode, effects::effective_corrections};
 pub(crate) use self::{
     commits::step_to_commit, compliance::ClientPart, concerned_clients::ConcernedClients, step::RemainingStep,
 };
