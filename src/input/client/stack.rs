@@ -155,6 +155,11 @@ impl LayeredClient {
         self.call.is_some() || self.application.is_some() && !self.lacks_application_files
     }
 
+    /// Whether the client is known to take part in committing offsets in a transaction.
+    pub(crate) fn has_certain_offset_link(&self) -> bool {
+        self.offset_links.iter().any(|link| link.is_certain)
+    }
+
     /// Returns the files of which every line is a setting of the client.
     pub(crate) fn whole_files(&self) -> impl Iterator<Item = &Source> {
         self.layers.iter().filter_map(|layer| Some(layer.document.as_ref()?.source()))

@@ -14,6 +14,11 @@ const CONSUMER_FILE: &str = "src/main/resources/consumer.properties";
 const SHORT_SESSION: &str = "p.put(\"session.timeout.ms\", \"10000\");";
 const SHORT_POLL: &str = "p.put(\"max.poll.interval.ms\", \"20000\");";
 const LONG_POLL: &str = "p.put(\"max.poll.interval.ms\", \"400000\");";
+const SHORT_LINE: &str = "max.poll.interval.ms=20000";
+const UNKNOWN_POLL: &str = "p.put(\"max.poll.interval.ms\", System.getenv(\"POLL\"));";
+const OTHER_GROUP: &str = "p.put(\"group.id\", \"audit\");";
+const SENDS_OFFSETS: &str =
+    "client.poll(1); producer.sendOffsetsToTransaction(offsets, client.groupMetadata());";
 const UNREAD_CHANGES: &str = "p.putAll(Platform.overrides());";
 
 /// Adds a class that loads the file of a `role`, runs `statement`, creates `client`, and then runs `usage`.
@@ -50,16 +55,17 @@ fn assert_check_status(project: &Project, status: i32) {
 
 #[test]
 fn the_shortest_known_poll_interval_of_the_loaders_counts() {
-    let short_line = "max.poll.interval.ms=20000";
+    let in_other_group = format!("{OTHER_GROUP}\n{SHORT_POLL}");
 
     for (line, statements, status) in [
         ("", &[SHORT_POLL][..], 1),
         ("", &["", SHORT_POLL], 1),
-        ("", &["p.put(\"max.poll.interval.ms\", System.getenv(\"POLL\"));"], 0),
+        ("", &[UNKNOWN_POLL], 0),
         ("", &[UNREAD_CHANGES], 0),
-        (short_line, &[UNREAD_CHANGES], 1),
-        (short_line, &[LONG_POLL, LONG_POLL], 0),
-        (short_line, &[LONG_POLL, ""], 1),
+        (SHORT_LINE, &[UNREAD_CHANGES], 1),
+        // The loop itself may load the file in a way that cannot be followed.
+        (SHORT_LINE, &[LONG_POLL], 1),
+        ("", &["", &*in_other_group], 0),
     ] {
         assert_check_status(&loop_with_loaders(line, statements), status);
     }
@@ -67,13 +73,30 @@ fn the_shortest_known_poll_interval_of_the_loaders_counts() {
 
 #[test]
 fn only_the_loader_whose_offsets_are_sent_counts() {
-    let sends_offsets = "client.poll(1); producer.sendOffsetsToTransaction(offsets, client.groupMetadata());";
+    let in_other_group = format!("{OTHER_GROUP}\n{SHORT_POLL}");
 
-    for (in_loop, in_other, status) in [("", SHORT_POLL, 0), (SHORT_POLL, "", 1)] {
-        let project = loop_with_loaders("", &[in_other]);
-        add_loader(&project, "Loop", "Consumer", in_loop, sends_offsets);
+    for (line, in_loop, in_other, status) in
+        [("", "", SHORT_POLL, 0), ("", &*in_other_group, "", 1), (SHORT_LINE, LONG_POLL, "", 0)]
+    {
+        let project = loop_with_loaders(line, &[in_other]);
+        add_loader(&project, "Loop", "Consumer", in_loop, SENDS_OFFSETS);
         assert_check_status(&project, status);
     }
+}
+
+#[test]
+fn an_unknown_value_in_code_keeps_the_advice_for_the_file() {
+    let project = loop_with_loaders(SHORT_LINE, &[]);
+    add_loader(&project, "Loop", "Consumer", UNKNOWN_POLL, SENDS_OFFSETS);
+
+    let report = unwrapped(
+        &project.run_line(&format!("txn-window {PRODUCER_FILE} --for loop {INPUTS} --pause 3m")).out,
+    );
+    assert!(report.contains("max.poll.interval.ms=270000"), "{report}");
+    assert!(
+        report.contains("max.poll.interval.ms is unknown") && !report.contains("was not checked"),
+        "{report}"
+    );
 }
 
 #[test]
@@ -106,10 +129,19 @@ fn a_limit_that_code_leaves_alone_is_written_to_the_file() {
 }
 
 #[test]
-fn the_limit_that_code_gives_a_producer_counts() {
-    let project = loop_with_loaders("", &[]);
-    add_loader(&project, "Till", "Producer", "p.put(\"max.block.ms\", \"10000\");", "client.send(record);");
+fn the_limit_that_code_gives_a_transactional_producer_counts() {
+    for (removal, pause) in [("", "5 s"), ("p.remove(\"transactional.id\");", "25 s")] {
+        let project = loop_with_loaders("", &[]);
+        let statements = format!("p.put(\"max.block.ms\", \"10000\");\n{removal}");
+        add_loader(&project, "Till", "Producer", &statements, "client.send(record);");
 
-    let run = project.run_line(&format!("txn-window {PRODUCER_FILE} --for plain {INPUTS} --pause 3m"));
-    assert!(unwrapped(&run.out).contains("allow a pause of at most 5 s"), "{}{}", run.out, run.err);
+        let run = project
+            .run_line(&format!("txn-window {PRODUCER_FILE} {CONSUMER_FILE} --for loop {INPUTS} --pause 3m"));
+        assert!(
+            unwrapped(&run.out).contains(&format!("allow a pause of at most {pause}")),
+            "{}{}",
+            run.out,
+            run.err
+        );
+    }
 }

@@ -188,14 +188,11 @@ impl DeployedClients {
         all.retain(|client| !with_connectors.contains(&client.id));
         let mut all = merge_equal_windows(all);
         all.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
-        let mut by_file = HashMap::<_, Vec<_>>::new();
+        let by_file = index_by_file(&all);
         let mut by_member = HashMap::<_, Vec<_>>::new();
         for (index, client) in all.iter().enumerate() {
             for path in standing_for.get(&client.id).into_iter().flatten() {
                 by_member.entry(PathBuf::clone(path)).or_default().push(index);
-            }
-            for path in sorted_unique(client.files.iter().chain(&client.worker_files)) {
-                by_file.entry(path.clone()).or_default().push(index);
             }
         }
         Self { all, by_file, by_member, configurations, unused_layers: find_unused_layers(inventory) }
@@ -221,6 +218,16 @@ impl DeployedClients {
     pub(crate) fn standing_for(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
         self.by_member.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
+}
+
+fn index_by_file(clients: &[DeployedClient]) -> HashMap<PathBuf, Vec<usize>> {
+    let mut by_file = HashMap::<_, Vec<_>>::new();
+    for (index, client) in clients.iter().enumerate() {
+        for path in sorted_unique(client.files.iter().chain(&client.worker_files)) {
+            by_file.entry(path.clone()).or_default().push(index);
+        }
+    }
+    by_file
 }
 
 /// Returns the `consumers` of plain files, followed by those in code that load one of these files.

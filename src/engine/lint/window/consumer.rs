@@ -47,12 +47,12 @@ pub(super) fn add_paired(
     let consumers: Vec<_> = consumers
         .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, Arc::clone(document)))
         .collect();
-    let first_unknown = consumers.iter().find(|one| one.poll_interval(release).is_none());
-    let warning = first_unknown.map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)));
-
     let interval = |one: &Participant| one.poll_interval_owner(release).poll_interval(release);
     let (mut known, unknown): (Vec<_>, Vec<_>) =
         group_by_loaded_file(&consumers).into_iter().partition(|one| interval(one).is_some());
+    let warning =
+        unknown.first().map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)));
+
     known.sort_by_cached_key(interval);
     let mut known = known.into_iter();
     participants.extend(known.next());

@@ -5,10 +5,11 @@
 use super::participant::Participant;
 use crate::{
     base::version::Version,
+    input::client::LayeredClient,
     kafka::{KeyId, Role, key},
 };
 
-/// A participant as one of its loaders runs it, or by itself if it has none.
+/// A participant as one of its loaders runs it, or by itself.
 #[derive(Clone, Copy)]
 pub(super) struct RunningClient<'a> {
     participant: &'a Participant,
@@ -16,8 +17,8 @@ pub(super) struct RunningClient<'a> {
 }
 
 impl<'a> RunningClient<'a> {
-    pub(super) const fn loads_file(self) -> bool {
-        self.loader.is_some()
+    pub(super) const fn has_loaded_file(self) -> bool {
+        !self.participant.loaders.is_empty()
     }
 
     pub(super) fn with_all_settings(self) -> &'a Participant {
@@ -45,30 +46,45 @@ impl Participant {
         let is_loader = |one: &&Self| one.role == self.role && self.document.is_loaded_by(&one.document);
         let mut loaders: Vec<_> = all.iter().filter(is_loader).cloned().collect();
 
-        if self.role == Role::Consumer && loaders.iter().any(Self::is_known_to_send_offsets) {
-            loaders.retain(Self::is_known_to_send_offsets);
+        if self.role == Role::Producer && self.is_transactional() {
+            loaders.retain(Self::is_transactional);
+        }
+        if loaders.iter().any(Self::is_known_input) {
+            loaders.retain(Self::is_known_input);
         }
         Self { loaders, ..self.clone() }
     }
 
-    fn is_known_to_send_offsets(&self) -> bool {
-        self.document.client().is_some_and(|client| client.offset_links.iter().any(|link| link.is_certain))
+    /// Whether this is a consumer whose offsets code is seen to send in a transaction.
+    fn is_known_input(&self) -> bool {
+        self.role == Role::Consumer
+            && self.document.client().is_some_and(LayeredClient::has_certain_offset_link)
     }
 
-    pub(super) fn running_clients(&self) -> Vec<RunningClient<'_>> {
-        if self.loaders.is_empty() {
-            return vec![RunningClient { participant: self, loader: None }];
+    /// Whether the values of this loader count instead of its file's. Otherwise both count: other code may load the file
+    /// unseen, and a file's value is the best evidence if that in code is unknown.
+    fn replaces_file(&self, release: Version) -> bool {
+        let is_known = |key| self.duration(release, Role::Consumer, key).is_some();
+        self.is_known_input() && is_known(key::SESSION_TIMEOUT_MS) && is_known(key::MAX_POLL_INTERVAL_MS)
+    }
+
+    pub(super) fn running_clients(&self, release: Version) -> Vec<RunningClient<'_>> {
+        let mut clients = Vec::new();
+        if self.loaders.is_empty() || !self.loaders.iter().all(|loader| loader.replaces_file(release)) {
+            clients.push(RunningClient { participant: self, loader: None });
         }
-        self.loaders.iter().map(|loader| RunningClient { participant: self, loader: Some(loader) }).collect()
+
+        clients.extend(
+            self.loaders.iter().map(|loader| RunningClient { participant: self, loader: Some(loader) }),
+        );
+        clients
     }
 
     /// Returns the loader that sets the shortest poll interval, or `None` if the participant's own value counts.
     pub(super) fn loader_with_shortest_poll_interval(&self, release: Version) -> Option<&Self> {
         let mut intervals = Vec::new();
-        for client in self.running_clients().into_iter().filter(|client| client.loads_file()) {
-            // If the value in code is unknown, the file's is still the best evidence.
+        for client in self.running_clients(release).into_iter().filter(|client| client.has_loaded_file()) {
             let loader = client.loader_that_sets(release, Role::Consumer, key::MAX_POLL_INTERVAL_MS);
-            let loader = loader.filter(|loader| loader.poll_interval(release).is_some());
             intervals
                 .extend(loader.unwrap_or(self).poll_interval(release).map(|interval| (interval, loader)));
         }

@@ -93,10 +93,9 @@ impl<'a> LimitSearch<'a> {
     fn for_each_client(clients: &'a PausedClients<'a>, answer: &'a Answer) -> Vec<Self> {
         let of_role = |role| clients.participants.iter().find(|one| one.role == role);
         let input = of_role(Role::Streams).or_else(|| of_role(Role::Consumer));
-        let mut consumers =
-            input.into_iter().chain(clients.other_consumers).flat_map(Participant::running_clients);
-        let mut producers =
-            timeout_owner(clients.participants).into_iter().flat_map(Participant::running_clients);
+        let running = |one: &'a Participant| one.running_clients(clients.request.client);
+        let mut consumers = input.into_iter().chain(clients.other_consumers).flat_map(running);
+        let mut producers = timeout_owner(clients.participants).into_iter().flat_map(running);
         let first_producer = producers.next();
         let first_consumer = consumers.next();
 
@@ -338,7 +337,7 @@ impl<'a> LimitSearch<'a> {
         let is_flag = self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
         let has_line = own.as_ref().is_some_and(|own| own.line_number.is_some());
         let applies = if self.clients.other_consumers.is_empty() {
-            is_flag || !self.consumer.is_some_and(RunningClient::loads_file)
+            is_flag || !self.consumer.is_some_and(RunningClient::has_loaded_file)
         } else {
             is_flag && !has_line
         };
