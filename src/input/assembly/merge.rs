@@ -54,7 +54,7 @@ impl AssembledFile {
 
     /// Returns the settings files that code passes to one of this file's clients as they are.
     pub(crate) fn files_loaded_by_code(&self) -> impl Iterator<Item = &Source> {
-        let in_code = self.clients.iter().filter(|client| client.call.is_some() && !client.is_test);
+        let in_code = self.clients.iter().filter(|client| client.is_in_main_code());
         in_code.flat_map(LayeredClient::whole_files)
     }
 

@@ -79,7 +79,7 @@ impl Document {
     /// Whether this is a plain file that code outside tests loads for the client `other`. A declaration replaces what
     /// code shows. A consumer that replaces the file's group only borrows its settings, unless it is a transaction's input.
     pub(crate) fn is_loaded_by(&self, other: &Self) -> bool {
-        let Some(client) = other.client().filter(|client| client.call.is_some() && !client.is_test) else {
+        let Some(client) = other.client().filter(|client| client.is_in_main_code()) else {
             return false;
         };
 
@@ -87,7 +87,7 @@ impl Document {
         self.is_whole_file()
             && self.declared().is_none()
             && (own_group.is_none() || own_group == other_group || client.has_certain_offset_link())
-            && client.whole_files().any(|file| file.name() == self.source().name())
+            && client.loads(self.source().name())
     }
 
     /// Returns the family of the client that this part configures.

@@ -160,6 +160,16 @@ impl LayeredClient {
         self.offset_links.iter().any(|link| link.is_certain)
     }
 
+    /// Whether code outside tests creates the client.
+    pub(crate) fn is_in_main_code(&self) -> bool {
+        self.call.is_some() && !self.is_test
+    }
+
+    /// Whether the whole file with this display path is a layer of the client.
+    pub(crate) fn loads(&self, name: &str) -> bool {
+        self.whole_files().any(|file| file.name() == name)
+    }
+
     /// Returns the files of which every line is a setting of the client.
     pub(crate) fn whole_files(&self) -> impl Iterator<Item = &Source> {
         self.layers.iter().filter_map(|layer| Some(layer.document.as_ref()?.source()))

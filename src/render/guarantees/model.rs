@@ -185,6 +185,7 @@ impl Row {
     pub(super) fn has_named_environment(&self) -> bool {
         self.client.environments != ["default"]
     }
+
     pub(super) fn service(&self) -> &str {
         &self.client.identity.service
     }

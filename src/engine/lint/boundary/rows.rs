@@ -90,9 +90,7 @@ impl<'a> WriterTest<'a> {
             let Some(id) = clients_of(row, self.inventory).next() else { continue };
             let producer = &self.participants(id)[0];
             let is_of_plain_file = match producer.document.client().filter(|_| row.call.is_some()) {
-                Some(client) => {
-                    !has_no_id(row) && client.whole_files().any(|own| own.name() == source.name())
-                }
+                Some(client) => !has_no_id(row) && client.loads(source.name()),
                 None => producer.has_plain_files(),
             };
             if is_of_plain_file && producer.may_get_transactional_id() {

@@ -102,7 +102,7 @@ impl<'a> ClientsInCode<'a> {
         let part = &file.parts()[id.part];
         if let Some(declared) = part.declared() {
             return self.by_module.values().flatten().any(|(other, client)| {
-                other.role == row.role && declared.sources().all(|file| loads(client, file.name()))
+                other.role == row.role && declared.sources().all(|file| client.loads(file.name()))
             });
         }
         let path = files.path(part.source());
@@ -139,7 +139,7 @@ impl<'a> ClientsInCode<'a> {
 
     /// Whether the code of a listed client is known to load the file of `row`.
     pub(crate) fn load(&self, row: &ListedClient) -> bool {
-        self.by_module.values().flatten().any(|(_, client)| loads(client, &row.path))
+        self.by_module.values().flatten().any(|(_, client)| client.loads(&row.path))
     }
 
     /// Returns the clients of a module that are of the kind which the settings describe.
@@ -207,11 +207,6 @@ impl<'a> ClientsInCode<'a> {
         module.starts_with(file.module)
             && self.peers(module, file).into_iter().any(|(_, client)| may_receive(client))
     }
-}
-
-/// Whether the whole file `name` is a layer of a client.
-fn loads(client: &LayeredClient, name: &str) -> bool {
-    client.whole_files().any(|file| file.name() == name)
 }
 
 /// Returns, for each finding, whether the findings of the clients in code supersede it.
@@ -285,7 +280,7 @@ fn is_read_by_other_client(
     let readers = dependents.get(&finding.file.0).into_iter().flatten();
     let mut in_code = readers.flat_map(|reader| files[*reader].parts()).filter_map(client_in_code);
     in_code.any(|other| {
-        loads(other, file.document.source().name()) && other.role.is_some_and(|role| is_key_of(role, key))
+        other.loads(file.document.source().name()) && other.role.is_some_and(|role| is_key_of(role, key))
     })
 }
 
@@ -300,7 +295,7 @@ fn is_key_of(role: Role, name: &str) -> bool {
 
 /// Returns the client that a part describes, if production code constructs it.
 fn client_in_code(part: &Document) -> Option<&LayeredClient> {
-    part.client().filter(|client| client.call.is_some() && !client.is_test)
+    part.client().filter(|client| client.is_in_main_code())
 }
 
 /// Whether every use of a settings file is known. At least one client with `role` must load the file, and the
@@ -312,7 +307,7 @@ fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> 
     let module = module_or_directory(&path, files);
     let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);
     let clients: Vec<_> = clients.filter(|client| files.path(&client.file).starts_with(module)).collect();
-    let loaders = || clients.iter().filter(|client| loads(client, source.name()));
+    let loaders = || clients.iter().filter(|client| client.loads(source.name()));
     let is_followed =
         |from: &Path| loaders().flat_map(|client| client.sources()).any(|code| files.path(code) == from);
     loaders().any(|client| client.role == Some(role))

@@ -42,6 +42,7 @@ pub(super) fn add_paired(
         }
         _ => return None,
     }
+
     let release = client.listed.releases.newest()?;
     let consumers = client.consumers.iter().filter(|(_, document)| document.family() == release.family());
     let consumers: Vec<_> = consumers

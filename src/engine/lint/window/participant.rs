@@ -114,7 +114,7 @@ impl Participant {
 
     /// Whether code outside tests creates the client.
     pub(super) fn is_in_main_code(&self) -> bool {
-        self.document.client().is_some_and(|client| client.call.is_some() && !client.is_test)
+        self.document.client().is_some_and(LayeredClient::is_in_main_code)
     }
 
     pub(crate) fn is_flink(&self) -> bool {
@@ -303,6 +303,7 @@ pub(crate) fn select_for_role(
         let closeness = producer.map(|producer| Closeness::of(&producer.document, false, &one.document));
         Reverse((one.is_transactional(), closeness))
     })?;
+
     // The consumers that load a file are not alternatives to it. Each producer has a timeout of its own.
     let is_included =
         |one: &Participant| role == Role::Consumer && picked.document.is_loaded_by(&one.document);

@@ -71,6 +71,7 @@ pub(super) fn check_pause(
             Some(Note::info("this library's own limits on a pause, such as a session, were not checked")),
         );
     }
+
     let searches = LimitSearch::for_each_client(clients, answer);
     let reached = searches.iter().filter_map(LimitSearch::reached_limits).reduce(PauseLimits::merge);
     let unchecked_session = searches[0].unchecked_session().filter(|_| reached.is_none());
