@@ -1,8 +1,8 @@
 //! The limits of a client whose code loads its properties file, and then changes it.
 
 use super::{
-    prompt::{LIMITS, SAVE},
-    prompt_limits::{CONSUMER, INPUTS, PRODUCER, reply},
+    prompt::{LIMITS, SAVE, converse},
+    prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER, TIMEOUT, reply},
 };
 use crate::{
     poms::pom,
@@ -143,5 +143,26 @@ fn the_limit_that_code_gives_a_transactional_producer_counts() {
             run.out,
             run.err
         );
+    }
+}
+
+/// Sizes and saves one entry of the menu: "1" for the code that lowers `max.block.ms`, or "2" for the file that it loads.
+fn size_menu_entry(entry: &str) -> (Project, String) {
+    let project = loop_with_loaders("", &[]);
+    add_loader(&project, "Till", "Producer", "p.put(\"max.block.ms\", \"10000\");", "client.send(record);");
+    project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms=150000\n"));
+
+    let replies = [("size which client's timeout?", entry), PAUSE, TIMEOUT, (SAVE, "yes")];
+    let (_, output) = converse(&project, &format!("{PRODUCER_FILE} --for plain {INPUTS}"), &replies);
+    (project, unwrapped(&output))
+}
+
+#[test]
+fn a_file_and_its_loader_survive_the_same_pause() {
+    for entry in ["1", "2"] {
+        let (_, output) = size_menu_entry(entry);
+
+        assert!(output.contains("survives a pause of at most 5 s"), "{output}");
+        assert!(output.contains("now 10000 at src/main/java/Till.java:5"), "{output}");
     }
 }

@@ -9,8 +9,8 @@ use crate::project::{Project, unwrapped};
 
 /// All inputs but the pause, for which the dialogue then asks.
 pub(super) const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --visibility 8m";
-const PAUSE: (&str, &str) = ("pause?", "3m");
-const TIMEOUT: (&str, &str) = ("(yes, no, change) [yes]", "yes");
+pub(super) const PAUSE: (&str, &str) = ("pause?", "3m");
+pub(super) const TIMEOUT: (&str, &str) = ("(yes, no, change) [yes]", "yes");
 pub(super) const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=till\n";
 pub(super) const CONSUMER: &str = "group.id=till\nisolation.level=read_committed\nenable.auto.commit=false\n";
 const PRODUCER_LIMITS: &str = "max.block.ms = 50000\ndelivery.timeout.ms=90000\n";

@@ -9,6 +9,7 @@ mod includes;
 pub(super) mod inventory;
 pub(super) mod links;
 pub(super) mod loaded;
+pub(super) mod loader_index;
 pub(super) mod moved_files;
 mod outside_sources;
 pub(super) mod overridden;

@@ -22,6 +22,7 @@ use crate::{
         load::{
             inventory::Inventory,
             loaded::{ClientId, Interest},
+            loader_index::LoaderIndex,
             pipeline_members::ClientIndex,
         },
     },
@@ -44,6 +45,8 @@ pub(crate) struct DeployedClient {
     /// The roles of the client's configuration, which may include a framework role.
     pub(crate) roles: Vec<Role>,
     pub(crate) config: (Arc<Task>, Arc<Document>),
+    /// The clients in code that load the client's plain file.
+    pub(crate) loaders: Vec<Configuration>,
     /// The Connect worker, if the client belongs to a connector.
     pub(crate) worker: Option<(Arc<Task>, Arc<Document>)>,
     pub(crate) brokers: BrokerFacts,
@@ -69,6 +72,17 @@ pub(crate) struct Configuration {
     pub(crate) task: Arc<Task>,
     pub(crate) document: Arc<Document>,
     pub(crate) roles: Vec<Role>,
+}
+
+impl Configuration {
+    fn of(id: ClientId, inventory: &Inventory) -> Self {
+        let file = &inventory.files[id.file];
+        Self {
+            task: Arc::clone(&file.task),
+            document: file.parts()[id.part].shared_copy(),
+            roles: file.client(id).classification.roles(),
+        }
+    }
 }
 
 /// One producer for each configuration, sorted by path.
@@ -109,7 +123,10 @@ impl DeployedClients {
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
         let broker = with_role(named, Role::Broker).first().map(|id| document(*id));
         let services = ServiceClients::of(files);
+        let loaders = LoaderIndex::new(files);
         let named_consumers = with_role(named, Role::Consumer);
+        let named_input =
+            (named_consumers.len() == 1).then(|| loaders.with_consumers_in_code(&named_consumers));
         let mut neighbours = HashMap::new();
         for group in ClientGroup::all(files, links, context) {
             match group {
@@ -154,12 +171,10 @@ impl DeployedClients {
                     ),
                 };
                 let worker = workers.get(&id).copied();
-                let (pairing, consumers) = match neighbours.remove(&id) {
-                    _ if named_consumers.len() == 1 => {
-                        (Pairing::Known, with_loaders(&named_consumers, &clients, inventory))
-                    }
-                    Some(consumers) => (Pairing::Nearby, with_loaders(&consumers, &clients, inventory)),
-                    None => services.consumers_of(id, document(id)),
+                let (pairing, consumers) = match (&named_input, neighbours.remove(&id)) {
+                    (Some(consumers), _) => (Pairing::Known, consumers.clone()),
+                    (None, Some(consumers)) => (Pairing::Nearby, loaders.with_consumers_in_code(&consumers)),
+                    (None, None) => services.consumers_of(id, document(id)),
                 };
                 let paired = consumers.iter().filter(|_| pairing == Pairing::Known);
                 all.push(DeployedClient {
@@ -174,6 +189,7 @@ impl DeployedClients {
                     merged: Vec::new(),
                     roles: file.client(id).classification.roles(),
                     config: with_task(id),
+                    loaders: loaders.of(id).map(|loader| Configuration::of(loader, inventory)).collect(),
                     worker: worker.map(with_task),
                     brokers,
                     is_seen_in_transactions: paths(id).iter().any(|path| members.contains(path))
@@ -189,12 +205,7 @@ impl DeployedClients {
         let mut all = merge_equal_windows(all);
         all.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
         let by_file = index_by_file(&all);
-        let mut by_member = HashMap::<_, Vec<_>>::new();
-        for (index, client) in all.iter().enumerate() {
-            for path in standing_for.get(&client.id).into_iter().flatten() {
-                by_member.entry(PathBuf::clone(path)).or_default().push(index);
-            }
-        }
+        let by_member = index_by_member(&all, &standing_for);
         Self { all, by_file, by_member, configurations, unused_layers: find_unused_layers(inventory) }
     }
 
@@ -230,20 +241,17 @@ fn index_by_file(clients: &[DeployedClient]) -> HashMap<PathBuf, Vec<usize>> {
     by_file
 }
 
-/// Returns the `consumers` of plain files, followed by those in code that load one of these files.
-fn with_loaders(consumers: &[ClientId], index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<ClientId> {
-    let Inventory { files, cache, .. } = inventory;
-    let document = |id: ClientId| &files[id.file].parts()[id.part];
-
-    let mut all = consumers.to_vec();
-    for file in consumers.iter().copied().map(document) {
-        let users = sorted_unique(index.contributed_by(&cache.path(file.source())));
-        all.extend(users.into_iter().filter(|&id| {
-            file.is_loaded_by(document(id))
-                && files[id.file].client(id).classification.roles().contains(&Role::Consumer)
-        }));
+fn index_by_member(
+    clients: &[DeployedClient],
+    standing_for: &HashMap<ClientId, Vec<&PathBuf>>,
+) -> HashMap<PathBuf, Vec<usize>> {
+    let mut by_member = HashMap::<_, Vec<_>>::new();
+    for (index, client) in clients.iter().enumerate() {
+        for path in standing_for.get(&client.id).into_iter().flatten() {
+            by_member.entry(PathBuf::clone(path)).or_default().push(index);
+        }
     }
-    all
+    by_member
 }
 
 fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
@@ -252,14 +260,7 @@ fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory
     let mut clients = sorted_unique(index.contributed_by(path));
     clients.sort_by_key(|id| (*name(id) != own.task.input.shown, name(id)));
 
-    let configuration = |id: ClientId| {
-        let file = &inventory.files[id.file];
-        Configuration {
-            task: Arc::clone(&file.task),
-            document: file.parts()[id.part].shared_copy(),
-            roles: file.client(id).classification.roles(),
-        }
-    };
+    let configuration = |id| Configuration::of(id, inventory);
     let mut all: Vec<_> = clients.into_iter().map(configuration).collect();
 
     // An application file or a listener's source file also stands for consumers that take no setting from it.

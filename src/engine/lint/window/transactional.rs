@@ -12,10 +12,15 @@ use crate::{
 
 /// Returns a client's participants: the producer or its framework and, for a connector, its worker.
 pub(crate) fn participants(client: &DeployedClient) -> Vec<Participant> {
-    participants_of(&client.roles, &client.config, client.worker.as_ref())
+    let mut all = participants_of(&client.roles, &client.config, client.worker.as_ref());
+
+    let loaders: Vec<_> =
+        client.loaders.iter().flat_map(|loader| Participant::all_of(loader, &loader.task.input)).collect();
+    all[0] = all[0].with_loaders(&loaders);
+    all
 }
 
-/// Like [`participants`], from the roles and the configuration of a client, and the configuration of its worker.
+/// Like [`participants`] without loaders, from the roles and the configuration of a client, and the configuration of its worker.
 pub(crate) fn participants_of(
     roles: &[Role],
     config: &(Arc<Task>, Arc<Document>),
