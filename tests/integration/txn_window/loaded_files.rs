@@ -1,6 +1,7 @@
 //! The limits of a client whose code loads its properties file, and then changes it.
 
 use super::{
+    hook::misfits,
     prompt::{LIMITS, SAVE, converse},
     prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER, TIMEOUT, reply},
 };
@@ -155,6 +156,17 @@ fn size_menu_entry(entry: &str) -> (Project, String) {
     let replies = [("size which client's timeout?", entry), PAUSE, TIMEOUT, (SAVE, "yes")];
     let (_, output) = converse(&project, &format!("{PRODUCER_FILE} --for plain {INPUTS}"), &replies);
     (project, unwrapped(&output))
+}
+
+#[test]
+fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
+    for entry in ["1", "2"] {
+        let (project, _) = size_menu_entry(entry);
+        assert_eq!(misfits(&project.json("check")).len(), 0, "{entry}");
+
+        project.write(PRODUCER_FILE, project.read(PRODUCER_FILE).replace("450000", "150000"));
+        assert_eq!(misfits(&project.json("check")).len(), 1, "{entry}");
+    }
 }
 
 #[test]
