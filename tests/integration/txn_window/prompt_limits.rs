@@ -242,6 +242,28 @@ fn a_failed_write_names_the_files_that_were_changed() {
 }
 
 #[test]
+fn environments_that_share_their_last_file_keep_their_own_limits() {
+    let streams = "bootstrap.servers=k:9092\napplication.id=till\nprocessing.guarantee=exactly_once_v2\n";
+
+    for (shared, in_prod) in [(PRODUCER, "max.block.ms=10000\n"), (streams, "session.timeout.ms=10000\n")] {
+        let project = Project::repository(&[
+            (
+                "ackward.toml",
+                "client = '3.9.1'\n[[properties]]\nfiles = ['{env}/till.properties', 'till.properties']\n",
+            ),
+            ("dev/till.properties", "client.id=till\n"),
+            ("prod/till.properties", in_prod),
+            ("till.properties", shared),
+        ]);
+
+        let report =
+            unwrapped(&project.run_line(&format!("txn-window till.properties {INPUTS} --pause 3m")).out);
+        assert!(report.contains("allow a pause of at most 5 s"), "{report}");
+        assert!(report.contains("now 10000 at prod/till.properties:1"), "{report}");
+    }
+}
+
+#[test]
 fn the_files_that_the_dialogue_writes_committed_after_an_outage_on_a_real_broker() {
     let recorded = fs::read_to_string("fixtures/window/dialogue.jsonl").unwrap();
     let runs: Vec<serde_json::Value> =
