@@ -162,10 +162,20 @@ fn size_menu_entry(entry: &str) -> (Project, String) {
 fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
     for entry in ["1", "2"] {
         let (project, _) = size_menu_entry(entry);
-        assert_eq!(misfits(&project.json("check")).len(), 0, "{entry}");
+        assert!(project.json("txn-window")["floor_ms"].is_number(), "{entry}: JSON has one result");
 
-        project.write(PRODUCER_FILE, project.read(PRODUCER_FILE).replace("450000", "150000"));
-        assert_eq!(misfits(&project.json("check")).len(), 1, "{entry}");
+        for (in_file, in_code, expected) in
+            [(450_000, None, 0), (150_000, None, 1), (450_000, Some(10_000), 1), (150_000, Some(450_000), 0)]
+        {
+            let statement = in_code.map(|value| format!("p.put(\"transaction.timeout.ms\", \"{value}\");"));
+            add_loader(&project, "Till", "Producer", &statement.unwrap_or_default(), "client.send(record);");
+            project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms={in_file}\n"));
+
+            assert_eq!(misfits(&project.json("check")).len(), expected, "{entry}: {in_file}, {in_code:?}");
+            if expected > 0 {
+                project.run_line("txn-window --check").assert_status(1);
+            }
+        }
     }
 }
 

@@ -32,9 +32,6 @@ use crate::{
     workspace::{git::display_path_in, project::Pipeline},
 };
 
-const WINDOW_RULES: [FileRule; 2] =
-    [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit];
-
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
 #[derive(Default)]
 pub(crate) struct WindowResults {
@@ -46,19 +43,8 @@ pub(crate) struct WindowResults {
     pub(crate) with_broker_max: HashSet<ClientId>,
     /// The ids of the clients that have a saved window.
     pub(crate) sized: HashSet<String>,
-    /// The clients that a pipeline's `id` selects.
-    selected_by_id: HashSet<ClientId>,
     /// The pipelines that are invalid, by the file of their clients.
     pub(crate) errors: Vec<(Input, Error)>,
-}
-
-impl WindowResults {
-    /// Whether a finding comes from a window that covers only its client. The code that loads that client's file is not
-    /// sized, so it has no finding that could take this one's place.
-    #[cfg(feature = "tree-sitter")]
-    pub(crate) fn is_only_for(&self, client: ClientId, rule_id: &str) -> bool {
-        self.selected_by_id.contains(&client) && WINDOW_RULES.iter().any(|rule| Rule::of(*rule).id == rule_id)
-    }
 }
 
 impl SavedWindows {
@@ -67,9 +53,9 @@ impl SavedWindows {
         if request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
-        let rules = WINDOW_RULES.map(Rule::of);
+        let rules = [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit].map(Rule::of);
         let lookup = request.lookup.with_separate_notices();
-        Self::of(request, None).filter(|writer| {
+        Self::of(request, None).with_every_loader().filter(|writer| {
             let input = input_at(writer, request);
             !request.excludes(&input)
                 && lookup
@@ -140,10 +126,6 @@ impl SavedWindows {
             let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
                 continue;
             };
-            if located.client_id.is_some() {
-                results.selected_by_id.insert(id);
-            }
-
             let maximum = client.newest().request.sources.get(InputName::BrokerMax);
             if maximum.is_some_and(|own| own.origin.is_explicit()) {
                 results.with_broker_max.extend(client.merged.iter().chain([&id]));
