@@ -32,10 +32,6 @@ const LIMITING_KEYS: [&str; 7] = [
     "socket.timeout.ms",
 ];
 
-/// The other keys that decide which pause a client survives.
-const PAUSE_KEYS: [&str; 4] =
-    ["group.protocol", "heartbeat.interval.ms", "max.block.ms", "session.timeout.ms"];
-
 /// Looks up a window key, ignoring a client prefix.
 pub(crate) fn window_key(key: &str) -> Option<&'static WindowKey> {
     let key = java_name(key);
@@ -51,7 +47,7 @@ pub(crate) fn window_key(key: &str) -> Option<&'static WindowKey> {
 /// Whether a key of any client library, under any prefix, can change a window or its advice.
 pub(crate) fn may_affect_window(key: &str) -> bool {
     let key = java_name(key);
-    KEYS.iter().map(|(name, _)| name).chain(&LIMITING_KEYS).chain(&PAUSE_KEYS).any(|name| key.ends_with(name))
+    KEYS.iter().map(|(name, _)| name).chain(&LIMITING_KEYS).any(|name| key.ends_with(name))
 }
 
 fn java_name(key: &str) -> &str {

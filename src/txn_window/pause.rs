@@ -2,7 +2,11 @@
 
 use super::{driver::Driver, millis::Millis, note::Note};
 use crate::{
-    base::{sort::group_by_key, text::join_and, version::Family},
+    base::{
+        sort::{group_by_key, unique_in_order},
+        text::join_and,
+        version::Family,
+    },
     kafka::{KeyId, Role, key},
 };
 
@@ -60,7 +64,7 @@ impl PauseLimit {
 }
 
 impl PauseLimits {
-    /// Adds the limits that were found with another consumer. A setting that both have gets the higher value.
+    /// Adds the limits that were found with another client. A setting that both have gets the higher value.
     pub(crate) fn merge(mut self, other: Self) -> Self {
         for new in other.limits {
             let is_same = |own: &&mut PauseLimit| {
@@ -113,7 +117,8 @@ impl PauseLimits {
         if !self.can_raise() {
             return "run `ackward txn-window` to see the limits, because a higher value cannot be set for each".into();
         }
-        let by_client = group_by_key(self.limits.iter().map(|one| (one.client, one.setting())));
+        let by_client =
+            group_by_key(unique_in_order(self.limits.iter().map(|one| (one.client, one.setting()))));
         let steps: Vec<_> =
             by_client.iter().map(|(client, lines)| format!("{} for the {client}", join_and(lines))).collect();
         format!("set {}", steps.join(", and "))

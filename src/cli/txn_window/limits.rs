@@ -6,6 +6,7 @@ use super::{
 };
 use crate::{
     base::{
+        sort::unique_in_order,
         source::{Source, normalize_path},
         version::Family,
     },
@@ -124,7 +125,9 @@ fn confirm_consumer(
 }
 
 fn lines_of(edit: &LimitEdit<'_>) -> Vec<String> {
-    edit.limits.iter().filter_map(|limit| Some(limit.required?.format_assignment(&limit.key))).collect()
+    unique_in_order(
+        edit.limits.iter().filter_map(|limit| Some(limit.required?.format_assignment(&limit.key))),
+    )
 }
 
 fn describe_price(edits: &[LimitEdit<'_>], query: &Query) -> String {

@@ -147,6 +147,23 @@ fn the_limit_that_code_gives_a_transactional_producer_counts() {
     }
 }
 
+#[test]
+fn the_lowest_limit_of_two_branches_counts_in_one_report() {
+    for [first, second] in [[30_000, 10_000], [10_000, 30_000]] {
+        let project = loop_with_loaders("", &[]);
+        let branches = format!(
+            "if (Platform.isBatch()) p.put(\"max.block.ms\", \"{first}\");\nelse p.put(\"max.block.ms\", \"{second}\");"
+        );
+        add_loader(&project, "Till", "Producer", &branches, "client.send(record);");
+
+        let run =
+            project.run_line(&format!("txn-window src/main/java/Till.java --for plain {INPUTS} --pause 3m"));
+        let report = unwrapped(&run.out);
+        assert_eq!(report.matches("allow a pause of at most").count(), 1, "{report}");
+        assert!(report.contains("allow a pause of at most 5 s"), "{report}");
+    }
+}
+
 /// Sizes and saves one entry of the menu: "1" for the code that lowers `max.block.ms`, or "2" for the file that it loads.
 fn size_menu_entry(entry: &str) -> (Project, String) {
     let project = loop_with_loaders("", &[]);

@@ -245,7 +245,9 @@ fn a_failed_write_names_the_files_that_were_changed() {
 fn environments_that_share_their_last_file_keep_their_own_limits() {
     let streams = "bootstrap.servers=k:9092\napplication.id=till\nprocessing.guarantee=exactly_once_v2\n";
 
-    for (shared, in_prod) in [(PRODUCER, "max.block.ms=10000\n"), (streams, "session.timeout.ms=10000\n")] {
+    for (driver, shared, in_prod) in
+        [("plain", PRODUCER, "max.block.ms=10000\n"), ("streams", streams, "session.timeout.ms=10000\n")]
+    {
         let project = Project::repository(&[
             (
                 "ackward.toml",
@@ -260,6 +262,16 @@ fn environments_that_share_their_last_file_keep_their_own_limits() {
             unwrapped(&project.run_line(&format!("txn-window till.properties {INPUTS} --pause 3m")).out);
         assert!(report.contains("allow a pause of at most 5 s"), "{report}");
         assert!(report.contains("now 10000 at prod/till.properties:1"), "{report}");
+
+        let limits = || {
+            project.json(&format!("txn-window till.properties {INPUTS} --pause 3m"))["pause_limits"].take()
+        };
+        assert_eq!(limits()["longest_pause_ms"], 5_000);
+
+        let (_, output) =
+            reply(&project, &format!("till.properties --for {driver}"), &[(LIMITS, "yes"), (SAVE, "no")]);
+        assert!(limits().is_null() && !output.contains("survives a pause of at most"), "{output}");
+        assert!(output.matches("- till.properties: max.block.ms").count() <= 1, "{output}");
     }
 }
 

@@ -40,6 +40,8 @@ pub(crate) struct DeployedClient {
     pub(crate) listed: ListedClient,
     /// The client in the further declared environments that have the same window.
     pub(crate) merged: Vec<ClientId>,
+    /// The further environments, branches and containers that have the same window. Their limits on a pause may differ.
+    pub(crate) variants: Vec<(Arc<Task>, Arc<Document>)>,
     /// Whether a requested file affects the client.
     pub(crate) is_affected: bool,
     /// The roles of the client's configuration, which may include a framework role.
@@ -194,6 +196,7 @@ impl DeployedClients {
                     pairing,
                     listed,
                     merged: Vec::new(),
+                    variants: Vec::new(),
                     roles: file.client(id).classification.roles(),
                     config: with_task(id),
                     loaders: loaders.of(id).map(|loader| Configuration::of(loader, inventory)).collect(),
@@ -326,6 +329,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         let known = &mut merged[index];
         known.consumers.extend(client.consumers.into_iter().filter(|_| client.pairing == known.pairing));
         known.merged.extend(document.declared().map(|_| client.id));
+        known.variants.push(client.config);
         known.is_affected |= client.is_affected;
         known.listed.environments =
             sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     brokers, consumer, error::SizingError, findings, flink, librdkafka, participant::Participant,
-    pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, values,
+    pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, transactional, values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
@@ -64,6 +64,8 @@ impl Sizer<'_> {
         let named = participants.len();
         let unknown_poll = client
             .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));
+        let writer_variants = client.map(transactional::writer_variants).unwrap_or_default();
+
         let query = |release| {
             let mut request = Request::new(release);
             request.driver = driver;
@@ -80,6 +82,7 @@ impl Sizer<'_> {
             let mut query = Query {
                 participants: participants.clone(),
                 other_consumers: other_consumers.clone(),
+                writer_variants: writer_variants.clone(),
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
                 brokers: facts.clone(),
                 ..request.into()

@@ -95,7 +95,7 @@ fn clients_with<'a>(limit: &'a PauseLimit, query: &'a Query) -> impl Iterator<It
         path.is_some() && path == limit.path
     };
 
-    let all = query.participants.iter().chain(&query.other_consumers);
+    let all = query.participants.iter().chain(&query.other_consumers).chain(&query.writer_variants);
     all.filter(move |client| client.role == limit.client || client.role == Role::Streams).filter(has_limit)
 }
 
@@ -123,6 +123,8 @@ fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
     let document = reader::read(source.clone());
 
     let change = match document.entries().rev().find(|entry| entry.raw_key() == limit.key) {
+        // The same limit of another environment has added the line.
+        Some(entry) if entry.value == value => return Some(source.clone()),
         Some(entry) => entry.with_value(&value),
         None => document.with_entry(None, NewEntry::new(&limit.key, &value)),
     };

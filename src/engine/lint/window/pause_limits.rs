@@ -49,6 +49,7 @@ pub(super) struct PausedClients<'a> {
     pub(super) request: &'a Request,
     pub(super) participants: &'a [Participant],
     pub(super) other_consumers: &'a [Participant],
+    pub(super) writer_variants: &'a [Participant],
     pub(super) brokers: &'a BrokerFacts,
     pub(super) advised_timeout: Option<Millis>,
 }
@@ -95,8 +96,11 @@ impl<'a> LimitSearch<'a> {
         let of_role = |role| clients.participants.iter().find(|one| one.role == role);
         let input = of_role(Role::Streams).or_else(|| of_role(Role::Consumer));
         let running = |one: &'a Participant| one.running_clients(clients.request.client);
-        let mut consumers = input.into_iter().chain(clients.other_consumers).flat_map(running);
-        let mut producers = timeout_owner(clients.participants).into_iter().flat_map(running);
+        let of_streams = clients.writer_variants.iter().filter(|one| one.role == Role::Streams);
+        let mut consumers =
+            input.into_iter().chain(clients.other_consumers).chain(of_streams).flat_map(running);
+        let mut producers =
+            timeout_owner(clients.participants).into_iter().chain(clients.writer_variants).flat_map(running);
         let first_producer = producers.next();
         let first_consumer = consumers.next();
 

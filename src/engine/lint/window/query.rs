@@ -31,6 +31,8 @@ pub(crate) struct Query {
     pub(crate) participants: Vec<Participant>,
     /// Further consumers whose offsets the transactions may commit.
     pub(crate) other_consumers: Vec<Participant>,
+    /// The writer in its further environments and branches that have the same window.
+    pub(crate) writer_variants: Vec<Participant>,
     /// The pipeline of `ackward.toml` that supplies inputs.
     pub(crate) pipeline: Option<Arc<LocatedPipeline>>,
     /// Whether that pipeline's window covers the writer. Otherwise it only lends its inputs to a named file.
@@ -48,6 +50,7 @@ impl From<Request> for Query {
             request,
             participants: Vec::new(),
             other_consumers: Vec::new(),
+            writer_variants: Vec::new(),
             pipeline: None,
             is_covered: false,
             supplied: Vec::new(),
@@ -169,11 +172,12 @@ impl Query {
             requirements::constrain_advice(&mut solution, owner);
             keep_client_running(&mut solution, owner, self.request.client);
         }
-        let Self { request, participants, other_consumers, brokers, .. } = self;
+        let Self { request, participants, other_consumers, writer_variants, brokers, .. } = self;
         let clients = PausedClients {
             request,
             participants,
             other_consumers,
+            writer_variants,
             brokers,
             advised_timeout: solution.advice.timeout(),
         };

@@ -20,6 +20,11 @@ pub(crate) fn participants(client: &DeployedClient) -> Vec<Participant> {
     all
 }
 
+/// Returns the writer of each of [`DeployedClient::variants`].
+pub(super) fn writer_variants(client: &DeployedClient) -> Vec<Participant> {
+    client.variants.iter().flat_map(|config| participants_of(&client.roles, config, None)).collect()
+}
+
 /// Like [`participants`] without loaders, from the roles and the configuration of a client, and the configuration of its worker.
 pub(crate) fn participants_of(
     roles: &[Role],
