@@ -98,7 +98,9 @@ pub(super) fn offer(
     let files =
         edits.iter().map(|edit| ([edit.before.clone(), edit.after.clone()], lines_of(edit))).collect();
     Ok(match prompter.offer("write these limits?", false)? {
-        Decision::Yes => Some(AcceptedLimits { files, raised: raised_limits(&edits, query), ..accepted }),
+        Decision::Yes => {
+            Some(AcceptedLimits { files, raised: raised_limits(&reached.limits, &edits, query), ..accepted })
+        }
         Decision::No => Some(accepted),
         Decision::ChangeInputs => None,
     })

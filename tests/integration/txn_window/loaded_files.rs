@@ -12,6 +12,7 @@ use crate::{
 
 const PRODUCER_FILE: &str = "src/main/resources/producer.properties";
 const CONSUMER_FILE: &str = "src/main/resources/consumer.properties";
+const STREAMS_FILE: &str = "src/main/resources/streams.properties";
 const SHORT_SESSION: &str = "p.put(\"session.timeout.ms\", \"10000\");";
 const SHORT_POLL: &str = "p.put(\"max.poll.interval.ms\", \"20000\");";
 const LONG_POLL: &str = "p.put(\"max.poll.interval.ms\", \"400000\");";
@@ -162,6 +163,44 @@ fn the_lowest_limit_of_two_branches_counts_in_one_report() {
         assert_eq!(report.matches("allow a pause of at most").count(), 1, "{report}");
         assert!(report.contains("allow a pause of at most 5 s"), "{report}");
     }
+}
+
+fn streams_with_loader(statements: &str) -> Project {
+    let code = format!(
+        "import org.apache.kafka.streams.*;\nclass Till {{ void run() throws Exception {{\n\
+         var p = new java.util.Properties();\np.load(Till.class.getResourceAsStream(\"/streams.properties\"));\n\
+         {statements}\nnew KafkaStreams(topology, p).start();\n}} }}\n"
+    );
+    Project::repository(&[
+        ("pom.xml", &pom("kafka-streams")),
+        (
+            STREAMS_FILE,
+            "bootstrap.servers=k:9092\napplication.id=till\nprocessing.guarantee=exactly_once_v2\n",
+        ),
+        ("src/main/java/Till.java", &code),
+    ])
+}
+
+#[test]
+fn the_session_of_streams_code_counts_only_with_exactly_once() {
+    for (guarantee, pause) in [("exactly_once_v2", "5 s"), ("at_least_once", "25 s")] {
+        let project = streams_with_loader(&format!(
+            "{SHORT_SESSION}\np.put(\"processing.guarantee\", \"{guarantee}\");"
+        ));
+
+        let report =
+            unwrapped(&project.run_line(&format!("txn-window {STREAMS_FILE} {INPUTS} --pause 3m")).out);
+        assert!(report.contains(&format!("allow a pause of at most {pause}")), "{report}");
+    }
+}
+
+#[test]
+fn a_prefixed_line_for_streams_also_raises_the_limit_in_code() {
+    let project = streams_with_loader(SHORT_SESSION);
+
+    let (_, output) = reply(&project, STREAMS_FILE, &[(LIMITS, "yes"), (SAVE, "yes")]);
+    assert!(!output.contains("survives a pause of at most"), "{output}");
+    assert!(!project.run_line("txn-window").out.contains("the client's limits"));
 }
 
 /// Sizes and saves one entry of the menu: "1" for the code that lowers `max.block.ms`, or "2" for the file that it loads.

@@ -30,6 +30,15 @@ pub(crate) struct LimitEdit<'a> {
     pub(crate) separate_consumer: Option<&'a Participant>,
 }
 
+impl LimitEdit<'_> {
+    /// Whether this edit gives `client` and its loaders a value that is enough for `limit`.
+    fn raises(&self, limit: &PauseLimit, client: &Participant) -> bool {
+        self.after.name() == client.document.source().name()
+            && limit.required.is_some()
+            && self.limits.iter().any(|own| own.id == limit.id && own.required >= limit.required)
+    }
+}
+
 /// Returns an edit for each file whose limits can all be raised. They follow the edits of the timeout.
 pub(crate) fn find<'a>(
     sizer: &Sizer<'_>,
@@ -40,9 +49,8 @@ pub(crate) fn find<'a>(
     let mut uses = Vec::new();
     // The lines for librdkafka can include the timeout, which has its own edit.
     for limit in limits.iter().filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
-        uses.extend(
-            clients_with(limit, query).map(|client| (client.document.source().name(), (client, limit))),
-        );
+        let clients = all_clients(query).filter(|client| has_limit(client, limit, query));
+        uses.extend(clients.map(|client| (client.document.source().name(), (client, limit))));
     }
 
     let mut edits = Vec::new();
@@ -76,27 +84,42 @@ pub(crate) fn find<'a>(
     Ok(edits)
 }
 
-/// Returns the limits that `edits` raise for every client that has them.
-pub(crate) fn raised_limits(edits: &[LimitEdit<'_>], query: &Query) -> Vec<PauseLimit> {
-    let is_edited =
-        |client: &Participant| edits.iter().any(|edit| edit.after.name() == client.document.source().name());
-    let written = edits.iter().flat_map(|edit| edit.limits.iter().copied());
+/// Returns the `limits` that `edits` raise for every client that has them. In Streams, that can include a limit in code,
+/// because the file's new key has a prefix and so takes precedence.
+pub(crate) fn raised_limits(
+    limits: &[PauseLimit],
+    edits: &[LimitEdit<'_>],
+    query: &Query,
+) -> Vec<PauseLimit> {
+    let mut raised = Vec::new();
+    for limit in limits {
+        let has_it = |client: &Participant| has_limit(client, limit, query);
+        let owners: Vec<_> =
+            all_clients(query).filter(|one| has_it(one) || one.loaders.iter().any(has_it)).collect();
 
-    written.filter(|limit| clients_with(limit, query).all(is_edited)).cloned().collect()
+        if !owners.is_empty() && owners.iter().all(|owner| edits.iter().any(|edit| edit.raises(limit, owner)))
+        {
+            raised.push(limit.clone());
+        }
+    }
+    raised
 }
 
-/// Returns the clients that have a limit. Several environments of a declared consumer can share its line.
-fn clients_with<'a>(limit: &'a PauseLimit, query: &'a Query) -> impl Iterator<Item = &'a Participant> {
-    let has_limit = move |client: &&Participant| {
-        let path = client.read_as_written(query.request.client, limit.client, |_, resolved| {
-            let source = resolved.entry(limit.id).map_or(client.document.source(), |entry| entry.source());
-            Some(source.name().to_owned())
-        });
-        path.is_some() && path == limit.path
-    };
+fn all_clients(query: &Query) -> impl Iterator<Item = &Participant> {
+    query.participants.iter().chain(&query.other_consumers).chain(&query.writer_variants)
+}
 
-    let all = query.participants.iter().chain(&query.other_consumers).chain(&query.writer_variants);
-    all.filter(move |client| client.role == limit.client || client.role == Role::Streams).filter(has_limit)
+/// Whether a limit is one of this client. Several environments of a declared client can share its line.
+fn has_limit(client: &Participant, limit: &PauseLimit, query: &Query) -> bool {
+    if client.role != limit.client && client.role != Role::Streams {
+        return false;
+    }
+
+    let path = client.read_as_written(query.request.client, limit.client, |_, resolved| {
+        let source = resolved.entry(limit.id).map_or(client.document.source(), |entry| entry.source());
+        Some(source.name().to_owned())
+    });
+    path.is_some() && path == limit.path
 }
 
 /// Whether a client's own file is a plain properties file, in which a line affects no unselected environment.

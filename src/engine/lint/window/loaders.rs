@@ -17,7 +17,7 @@ pub(super) struct RunningClient<'a> {
 }
 
 impl<'a> RunningClient<'a> {
-    pub(super) const fn has_loaded_file(self) -> bool {
+    pub(super) const fn has_loaders(self) -> bool {
         !self.participant.loaders.is_empty()
     }
 
@@ -48,6 +48,11 @@ impl Participant {
 
         if self.role == Role::Producer && self.is_transactional() {
             loaders.retain(Self::is_transactional);
+        }
+        if self.role == Role::Streams {
+            loaders.retain(|one| {
+                one.applied.clients.newest().is_none_or(|release| one.may_use_transactions(release))
+            });
         }
         if loaders.iter().any(Self::is_known_input) {
             loaders.retain(Self::is_known_input);
@@ -83,7 +88,7 @@ impl Participant {
     /// Returns the loader that sets the shortest poll interval, or `None` if the participant's own value counts.
     pub(super) fn loader_with_shortest_poll_interval(&self, release: Version) -> Option<&Self> {
         let mut intervals = Vec::new();
-        for client in self.running_clients(release).into_iter().filter(|client| client.has_loaded_file()) {
+        for client in self.running_clients(release).into_iter().filter(|client| client.has_loaders()) {
             let loader = client.loader_that_sets(release, Role::Consumer, key::MAX_POLL_INTERVAL_MS);
             intervals
                 .extend(loader.unwrap_or(self).poll_interval(release).map(|interval| (interval, loader)));

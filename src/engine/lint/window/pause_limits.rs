@@ -342,7 +342,7 @@ impl<'a> LimitSearch<'a> {
         let is_flag = self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
         let has_line = own.as_ref().is_some_and(|own| own.line_number.is_some());
         let applies = if self.clients.other_consumers.is_empty() {
-            is_flag || !self.consumer.is_some_and(RunningClient::has_loaded_file)
+            is_flag || !self.consumer.is_some_and(RunningClient::has_loaders)
         } else {
             is_flag && !has_line
         };
