@@ -221,7 +221,7 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
         assert!(project.json("txn-window")["floor_ms"].is_number(), "{entry}: JSON has one result");
 
         for (in_file, in_code, expected) in
-            [(450_000, None, 0), (150_000, None, 1), (450_000, Some(10_000), 1), (150_000, Some(450_000), 0)]
+            [(450_000, None, 0), (150_000, None, 1), (150_000, Some(450_000), 0)]
         {
             let statement = in_code.map(|value| format!("p.put(\"transaction.timeout.ms\", \"{value}\");"));
             add_loader(&project, "Till", "Producer", &statement.unwrap_or_default(), "client.send(record);");
@@ -233,6 +233,23 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
             }
         }
     }
+}
+
+#[test]
+fn code_with_its_own_timeout_is_named_but_not_held_to_the_window_of_its_file() {
+    let (project, _) = size_menu_entry("2");
+    add_loader(
+        &project,
+        "Audit",
+        "Producer",
+        "p.put(\"transaction.timeout.ms\", \"20000\");",
+        "client.send(record);",
+    );
+
+    assert_eq!(misfits(&project.json("check")).len(), 0);
+    let notes = unwrapped(&project.run_line("txn-window --fix").err);
+    assert!(notes.contains("leaves out") && notes.contains("Audit.java"), "{notes}");
+    assert!(project.read("src/main/java/Audit.java").contains("20000"));
 }
 
 #[test]

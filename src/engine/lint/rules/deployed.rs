@@ -63,13 +63,6 @@ pub(crate) struct DeployedClient {
 }
 
 impl DeployedClient {
-    /// Whether this is a plain file that the code of `other` loads.
-    pub(crate) fn is_loaded_by(&self, other: &Self) -> bool {
-        let (_, file) = &self.config;
-        let (_, code) = &other.config;
-        file.is_loaded_by(code)
-    }
-
     /// Whether the file at an absolute path configures the client or its worker.
     pub(crate) fn reads(&self, path: &Path) -> bool {
         self.files.iter().chain(&self.worker_files).any(|own| own == path)

@@ -32,6 +32,9 @@ use crate::{
     workspace::{git::display_path_in, project::Pipeline},
 };
 
+const WINDOW_RULES: [FileRule; 2] =
+    [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit];
+
 /// The results of the saved windows in one pass. File ids are indices into the inventory.
 #[derive(Default)]
 pub(crate) struct WindowResults {
@@ -43,8 +46,20 @@ pub(crate) struct WindowResults {
     pub(crate) with_broker_max: HashSet<ClientId>,
     /// The ids of the clients that have a saved window.
     pub(crate) sized: HashSet<String>,
+    /// The plain files whose timeout is used by code that the pipeline's `id` leaves out.
+    with_unsized_loader: HashSet<ClientId>,
     /// The pipelines that are invalid, by the file of their clients.
     pub(crate) errors: Vec<(Input, Error)>,
+}
+
+impl WindowResults {
+    /// Whether a finding about a file's window also holds for the code that loads the file. That code was not sized, so it
+    /// has no finding that could supersede this one.
+    #[cfg(feature = "tree-sitter")]
+    pub(crate) fn holds_for_unsized_loader(&self, client: ClientId, rule_id: &str) -> bool {
+        self.with_unsized_loader.contains(&client)
+            && WINDOW_RULES.iter().any(|rule| Rule::of(*rule).id == rule_id)
+    }
 }
 
 impl SavedWindows {
@@ -53,9 +68,9 @@ impl SavedWindows {
         if request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
-        let rules = [FileRule::TransactionTimeoutDoesNotFit, FileRule::PauseReachesClientLimit].map(Rule::of);
+        let rules = WINDOW_RULES.map(Rule::of);
         let lookup = request.lookup.with_separate_notices();
-        Self::of(request, None).with_every_loader().filter(|writer| {
+        Self::of(request, None).filter(|writer| {
             let input = input_at(writer, request);
             !request.excludes(&input)
                 && lookup
@@ -126,7 +141,14 @@ impl SavedWindows {
             let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
                 continue;
             };
-            let maximum = client.newest().request.sources.get(InputName::BrokerMax);
+            let newest = client.newest();
+            if located.client_id.is_some()
+                && newest.owner().is_some_and(|file| file.gives_timeout_to_loader(newest.request.client))
+            {
+                results.with_unsized_loader.insert(id);
+            }
+
+            let maximum = newest.request.sources.get(InputName::BrokerMax);
             if maximum.is_some_and(|own| own.origin.is_explicit()) {
                 results.with_broker_max.extend(client.merged.iter().chain([&id]));
             }

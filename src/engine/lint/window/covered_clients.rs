@@ -9,7 +9,6 @@ use crate::{
     engine::lint::rules::deployed::{DeployedClient, DeployedClients},
     input::client::EvidenceLevel,
     kafka::{Role, key},
-    txn_window::keys::window_key,
 };
 
 /// Returns the clients that the window of a pipeline with one writer's file covers.
@@ -19,10 +18,7 @@ pub(crate) fn covered_clients<'a>(
 ) -> Vec<&'a DeployedClient> {
     let mut candidates = candidates(located, producers);
     if let Some(id) = &located.client_id {
-        // A plain file is not a producer by itself, so its id includes the code that loads it.
-        let selected = candidates.iter().copied().find(|client| has_id(client, id));
-        candidates
-            .retain(|client| has_id(client, id) || selected.is_some_and(|file| file.is_loaded_by(client)));
+        candidates.retain(|client| stable_id(&client.listed) == client.listed.identity.without_location(id));
     }
     if candidates.iter().any(|client| client.listed.evidence != EvidenceLevel::Test) {
         candidates.retain(|client| client.listed.evidence != EvidenceLevel::Test);
@@ -46,19 +42,6 @@ pub(crate) fn covered_clients<'a>(
     let covered: Vec<_> = others.into_iter().chain(own_where(may_write)).collect();
     // Code or the deployment often adds the transactional id.
     if covered.is_empty() { own.into_iter().take(1).collect() } else { covered }
-}
-
-/// Removes the clients in code that load the file with this `id` and set no input of the window, because the file's
-/// result is also theirs.
-pub(super) fn remove_equal_loaders(clients: &mut Vec<&DeployedClient>, id: &str) {
-    let Some(file) = clients.iter().copied().find(|client| has_id(client, id)) else { return };
-    let sets_input = |loader: &DeployedClient| {
-        let (_, document) = &loader.config;
-        let mut own = document.entries().filter(|entry| entry.source().name() != file.listed.path);
-        own.any(|entry| matches!(window_key(entry.key), Some((_, Some(_)))))
-    };
-
-    clients.retain(|client| !file.is_loaded_by(client) || sets_input(client));
 }
 
 /// Returns the writers outside tests that a pipeline's file stands for.
@@ -88,10 +71,6 @@ pub(super) fn candidates<'a>(
 /// Returns a client's id as a pipeline's `id` names it.
 pub(super) fn stable_id(client: &ListedClient) -> String {
     client.identity.without_location(&client.id())
-}
-
-pub(super) fn has_id(client: &DeployedClient, id: &str) -> bool {
-    stable_id(&client.listed) == client.listed.identity.without_location(id)
 }
 
 fn writes(client: &DeployedClient) -> bool {

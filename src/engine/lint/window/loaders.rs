@@ -85,6 +85,14 @@ impl Participant {
         clients
     }
 
+    /// Whether any loader runs with the transaction timeout of this file.
+    pub(super) fn gives_timeout_to_loader(&self, release: Version) -> bool {
+        self.loaders.iter().any(|loader| {
+            let client = RunningClient { participant: self, loader: Some(loader) };
+            client.loader_that_sets(release, Role::Producer, key::TRANSACTION_TIMEOUT_MS).is_none()
+        })
+    }
+
     /// Returns the loader that sets the shortest poll interval, or `None` if the participant's own value counts.
     pub(super) fn loader_with_shortest_poll_interval(&self, release: Version) -> Option<&Self> {
         let mut intervals = Vec::new();

@@ -7,7 +7,7 @@ use std::{
 };
 
 use super::{
-    covered_clients::{candidates, covered_clients, has_id, remove_equal_loaders, stable_id},
+    covered_clients::{candidates, covered_clients, stable_id},
     error::SizingError,
     participant::timeout_owner,
     pipeline::LocatedPipeline,
@@ -41,8 +41,6 @@ struct SavedWindow {
     is_requested: bool,
     /// An input that a sparse checkout leaves out, so that the window cannot be checked.
     left_out: Option<String>,
-    /// See [`SavedWindows::with_every_loader`].
-    sizes_every_loader: bool,
 }
 
 /// A client with a query for each of its releases, oldest first.
@@ -122,15 +120,6 @@ impl SavedWindows {
         self.0.is_empty()
     }
 
-    /// Also sizes the loaders whose result equals that of the file that an `id` selects. `check` needs them, because their
-    /// findings supersede the file's. A report would only repeat itself.
-    pub(super) fn with_every_loader(mut self) -> Self {
-        for window in &mut self.0 {
-            window.sizes_every_loader = true;
-        }
-        self
-    }
-
     /// Keeps the windows whose writer's file passes a test.
     pub(super) fn filter(mut self, is_kept: impl Fn(&Path) -> bool) -> Self {
         self.0.retain(|window| is_kept(&window.writer));
@@ -197,7 +186,7 @@ impl SavedWindow {
         let left_out = saved.and_then(|pipeline| file_outside_checkout(pipeline, &located.directory, lookup));
         let left_out = left_out.map(slash_path);
 
-        Some(Self { located: located.into(), writer, is_requested, left_out, sizes_every_loader: false })
+        Some(Self { located: located.into(), writer, is_requested, left_out })
     }
 
     fn size(
@@ -223,8 +212,11 @@ impl SavedWindow {
         if let Some(id) = &located.client_id {
             let candidates = candidates(located, producers);
             let known = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
+            let has_id = |client: &DeployedClient| {
+                stable_id(&client.listed) == client.listed.identity.without_location(id)
+            };
             // `--profile` leaves out the clients of other profiles.
-            if !candidates.into_iter().any(|client| has_id(client, id)) && sizer.lookup.profiles.is_none() {
+            if !candidates.into_iter().any(has_id) && sizer.lookup.profiles.is_none() {
                 let others = known
                     .first()
                     .map(|first| {
@@ -232,10 +224,6 @@ impl SavedWindow {
                     })
                     .unwrap_or_default();
                 return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
-            }
-
-            if !self.sizes_every_loader {
-                remove_equal_loaders(&mut clients, id);
             }
         } else if clients.is_empty() && !located.may_only_feed {
             return Ok(Vec::from_iter(self.size_client(sizer, None, producers, paths)?));
