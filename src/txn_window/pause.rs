@@ -64,7 +64,7 @@ impl PauseLimit {
 }
 
 impl PauseLimits {
-    /// Adds the limits that were found with another client. A setting that both have gets the higher value.
+    /// Adds the limits that were found with another client. A line that both have gets the worse case of the two.
     pub(crate) fn merge(mut self, other: Self) -> Self {
         for new in other.limits {
             let is_same = |own: &&mut PauseLimit| {
@@ -72,6 +72,7 @@ impl PauseLimits {
             };
             match self.limits.iter_mut().find(is_same) {
                 Some(own) => {
+                    own.current = own.current.min(new.current);
                     own.required = own.required.max(new.required);
                     own.longest_pause = own.longest_pause.into_iter().chain(new.longest_pause).min();
                 }

@@ -153,7 +153,7 @@ fn the_lowest_limit_of_two_branches_counts_in_one_report() {
     for [first, second] in [[30_000, 10_000], [10_000, 30_000]] {
         let project = loop_with_loaders("", &[]);
         let branches = format!(
-            "if (Platform.isBatch()) p.put(\"max.block.ms\", \"{first}\");\nelse p.put(\"max.block.ms\", \"{second}\");"
+            "if (Platform.isBatch()) p.put(\"max.block.ms\", \"{first}\"); else p.put(\"max.block.ms\", \"{second}\");"
         );
         add_loader(&project, "Till", "Producer", &branches, "client.send(record);");
 
@@ -161,6 +161,7 @@ fn the_lowest_limit_of_two_branches_counts_in_one_report() {
             project.run_line(&format!("txn-window src/main/java/Till.java --for plain {INPUTS} --pause 3m"));
         let report = unwrapped(&run.out);
         assert_eq!(report.matches("allow a pause of at most").count(), 1, "{report}");
+        assert!(report.contains("now 10000 at src/main/java/Till.java:5"), "{report}");
         assert!(report.contains("allow a pause of at most 5 s"), "{report}");
     }
 }
