@@ -196,6 +196,17 @@ fn the_session_of_streams_code_counts_only_with_exactly_once() {
 }
 
 #[test]
+fn a_warning_about_the_poll_interval_of_streams_leaves_its_window_checked() {
+    let project = streams_with_loader(SHORT_POLL);
+    project.run_line(&format!("txn-window {STREAMS_FILE} {INPUTS} --pause 3m --save --fix"));
+    assert!(project.read("ackward.toml").contains("[pipeline.transaction]"));
+
+    let report = project.json("check").to_string();
+    assert!(report.contains("poll-interval-below-session"), "{report}");
+    assert!(!report.contains("the poll interval is unknown"), "{report}");
+}
+
+#[test]
 fn a_prefixed_line_for_streams_also_raises_the_limit_in_code() {
     let project = streams_with_loader(SHORT_SESSION);
 

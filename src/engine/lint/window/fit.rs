@@ -116,7 +116,11 @@ fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
 
 /// Whether a consumer's poll interval may bound the window but is unknown. Older presets do not report this.
 fn lacks_poll_interval(query: &Query) -> bool {
-    query.owner().is_some_and(|owner| owner.applied.settings.preset.value.includes(Edition::V2026_6))
+    let Some(owner) = query.owner() else { return false };
+
+    owner.applied.settings.preset.value.includes(Edition::V2026_6)
         && query.request.sources.get(InputName::MaxPollInterval).is_none()
         && query.request.notes.iter().any(|note| note.about == Some(InputName::MaxPollInterval))
+        // The interval of Streams is not an input, and a note about it may be a finding.
+        && owner.poll_interval(query.request.client).is_none()
 }
