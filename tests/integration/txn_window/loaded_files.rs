@@ -265,6 +265,19 @@ fn code_with_its_own_timeout_is_named_but_not_held_to_the_window_of_its_file() {
 }
 
 #[test]
+fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
+    let (project, _) = size_menu_entry("2");
+    let statements = "p.put(\"transactional.id\", \"till\"); p.put(\"transaction.timeout.ms\", \"450000\");";
+    project.write(PRODUCER_FILE, "bootstrap.servers=k:9092\n");
+    add_loader(&project, "Till", "Producer", statements, "client.send(record);");
+
+    for (in_other, expected) in [("", 0), ("p.put(\"transactional.id\", \"audit\");", 1)] {
+        add_loader(&project, "Audit", "Producer", in_other, "client.send(record);");
+        assert_eq!(misfits(&project.json("check")).len(), expected, "{in_other}");
+    }
+}
+
+#[test]
 fn a_file_and_its_loader_survive_the_same_pause() {
     for entry in ["1", "2"] {
         let (_, output) = size_menu_entry(entry);

@@ -46,18 +46,18 @@ impl Participant {
         let is_loader = |one: &&Self| one.role == self.role && self.document.is_loaded_by(&one.document);
         let mut loaders: Vec<_> = all.iter().filter(is_loader).cloned().collect();
 
-        if self.role == Role::Producer && self.is_transactional() {
-            loaders.retain(Self::is_transactional);
-        }
-        if self.role == Role::Streams {
-            loaders.retain(|one| {
-                one.applied.clients.newest().is_none_or(|release| one.may_use_transactions(release))
-            });
+        if self.role != Role::Consumer {
+            loaders.retain(Self::may_be_writer);
         }
         if loaders.iter().any(Self::is_known_input) {
             loaders.retain(Self::is_known_input);
         }
         Self { loaders, ..self.clone() }
+    }
+
+    fn may_be_writer(&self) -> bool {
+        self.is_transactional()
+            || self.applied.clients.newest().is_none_or(|release| self.may_use_transactions(release))
     }
 
     /// Whether this is a consumer whose offsets code is seen to send in a transaction.
