@@ -278,6 +278,18 @@ fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
 }
 
 #[test]
+fn a_new_timeout_for_code_that_was_not_sized_is_an_unsafe_fix() {
+    let (project, _) = size_menu_entry("2");
+    project.write(PRODUCER_FILE, PRODUCER);
+
+    project.run_line("check --fix").assert_status(1);
+    assert_eq!(project.read(PRODUCER_FILE), PRODUCER);
+
+    project.run_line("check --fix --unsafe-fixes");
+    assert!(project.read(PRODUCER_FILE).contains("transaction.timeout.ms=450000"));
+}
+
+#[test]
 fn a_file_and_its_loader_survive_the_same_pause() {
     for entry in ["1", "2"] {
         let (_, output) = size_menu_entry(entry);

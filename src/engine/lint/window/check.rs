@@ -141,14 +141,11 @@ impl SavedWindows {
             let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
                 continue;
             };
-            let newest = client.newest();
-            if located.client_id.is_some()
-                && newest.owner().is_some_and(|file| file.gives_timeout_to_loader(newest.request.client))
-            {
+            if client.newest().has_unsized_loader() {
                 results.with_unsized_loader.insert(id);
             }
 
-            let maximum = newest.request.sources.get(InputName::BrokerMax);
+            let maximum = client.newest().request.sources.get(InputName::BrokerMax);
             if maximum.is_some_and(|own| own.origin.is_explicit()) {
                 results.with_broker_max.extend(client.merged.iter().chain([&id]));
             }

@@ -107,6 +107,12 @@ impl Query {
         Some(identity.without_location(&identity.id(Some(Role::Producer), inner)))
     }
 
+    /// Whether a pipeline's `id` selects a plain file, and so leaves out code that runs with that file's timeout.
+    pub(super) fn has_unsized_loader(&self) -> bool {
+        self.pipeline.as_ref().is_some_and(|located| located.client_id.is_some())
+            && self.owner().is_some_and(|file| file.gives_timeout_to_loader(self.request.client))
+    }
+
     /// Whether the advice lowers the timeout of a Flink sink, even if `--for` names another application.
     fn lowers_flink_timeout(&self, solution: &Solution) -> bool {
         solution.lowers_timeout()

@@ -107,6 +107,9 @@ impl<'a> Rejected<'a> {
             );
             details.arguments.push((Argument::Meant, timeout.format_assignment(answer.timeout_key)));
             risk = query.unsafe_fix_reason(solution);
+            if risk.is_none() && query.has_unsized_loader() {
+                risk = Some("code that loads this file gets it too, and may need another window");
+            }
         }
         let releases = self.releases.iter().map(|(query, _)| query.request.client).collect();
         let mut found =
