@@ -81,7 +81,7 @@ class BuiltFiles(Hosted):
 
     def test_the_workflow_runs_the_binary(self):
         (self.root / "fixtures").symlink_to(TOP / "fixtures")
-        self.shell(release_step("build", "Run the archive"), self.root, {"TARGET": TARGET})
+        self.shell(release_step("build", "Run the archive"), self.root, {"TARGET": TARGET, "RUNNER_TEMP": str(self.root)})
 
     def test_a_release_needs_the_archive_for_linux(self):
         step = release_step("github", "Require")
