@@ -40,7 +40,8 @@ pub(crate) fn participants_of(
 
 /// Whether a client is configured for transactions, or `None` if that is unknown.
 pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
-    is_configured_for_transactions(&client.listed, &participants(client))
+    let participants = participants_of(&client.roles, &client.config, client.worker.as_ref());
+    is_configured_for_transactions(&client.listed, &participants)
 }
 
 /// Whether a client's files or code write a transactional id or turn exactly-once on. Its `transactional` may still be
