@@ -281,7 +281,11 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
 fn a_released_pipeline_gives_the_same_window() {
     for release in one_in(RELEASES.len(), Release::since("a7bde36").iter().rev()) {
         let commit = release.commit;
-        let pipeline = if commit == "a7bde36" { "ledger" } else { "payments" };
+        let pipeline = match commit {
+            "a7bde36" => "ledger",
+            "e1573ed" => "till",
+            _ => "payments",
+        };
         let released = serde_json::from_str(&release.fixture("txn-window.json")).unwrap();
         let project = release.unpack("project.json");
         assert_extends(
