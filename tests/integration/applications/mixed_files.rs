@@ -78,6 +78,18 @@ fn bare_keys_in_an_imported_file_fail_a_requirement_only_if_they_are_weak() {
 }
 
 #[test]
+fn the_plain_client_of_an_imported_file_does_not_receive_the_frameworks_keys() {
+    let file = "src/main/resources/kafka.properties";
+    let project = Project::repository(&[
+        ("pom.xml", BOOT_POM),
+        ("src/main/resources/application.properties", "spring.config.import=classpath:kafka.properties\n"),
+        (file, "bootstrap.servers=k:9092\nacks=all\nspring.kafka.producer.acks=all\n"),
+    ]);
+
+    assert_eq!(failing(&project, &format!("check --role producer {file}")), [""; 0]);
+}
+
+#[test]
 fn an_unrelated_line_ends_no_warning_of_a_main_check_without_a_gap() {
     let mistakes = [
         ("3.9.1", "acks=1", "idempotence-silently-off"),

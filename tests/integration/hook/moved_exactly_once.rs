@@ -58,3 +58,15 @@ fn only_a_line_that_the_client_may_use_is_a_move() {
         assert_eq!(is_lost, !is_move, "{place}: {text}\n{blocking:?}");
     }
 }
+
+#[test]
+fn a_line_that_a_changed_file_already_had_is_no_move() {
+    let path = "src/main/java/Totals.java";
+    let other = "src/main/java/Modes.java";
+    let modes = "class Modes {\nstatic final String TEXT = \"exactly_once_v2\";\n}\n";
+    let before = [("pom.xml", &*pom("kafka-streams")), (path, &job("Totals", MODE)), (other, modes)];
+
+    let indented = modes.replace("static", "    static");
+    let blocking = failing(&staged(&before, &[(path, &job("Totals", "")), (other, &indented)]), HOOK);
+    assert!(blocking.iter().any(|finding| finding.starts_with("guarantee-lost")), "{blocking:?}");
+}

@@ -102,6 +102,31 @@ fn a_hook_that_names_only_the_changed_file_finds_the_window() {
 }
 
 #[test]
+fn a_file_of_latencies_leads_to_its_window() {
+    let project = ledger(450_000);
+    let config = LEDGER_PIPELINE.replace("commit-latency = \"12s\"", "latencies = \"latencies.txt\"");
+    project.write("ackward.toml", config);
+
+    for (latency, count) in [("12s", 0), ("50s", 1)] {
+        project.write("latencies.txt", latency);
+        assert_eq!(misfits(&project.json("check latencies.txt")).len(), count, "{latency}");
+    }
+}
+
+#[test]
+fn a_window_must_fit_on_every_release() {
+    // The default timeout of Streams is 60 s on 2.5.1, and 10 s on 3.9.1.
+    let project = Project::repository(&[("streams.properties", &STREAMS.replace("_v2", ""))]);
+    let pipeline = "[[pipeline]]\nname = 'a'\nstreams = 'streams.properties'\n\
+        [pipeline.transaction]\ncommit-latency = '1s'\nrestart = '1s'\nvisibility = '30s'\n";
+
+    for (releases, count) in [("3.9.1", 0), ("2.5.1,3.9.1", 1)] {
+        project.write("ackward.toml", format!("client = '{releases}'\n{pipeline}"));
+        assert_eq!(misfits(&project.json("check")).len(), count, "{releases}");
+    }
+}
+
+#[test]
 fn only_an_unsafe_fix_lowers_a_flink_timeout() {
     let project = with_file("producer", "job.sql", &flink_job(RESTART_AFTER_3_MIN, 900_000));
     project.run_line("--fix").assert_status(1);

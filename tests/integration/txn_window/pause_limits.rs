@@ -53,9 +53,35 @@ fn the_note_lists_each_limit_that_the_pause_reaches() {
         ("30s streams.properties --broker-set group.streams.session.timeout.ms=60000", ""),
         ("30s --for loop producer.properties consumer.properties", "group.consumer.session.timeout.ms=null"),
         ("30s --for loop --broker-set group.max.session.timeout.ms=49000", "session.timeout.ms=null"),
+        ("30500ms --for loop --broker-set group.max.session.timeout.ms=50700", "session.timeout.ms=50700"),
     ] {
         let report = project.json(&format!("{COMMAND} --client 4.4.0 --restart {flags}"));
         assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{flags}");
+    }
+}
+
+#[test]
+fn the_session_counts_from_the_first_release_that_fences_by_group() {
+    for (release, expected) in [("2.4.1", ""), ("2.5.0", "session.timeout.ms=40000")] {
+        let report = Project::new().json(&format!("{COMMAND} --client {release} --for loop --pause 20s"));
+
+        assert_eq!(limits(&report).map(line).collect::<Vec<_>>().join(" "), expected, "{release}");
+    }
+}
+
+#[test]
+fn a_line_that_environments_share_gets_the_value_that_is_enough_for_all() {
+    for [in_dev, in_prod] in [[3_000, 25_000], [25_000, 3_000]] {
+        let project = Project::repository(&[
+            ("ackward.toml", "[[properties]]\nfiles = ['{env}/till.properties', 'till.properties']\n"),
+            ("dev/till.properties", &format!("heartbeat.interval.ms={in_dev}\n")),
+            ("prod/till.properties", &format!("heartbeat.interval.ms={in_prod}\n")),
+            ("till.properties", &format!("{STREAMS}session.timeout.ms=45000\n")),
+        ]);
+
+        let report = project.json(&format!("{COMMAND} till.properties --pause 30s"));
+        let sessions: Vec<_> = limits(&report).map(line).collect();
+        assert_eq!(sessions, ["session.timeout.ms=55000"], "{in_dev}");
     }
 }
 

@@ -2,7 +2,10 @@
 
 use std::process::Command;
 
-use rexpect::session::{PtySession, spawn_command};
+use rexpect::{
+    ReadUntil,
+    session::{PtySession, spawn_command},
+};
 
 use crate::project::{Project, unwrapped};
 
@@ -268,6 +271,36 @@ pub(super) fn converse(project: &Project, flags: &str, replies: &[(&str, &str)])
     match session.process().wait().unwrap() {
         rexpect::process::WaitStatus::Exited(_, status) => (status, output),
         other => panic!("{other:?}"),
+    }
+}
+
+/// Types the pause, and presses Enter at every other question.
+pub(super) fn accept_defaults(project: &Project, flags: &str, pause: &str) -> String {
+    answer_in_any_order(project, flags, pause, "")
+}
+
+/// Types the pause, and says yes to every offer.
+pub(super) fn accept_all(project: &Project, flags: &str, pause: &str) -> String {
+    answer_in_any_order(project, flags, pause, "yes")
+}
+
+/// Gives `reply` to each question whose default is no, and Enter to the others with a default. Returns all output, unwrapped.
+fn answer_in_any_order(project: &Project, flags: &str, pause: &str, reply: &str) -> String {
+    let mut session = start_session(project, &flags.split_whitespace().collect::<Vec<_>>());
+    let mut pause = Some(pause);
+    let mut output = String::new();
+    loop {
+        let mut ends = vec![ReadUntil::String("] ".into()), ReadUntil::EOF];
+        ends.extend(pause.map(|_| ReadUntil::String("pause? ".into())));
+        let (before, end) = session.exp_any(ends).unwrap();
+        output += &(before + &end);
+
+        match &*end {
+            "] " if output.ends_with("[no] ") => send_line(&mut session, reply),
+            "] " => send_line(&mut session, ""),
+            "pause? " => send_line(&mut session, pause.take().unwrap()),
+            _ => return unwrapped(&output),
+        }
     }
 }
 

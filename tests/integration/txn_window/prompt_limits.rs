@@ -4,7 +4,10 @@ use std::{collections::BTreeSet, fs};
 
 use rayon::prelude::*;
 
-use super::prompt::{LIMITS, SAVE, converse};
+use super::{
+    hook::misfits,
+    prompt::{LIMITS, SAVE, accept_all, accept_defaults, converse},
+};
 use crate::project::{Project, unwrapped};
 
 /// All inputs but the pause, for which the dialogue then asks.
@@ -203,6 +206,83 @@ fn a_file_stays_unchanged_if_one_of_its_limits_cannot_be_written() {
         assert_eq!(project.read("consumer.properties"), consumer, "{output}");
         assert!(project.read("producer.properties").contains("max.block.ms = 210000"), "{output}");
         assert_names_real_pause(&project, &arguments, &output);
+    }
+}
+
+#[test]
+fn a_longer_poll_interval_is_offered_with_its_price() {
+    for has_limits in [false, true] {
+        let output = accept_defaults(&LOOP.project(has_limits), &format!("{TWO_FILES} {INPUTS}"), "3m");
+
+        assert_eq!(output.contains("stuck consumer"), has_limits, "{output}");
+    }
+}
+
+#[test]
+fn a_timeout_at_the_floor_survives_the_whole_pause() {
+    let text = format!("{PRODUCER}transaction.timeout.ms=52000\n");
+    let project = Project::repository(&[("producer.properties", &text)]);
+
+    let output = accept_defaults(&project, &format!("producer.properties {INPUTS} --headroom 1"), "10s");
+    assert_eq!(project.read("producer.properties"), text);
+    assert!(!output.contains("pause of at most"), "{output}");
+}
+
+#[test]
+fn enter_never_saves_a_window_whose_poll_interval_fails() {
+    for interval in [41_000, 42_000] {
+        let project = LOOP.project(false);
+        let limits = format!("session.timeout.ms=10000\nmax.poll.interval.ms={interval}\n");
+        project.write("consumer.properties", project.read("consumer.properties") + &limits);
+
+        let output = accept_defaults(&project, &format!("{TWO_FILES} {INPUTS}"), "3m");
+        assert_eq!(misfits(&project.json("check")).len(), 0, "{output}");
+        assert!(interval < 42_000 || project.read("ackward.toml").contains("[pipeline.transaction]"));
+    }
+}
+
+#[test]
+fn enter_keeps_the_consumer_of_a_file_that_has_both_clients() {
+    let project = Project::repository(&[("kafka.properties", &format!("{PRODUCER}{CONSUMER}"))]);
+    let flags = format!("--producer kafka.properties --consumer kafka.properties {INPUTS}");
+    let output = accept_defaults(&project, &flags, "3m");
+
+    assert!(project.read("ackward.toml").contains("for = \"loop\""), "{output}");
+}
+
+#[test]
+fn a_new_limit_lowers_that_of_no_other_environment() {
+    for (in_dev, is_written) in [(210_000, true), (210_001, false)] {
+        let config = "[[properties]]\nfiles = ['{env}/till.properties', 'till.properties']\n";
+        let project = Project::repository(&[
+            ("ackward.toml", config),
+            ("dev/till.properties", &format!("max.block.ms={in_dev}\n")),
+            ("prod/till.properties", "max.block.ms=10000\n"),
+            ("till.properties", PRODUCER),
+        ]);
+
+        let output = accept_all(&project, &format!("till.properties --for plain {INPUTS}"), "3m");
+        assert_eq!(project.read("till.properties").contains("max.block.ms"), is_written, "{output}");
+    }
+}
+
+#[test]
+fn a_repeated_limit_is_raised_on_the_line_that_counts() {
+    let text = format!("{PRODUCER}max.block.ms=5000\nmax.block.ms=50000\n");
+    let project = Project::repository(&[("producer.properties", &text)]);
+
+    let output = accept_all(&project, &format!("producer.properties --for plain {INPUTS}"), "3m");
+    let text = project.read("producer.properties");
+    assert!(text.contains("max.block.ms=5000\nmax.block.ms=210000\n"), "{output}");
+}
+
+#[test]
+fn limits_are_not_written_to_a_file_that_a_framework_may_load() {
+    for (name, is_written) in [("till.properties", true), ("application.properties", false)] {
+        let project = Project::repository(&[(name, PRODUCER)]);
+
+        let output = accept_all(&project, &format!("{name} --for plain {INPUTS}"), "3m");
+        assert_eq!(project.read(name).contains("max.block.ms"), is_written, "{output}");
     }
 }
 
