@@ -30,7 +30,8 @@ pub(super) struct CodeExample {
     pub(super) remarks: &'static [&'static str],
 }
 
-/// The scenario `loops` of the broker harness compiles this very text, and kills it around its commits.
+/// The scenario `loops` of the broker harness compiles this very text, kills it around its commits, and stops it
+/// while another instance takes over.
 const TRANSACTIONAL_LOOP: CodeExample = CodeExample {
     heading: "a loop that sends its offsets in the transaction",
     introduction: "The producer needs a transactional.id. The subscribed consumer needs isolation.level=read_committed, \
@@ -38,8 +39,11 @@ const TRANSACTIONAL_LOOP: CodeExample = CodeExample {
         Your transform returns a ProducerRecord.",
     java: include_str!("transactional_loop.java"),
     remarks: &[
-        "After an abort, the consumer must go back or stop, or the aborted records are skipped. If this loop throws, close \
-         both clients and restart.",
+        "After an abort, the consumer must go back or stop, or the aborted records are skipped. It goes back to the committed \
+         offset, because another instance may have taken over the batch.",
+        "Read groupMetadata() right after poll(). With group.protocol=consumer, an evicted consumer rejoins in the background, \
+         and its new metadata would commit a batch that another instance has already committed.",
+        "If this loop throws, restart it with new clients. To shut it down, call consumer.wakeup() and wait for the loop to end.",
         "A listener container needs no such loop. It commits by itself, but sends the offsets in the transaction only with a \
          Kafka transaction manager.",
     ],

@@ -8,6 +8,9 @@ use serde::Deserialize;
 
 use crate::project::{Project, unwrapped};
 
+/// The cases that ran the printed loop unchanged.
+const PRINTED: [&str; 3] = ["transactional", "classic-protocol", "consumer-protocol"];
+
 #[derive(Deserialize)]
 struct Recording {
     case: String,
@@ -23,6 +26,9 @@ struct Recording {
 #[derive(Deserialize)]
 struct Trial {
     fault: String,
+    stopped_by: Option<String>,
+    #[serde(default)]
+    closed: bool,
     lost: u32,
     repeated: u32,
 }
@@ -38,9 +44,10 @@ fn recordings(case: &str) -> Vec<Recording> {
 #[test]
 fn the_loop_that_explain_prints_loses_and_repeats_nothing() {
     let page = Project::new().run_line("explain read-committed-with-auto-commit").out;
-    let recorded = recordings("transactional");
-    let clients: Vec<_> = recorded.iter().map(|one| one.client.clone()).collect();
-    assert_eq!(clients, ["3.0.0".to_owned(), Version::NEWEST.to_string()]);
+    let recorded: Vec<_> = PRINTED.into_iter().flat_map(recordings).collect();
+    let clients: Vec<_> = recorded.iter().map(|one| &*one.client).collect();
+    let newest = &*Version::NEWEST.to_string();
+    assert_eq!(clients, ["3.0.0", newest, "4.1.1", newest, "4.1.1", newest]);
 
     for Recording { client, code, trials, .. } in recorded {
         assert!(
@@ -48,6 +55,7 @@ fn the_loop_that_explain_prints_loses_and_repeats_nothing() {
             "record the new loop:\n{page}"
         );
         assert!(trials.iter().all(|trial| trial.lost + trial.repeated == 0), "{client}");
+        assert!(trials.iter().all(|trial| trial.closed == trial.stopped_by.is_some()), "{client}");
     }
     for condition in ["auto.offset.reset=earliest", "go back or stop", "Kafka transaction manager"] {
         assert!(unwrapped(&page).contains(condition), "{page}");
@@ -55,8 +63,30 @@ fn the_loop_that_explain_prints_loses_and_repeats_nothing() {
 }
 
 #[test]
+fn each_change_of_the_group_was_tried_three_times_and_no_rebalance_ended_the_loop() {
+    for Recording { case, client, trials, .. } in PRINTED.into_iter().skip(1).flat_map(recordings) {
+        for fault in ["stopped", "stopped-then-alone", "other-joins", "other-leaves"] {
+            let own: Vec<_> = trials.iter().filter(|trial| trial.fault == fault).collect();
+            let may_end = fault.starts_with("stopped");
+
+            assert_eq!(own.len(), 3, "{fault} in {case} on {client}");
+            assert!(may_end || own.iter().all(|trial| trial.stopped_by.is_none()), "{case} on {client}");
+        }
+    }
+}
+
+#[test]
+fn a_loop_that_ignores_the_other_instance_repeats_records() {
+    for Recording { client, trials, .. } in recordings("late-metadata") {
+        assert!(trials.iter().all(|trial| trial.repeated > 0), "{client}");
+    }
+
+    assert!(recordings("back-to-batch").iter().any(|one| one.trials[0].repeated > 0));
+}
+
+#[test]
 fn fixed_files_lose_nothing_if_the_code_follows_the_help() {
-    for recording in ["transactional", "plain", "listener"].into_iter().flat_map(recordings) {
+    for recording in PRINTED.into_iter().chain(["plain", "listener"]).flat_map(recordings) {
         let Recording { case, client, before, after, trials, .. } = recording;
         let project = Project::new();
         let mut args = vec!["--isolated", "--client", &client, "--fix", "--unsafe-fixes"];
@@ -91,7 +121,7 @@ fn code_that_ignores_a_condition_of_the_advice_loses_records() {
 
 #[test]
 fn copied_offsets_repeat_records_unless_the_consumer_was_stopped() {
-    for Trial { fault, lost, repeated } in &recordings("copy-offsets")[0].trials {
+    for Trial { fault, lost, repeated, .. } in &recordings("copy-offsets")[0].trials {
         assert_eq!((*lost, *repeated == 0), (0, fault == "copy-after-stop"), "{fault}");
     }
 }

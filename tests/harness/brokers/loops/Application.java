@@ -12,14 +12,15 @@ interface Application {
     void run(Script script) throws Exception;
 
     /** Loads a file of the trial, and replaces only its address and ids. */
-    static Properties load(String id, String file) throws IOException {
+    static Properties load(Script script, String file) throws IOException {
         Properties settings = new Properties();
-        try (var reader = Files.newBufferedReader(Path.of(id, file))) {
+        try (var reader = Files.newBufferedReader(Path.of(script.id, file))) {
             settings.load(reader);
         }
 
         List.of("bootstrap.servers", "spring.kafka.bootstrap-servers").forEach(key -> settings.replace(key, BROKER));
-        List.of("group.id", "transactional.id", "spring.kafka.consumer.group-id").forEach(key -> settings.replace(key, id));
+        List.of("group.id", "spring.kafka.consumer.group-id").forEach(key -> settings.replace(key, script.id));
+        settings.replace("transactional.id", script.instance);
         return settings;
     }
 }

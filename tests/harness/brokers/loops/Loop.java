@@ -15,15 +15,19 @@ abstract class Loop implements Application {
     @Override
     public void run(Script script) throws Exception {
         this.script = script;
-        var consumer = new ScriptedConsumer(Application.load(script.id, "consumer.properties"), script);
-        var producer = new ScriptedProducer(Application.load(script.id, "producer.properties"), script);
+        var consumer = new ScriptedConsumer(Application.load(script, "consumer.properties"), script);
+        var producer = new ScriptedProducer(Application.load(script, "producer.properties"), script);
 
         consumer.subscribe(List.of(INPUT));
+        script.mustShutDown.thenRun(consumer::wakeup);
         loop(consumer, producer);
     }
 
     ProducerRecord<String, String> transform(ConsumerRecord<String, String> record) {
         script.noteRecord(record.value());
+        if (Script.isInMiddleOfPoll(record)) {
+            script.awaitSlowRecord();
+        }
 
         boolean fails = Script.isInMiddleOfPoll(record) && (script.occursOnce("send-fails") || script.occurs("send-keeps-failing"));
         return new ProducerRecord<>(script.id, fails ? TOO_LARGE : record.value());

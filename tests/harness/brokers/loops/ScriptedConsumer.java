@@ -22,6 +22,12 @@ final class ScriptedConsumer extends KafkaConsumer<String, String> {
     }
 
     @Override
+    public void close() {
+        super.close();
+        script.report("closed-consumer", "yes");
+    }
+
+    @Override
     public void commitSync() {
         script.awaitKillAt("kill-before-commit-sync");
         super.commitSync();

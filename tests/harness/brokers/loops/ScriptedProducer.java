@@ -74,6 +74,7 @@ final class ScriptedProducer extends KafkaProducer<String, String> {
         }
 
         super.commitTransaction();
+        script.reportEnd();
 
         script.awaitKillAt("kill-after-commit");
         if (script.occursOnce("commit-times-out")) {
@@ -85,5 +86,12 @@ final class ScriptedProducer extends KafkaProducer<String, String> {
     public void abortTransaction() {
         super.abortTransaction();
         script.report("aborted", "transaction");
+        script.reportEnd();
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        script.report("closed-producer", "yes");
     }
 }

@@ -26,7 +26,7 @@ class RecordListener implements Application {
 
     @Override
     public void run(Script script) throws Exception {
-        var config = bind(Application.load(script.id, "application.properties"));
+        var config = bind(Application.load(script, "application.properties"));
         var consumers = new DefaultKafkaConsumerFactory<>(config, new StringDeserializer(), new StringDeserializer());
 
         ContainerProperties properties = new ContainerProperties(INPUT);

@@ -1,9 +1,16 @@
 package ackward.brokers;
 
+import static ackward.brokers.LoopHandovers.OTHER_JOINS;
+import static ackward.brokers.LoopHandovers.OTHER_LEAVES;
+import static ackward.brokers.LoopHandovers.STOPPED;
+import static ackward.brokers.LoopHandovers.STOPPED_THEN_ALONE;
 import static ackward.brokers.LoopOutcome.LOSES;
 import static ackward.brokers.LoopOutcome.ONCE;
 import static ackward.brokers.LoopOutcome.REPEATS;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +26,8 @@ record LoopCase(String name, String className, String code, Map<String, String> 
 
     private static final String FLUSH = "producer.flush();";
     private static final String CHECK_SENDS = "for (var send : sends) send.get();";
-    private static final String SEND_OFFSETS = "producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());";
-    private static final String GO_BACK = "consumer.seek(partition, records.records(partition).get(0).offset());";
+    private static final String SEND_OFFSETS = "producer.sendOffsetsToTransaction(offsets, member);";
+    private static final String GO_BACK = "consumer.seek(partition, done == null ? first : done.offset());";
 
     /** A fault in the first or second batch, the expected outcome, and whether the application must stop by itself. */
     record Fault(String name, int batch, String outcome, boolean stops) {
@@ -47,7 +54,7 @@ record LoopCase(String name, String className, String code, Map<String, String> 
             List.of("send-keeps-failing", "fenced", "commit-times-out").forEach(name -> faults.add(new Fault(name, batch, ONCE, true)));
         }
 
-        String code = Files.readString(ROOT.resolve("src/render/transactional_loop.java"));
+        String code = printedLoop();
         var files = LoopFiles.TRANSACTIONAL;
         String unchecked = replace(replace(code, CHECK_SENDS, ""), " | ExecutionException", "");
         String ifUnchecked = client.equals(NEWEST) ? ONCE : LOSES;
@@ -57,6 +64,41 @@ record LoopCase(String name, String className, String code, Map<String, String> 
             loop("no-going-back", replace(code, GO_BACK, "{}"), files, new Fault("send-fails", 1, LOSES)),
             loop("no-earliest", code, LoopFiles.WITHOUT_EARLIEST, new Fault("kill-before-commit", 1, LOSES)),
             loop("unchecked-sends", unchecked, files, new Fault("send-fails", 2, ifUnchecked)));
+    }
+
+    /** The cases of {@link LoopHandovers}. A fault's batch is the one in which the first instance is held. */
+    static List<LoopCase> withTwoInstances(String client) throws IOException {
+        List<Fault> faults = new ArrayList<>();
+        for (int run = 0; run < LoopHandovers.SECONDS_OF_WORK.size(); run++) {
+            List.of(STOPPED, STOPPED_THEN_ALONE, OTHER_LEAVES).forEach(name -> faults.add(new Fault(name, 2, ONCE)));
+            faults.add(new Fault(OTHER_JOINS, 1, ONCE));
+        }
+
+        String code = printedLoop();
+        String late = replace(code, SEND_OFFSETS, "producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());");
+        String toBatch = replace(code, GO_BACK, "consumer.seek(partition, first);");
+        var files = LoopFiles.withProtocol("consumer");
+        return List.of(
+            loop("classic-protocol", code, LoopFiles.withProtocol("classic"), faults.toArray(Fault[]::new)),
+            loop("consumer-protocol", code, files, faults.toArray(Fault[]::new)),
+            loop("late-metadata", late, files, new Fault(STOPPED, 2, REPEATS), new Fault(STOPPED_THEN_ALONE, 2, REPEATS)),
+            loop("back-to-batch", toBatch, files, new Fault(STOPPED_THEN_ALONE, 2, client.equals(NEWEST) ? ONCE : REPEATS)));
+    }
+
+    private static String printedLoop() throws IOException {
+        return Files.readString(ROOT.resolve("src/render/transactional_loop.java"));
+    }
+
+    /** Returns this case's line of the recording. */
+    JsonObject line(String client, LoopFiles fixed, JsonArray trials) {
+        JsonObject line = new JsonObject();
+        line.addProperty("case", name);
+        line.addProperty("client", client);
+        line.addProperty("code", code);
+        line.add("before", new Gson().toJsonTree(fixed.before()));
+        line.add("after", new Gson().toJsonTree(fixed.after()));
+        line.add("trials", trials);
+        return line;
     }
 
     private static List<LoopCase> plain() throws IOException {

@@ -40,6 +40,11 @@ record LoopFiles(Map<String, String> before, Map<String, String> after) {
         spring.kafka.consumer.enable-auto-commit=true
         """);
 
+    /** The transaction outlasts a stop that ends the consumer's session, so only the group can refuse its commit. */
+    static Map<String, String> withProtocol(String protocol) {
+        return pair(TRANSACTIONAL_PRODUCER + "transaction.timeout.ms=450000\n", CONSUMER + EARLIEST + "group.protocol=" + protocol + "\n");
+    }
+
     /** Runs ackward, which must leave no error or warning. */
     static LoopFiles fix(Map<String, String> before, String client) throws IOException, InterruptedException {
         // Below tests/, ackward would take the files for test data and leave them unchanged.

@@ -39,6 +39,24 @@ final class LoopHost implements AutoCloseable {
         return detail(id, event) != null;
     }
 
+    boolean hasClosedClients(String id) {
+        return hasReported(id, "closed-consumer") && hasReported(id, "closed-producer");
+    }
+
+    void await(String id, String event) {
+        Trial.require(Transactions.until(180_000, () -> hasReported(id, event)), id + " to report " + event);
+    }
+
+    /** Sends one of the commands that Host.java lists. */
+    void tell(String command, String argument) throws IOException {
+        process.outputWriter().append(command + " " + argument + "\n").flush();
+    }
+
+    void signal(String name) throws IOException, InterruptedException {
+        Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start();
+        Trial.require(kill.waitFor() == 0, "SIG" + name + " to be sent");
+    }
+
     /** Waits until each application is idle after this many records, is held for the kill, or has stopped. */
     void awaitRest(List<String> ids, int position) {
         for (String id : ids) {

@@ -1,7 +1,6 @@
 package ackward.brokers;
 
 import ackward.brokers.LoopCase.Fault;
-import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
-import org.apache.kafka.common.IsolationLevel;
 
 /** Runs all trials of one client release in one process, kills it, and lets a second process finish the input. */
 final class LoopTrials {
@@ -101,28 +99,15 @@ final class LoopTrials {
             host.awaitRest(ids(), input.count());
             for (String id : ids()) {
                 Trial.require(!host.hasReported(id, "stopped"), id + " to restart, but it threw " + host.detail(id, "stopped"));
-                Trial.require(Transactions.until(30_000, () -> isStable(id)), id + " to end its transactions");
+                Trial.require(Transactions.until(30_000, () -> observer.isStable(id)), id + " to end its transactions");
             }
         }
-    }
-
-    private boolean isStable(String topic) {
-        var stable = observer.lastOffsets(topic, 1, IsolationLevel.READ_COMMITTED);
-        return stable.equals(observer.lastOffsets(topic, 1, IsolationLevel.READ_UNCOMMITTED));
     }
 
     private JsonObject line(LoopCase application, LoopHost killed) {
         JsonArray trials = new JsonArray();
         runs.stream().filter(run -> run.application() == application).forEach(run -> trials.add(judge(run, killed)));
-
-        JsonObject line = new JsonObject();
-        line.addProperty("case", application.name());
-        line.addProperty("client", client);
-        line.addProperty("code", application.code());
-        line.add("before", new Gson().toJsonTree(files.get(application).before()));
-        line.add("after", new Gson().toJsonTree(files.get(application).after()));
-        line.add("trials", trials);
-        return line;
+        return application.line(client, files.get(application), trials);
     }
 
     private JsonObject judge(Run run, LoopHost killed) {
@@ -135,6 +120,7 @@ final class LoopTrials {
         trial.addProperty("batch", fault.batch());
         trial.addProperty("aborted", killed.hasReported(id, "aborted"));
         trial.addProperty("stopped_by", killed.detail(id, "stopped"));
+        trial.addProperty("closed", killed.hasClosedClients(id));
         outcome.addTo(trial);
         if (Boolean.getBoolean("ackward.debug")) {
             System.err.println("loops " + id + " " + trial);

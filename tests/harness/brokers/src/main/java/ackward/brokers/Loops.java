@@ -21,9 +21,9 @@ final class Loops {
 
     /** Returns the exit status. */
     static int check(Path fixtures) throws Exception {
-        List<JsonObject> recorded = Files.readAllLines(fixtures.resolve(RECORDING)).stream().map(Loops::withoutCounts).toList();
+        List<JsonObject> recorded = Files.readAllLines(fixtures.resolve(RECORDING)).stream().map(Loops::withoutTiming).toList();
         List<String> lines = run();
-        List<String> differences = lines.stream().filter(line -> !recorded.contains(withoutCounts(line))).toList();
+        List<String> differences = lines.stream().filter(line -> !recorded.contains(withoutTiming(line))).toList();
         differences.forEach(line -> System.out.println("not as recorded: " + line));
 
         int passed = lines.size() - differences.size();
@@ -40,16 +40,22 @@ final class Loops {
             for (String client : List.of("3.0.0", LoopCase.NEWEST)) {
                 lines.addAll(new LoopTrials(broker, observer, client).run());
             }
+            for (String client : List.of("4.1.1", LoopCase.NEWEST)) {
+                lines.addAll(new LoopHandovers(broker, observer, client).run());
+            }
         }
         return lines.stream().map(JsonObject::toString).toList();
     }
 
-    /** The counts depend on whether a poll gets one partition or both. */
-    private static JsonObject withoutCounts(String text) {
+    /** The counts depend on whether a poll gets one partition or both. With two instances, the commit races with the rebalance. */
+    private static JsonObject withoutTiming(String text) {
         JsonObject line = JsonParser.parseString(text).getAsJsonObject();
         for (JsonElement trial : line.getAsJsonArray("trials")) {
-            trial.getAsJsonObject().remove("lost");
-            trial.getAsJsonObject().remove("repeated");
+            JsonObject fields = trial.getAsJsonObject();
+            List.of("lost", "repeated").forEach(fields::remove);
+            if (fields.has("seconds_of_work")) {
+                List.of("aborted", "stopped_by", "closed").forEach(fields::remove);
+            }
         }
         return line;
     }

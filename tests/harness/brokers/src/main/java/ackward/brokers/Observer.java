@@ -59,6 +59,11 @@ final class Observer implements AutoCloseable {
         return IntStream.range(0, partitions).mapToObj(i -> offsets.get(new TopicPartition(topic, i)).offset()).toList();
     }
 
+    /** Whether a topic of one partition has no open transaction. */
+    boolean isStable(String topic) {
+        return lastOffsets(topic, 1, IsolationLevel.READ_COMMITTED).equals(lastOffsets(topic, 1, IsolationLevel.READ_UNCOMMITTED));
+    }
+
     /** The values of a partition's records from an offset on, committed or not, by offset. */
     Map<Long, String> read(String topic, int partition, long from) {
         return read(topic, partition, from, "read_uncommitted");
