@@ -298,3 +298,28 @@ fn a_file_and_its_loader_survive_the_same_pause() {
         assert!(output.contains("now 10000 at src/main/java/Till.java:5"), "{output}");
     }
 }
+
+#[test]
+fn only_a_loop_without_an_offset_reset_is_told_that_it_can_lose_records() {
+    let in_code = "p.put(\"auto.offset.reset\", \"earliest\");";
+
+    for (line, statements, driver, is_warned) in [
+        ("", &[][..], "loop", true),
+        ("", &[], "plain", false),
+        ("auto.offset.reset=latest", &[], "loop", false),
+        ("auto.offset.reset=${RESET}", &[], "loop", false),
+        ("", &[in_code], "loop", false),
+        ("", &[in_code, ""], "loop", true),
+    ] {
+        let project = loop_with_loaders(line, statements);
+        let before = project.read(CONSUMER_FILE);
+
+        let flags = format!("{PRODUCER_FILE} --for {driver} {INPUTS} --pause 3m --save --fix");
+        let report = unwrapped(&project.run_line(&format!("txn-window {flags}")).out);
+        let advice = "set auto.offset.reset=earliest; a new group then reads the whole topic";
+        assert_eq!(report.contains(advice), is_warned, "{line} {statements:?}: {report}");
+
+        assert_eq!(project.read(CONSUMER_FILE), before);
+        assert!(!project.json("check").to_string().contains("until its first commit"));
+    }
+}

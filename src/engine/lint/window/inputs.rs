@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use super::{
-    brokers, consumer, error::SizingError, findings, flink, librdkafka, participant::Participant,
-    pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, transactional, values,
+    brokers, consumer, error::SizingError, findings, flink, librdkafka, offset_reset,
+    participant::Participant, pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, transactional,
+    values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
@@ -99,6 +100,7 @@ impl Sizer<'_> {
             brokers::add_inputs(&mut query.request, &facts);
             supplied::apply(&mut query, &facts);
             librdkafka::add_key_and_notes(&mut query.request, &participants);
+            query.request.notes.extend(offset_reset::warn_of_default(&query));
             query
         };
         Ok(releases.iter().map(query).collect())

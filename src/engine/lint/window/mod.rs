@@ -19,6 +19,7 @@ mod librdkafka;
 pub(crate) mod limit_edits;
 mod loaders;
 mod misfit;
+mod offset_reset;
 mod overview;
 mod participant;
 mod pause_limits;

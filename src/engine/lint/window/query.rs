@@ -84,6 +84,11 @@ impl Query {
         self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
     }
 
+    /// Returns the consumers whose offsets the transactions may commit.
+    pub(super) fn consumers(&self) -> impl Iterator<Item = &Participant> {
+        self.participants.iter().chain(&self.other_consumers).filter(|one| one.role == Role::Consumer)
+    }
+
     /// Returns the writer's file if it was sized with the inputs of a pipeline that is for other files.
     #[cfg(feature = "system")]
     pub(crate) fn file_outside_pipeline(&self) -> Option<&str> {
