@@ -13,7 +13,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::{Notices, files, replace},
-        sizing::{LimitEdit, Query, Sizing, raise_limits, raised_limits, write_timeouts},
+        sizing::{EditPlan, LimitEdit, Query, Sizing, raised_limits},
     },
     kafka::{Role, key},
     render::{escaped, join_and},
@@ -54,28 +54,25 @@ impl AcceptedLimits {
     }
 }
 
-/// Asks whether to raise the limits. `new_timeout` is the one that the user agreed to write. Returns `None` if the user
+/// Asks whether to raise the limits. `timeouts` has the edit that the user agreed to. Returns `None` if the user
 /// wants to change an input.
 pub(super) fn offer(
     args: &WindowArgs,
     sizing: &Sizing,
     (query, solution): (&Query, &Solution),
-    new_timeout: Option<Millis>,
+    timeouts: &EditPlan,
     prompter: &mut Prompter<'_>,
 ) -> Result<Option<AcceptedLimits>, CliError> {
     let may_edit = args.asks_before_editing() && sizing.given.is_none() && !solution.has_given_timeout();
     let Some(reached) =
-        solution.pause_limits.as_ref().filter(|_| may_edit && solution.fits_with(new_timeout))
+        solution.pause_limits.as_ref().filter(|_| may_edit && solution.fits_with(timeouts.first_timeout()))
     else {
         return Ok(Some(AcceptedLimits::default()));
     };
 
-    let profiles = &args.files.profile;
-    let timeout_edits =
-        write_timeouts(sizing, profiles, new_timeout.map(|timeout| (query, timeout)).as_slice())?;
     let mut accepted = AcceptedLimits::default();
     let mut edits = Vec::new();
-    for edit in raise_limits(sizing, profiles, query, &reached.limits, &timeout_edits)? {
+    for edit in sizing.plan_limits(&args.files.profile, query, &reached.limits, timeouts)? {
         match confirm_consumer(&edit, sizing, prompter)? {
             Decision::Yes => edits.push(edit),
             Decision::No => accepted.unconfirmed.push(edit.after.name().into()),

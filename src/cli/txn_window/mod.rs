@@ -16,7 +16,7 @@ use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
 use mode::{Mode, is_interactive, should_offer_prompt};
 use session::Session;
-use solve::{query_error, solve, solve_by_release, solve_without_interval};
+use solve::{merge_releases, query_error, require_solved, solve, solve_without_interval};
 use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
@@ -24,7 +24,7 @@ use crate::{
     analysis::rows::ListedClient,
     engine::{
         lint::Notices,
-        sizing::{Overview, Query, SizedClient, Sizing, Survey, ToSave},
+        sizing::{CheckedWindow, Overview, Query, SizedClient, Sizing, Survey, ToSave},
     },
     render::{
         escaped,
@@ -216,7 +216,7 @@ fn list_clients(
         overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
     }
     output::print_overviews(args, &overviews, undecided, terminal)?;
-    if args.check && !overviews.iter().all(Overview::passes) {
+    if args.check && !overviews.iter().all(|overview| overview.passes) {
         return Ok(Status::Findings);
     }
     gate::require_certainty(args, overviews.iter().filter_map(|overview| overview.solution.as_ref()))
@@ -246,17 +246,22 @@ fn solve_all(
             .run(newest.clone(), false);
     }
     let mut solutions = Vec::new();
-    let mut advice = Vec::new();
+    let mut windows = Vec::new();
     let mut partial = Vec::new();
-    for queries in pipelines {
-        let without_interval = solve_without_interval(args, &queries)?;
-        let solved =
-            if without_interval.is_empty() { solve_by_release(&queries, Query::solve)? } else { Vec::new() };
-        let longest = solved.iter().max_by_key(|one| one.advice.length());
-        advice.extend(queries.last().cloned().zip(longest.cloned()));
-        solutions.extend(solved);
+    for queries in pipelines.iter().filter(|queries| !queries.is_empty()) {
+        let without_interval = solve_without_interval(args, queries)?;
+        if without_interval.is_empty() {
+            let window = require_solved(CheckedWindow::judge(queries))?;
+            solutions.extend(merge_releases(window.solutions.clone()));
+            windows.push(window);
+        }
         partial.extend(without_interval);
     }
+    let advice: Vec<_> = windows
+        .iter()
+        .filter_map(CheckedWindow::deciding)
+        .map(|(query, solution)| (query.clone(), solution.clone()))
+        .collect();
     output::require_own_timeouts(args, &solutions)?;
     if !args.diff {
         output::print_solutions(args, &solutions, &partial, terminal)?;
@@ -275,8 +280,8 @@ fn solve_all(
             note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
         }
         terminal.flush()?;
-        let status =
-            output::apply_advice(args, sizing, &advice, args.unsafe_fixes, &mut Vec::new(), terminal)?;
+        let plan = sizing.plan_timeouts(&args.files.profile, &windows, args.unsafe_fixes)?;
+        let status = output::apply_plan(args, sizing, &windows, &plan, &mut Vec::new(), terminal)?;
         // After a refused edit, "now passes" would claim a change that was not made.
         if !args.diff && (args.save || status == Status::Clean) {
             save::report_outcome(sizing, &advice, terminal);

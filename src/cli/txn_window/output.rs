@@ -2,16 +2,13 @@
 
 use std::io::{self, Write};
 
-use similar::{ChangeTag, TextDiff};
-
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
     analysis::{fix::finish_writes_on_signal, rows::ListedClient},
-    base::{sort::sorted_unique, source::Source},
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Notices, files, replace},
-        sizing::{Overview, Query, Sizing, write_timeouts},
+        sizing::{CheckedWindow, EditPlan, Overview, Sizing},
     },
     input::reader,
     render::{
@@ -23,7 +20,6 @@ use crate::{
     txn_window::{
         advice::{Advice, Solution},
         answer::Answer,
-        millis::Millis,
     },
 };
 
@@ -93,81 +89,48 @@ pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) ->
     Ok(())
 }
 
-/// Writes each advised timeout to its configuration, or prints the diff. Returns a failing status if a
-/// timeout cannot be written safely, unless the user `accepts_risk`. Adds each written file to `changed`.
-pub(super) fn apply_advice(
+/// Writes a plan to the files, or prints its diff. Returns a failing status if one of the `windows` is left without its
+/// timeout. Adds each written file to `changed`.
+pub(super) fn apply_plan(
     args: &WindowArgs,
     sizing: &Sizing,
-    solved: &[(Query, Solution)],
-    accepts_risk: bool,
+    windows: &[CheckedWindow<'_>],
+    plan: &EditPlan,
     changed: &mut Vec<String>,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let mut status = Status::Clean;
-    let mut timeouts: Vec<(&Query, Millis)> = Vec::new();
-    for (query, solution) in solved {
-        let name =
-            query.request.pipeline.as_ref().map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
-        match solution.advice {
-            Advice::Keep(_) => {}
-            Advice::Set(timeout) => match query.unsafe_fix_reason(solution).filter(|_| !accepts_risk) {
-                Some(risk) => {
-                    terminal.warning(&format!(
-                        "the timeout{name} was not changed, because {risk}; --unsafe-fixes changes it"
-                    ));
-                    status = Status::Findings;
-                }
-                None => timeouts.push((query, timeout)),
-            },
-            Advice::None => {
-                terminal.warning(&format!("no timeout can be recommended{name}"));
-                status = Status::Findings;
-            }
+    let mut status = if plan.refusals.is_empty() { Status::Clean } else { Status::Findings };
+    for (index, window) in windows.iter().enumerate() {
+        let title = window.newest().request.pipeline.as_ref();
+        let name = title.map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
+        if let Some(risk) = plan.withheld.get(&index) {
+            let reason = risk.reason();
+            terminal.warning(&format!(
+                "the timeout{name} was not changed, because {reason}; --unsafe-fixes changes it"
+            ));
+            status = Status::Findings;
+        } else if window.deciding().is_some_and(|(_, solution)| solution.advice == Advice::None) {
+            terminal.warning(&format!("no timeout can be recommended{name}"));
+            status = Status::Findings;
         }
     }
-    let edits = write_timeouts(sizing, &args.files.profile, &timeouts)?;
+
     finish_writes_on_signal();
-    for (name, [before, after]) in &edits.files {
+    for (name, [before, after]) in &plan.files {
         if args.diff {
             let [before, after] = [before, after].map(|source| reader::read(source.clone()));
             let style = terminal.look;
             write_patch(&before, &after, style, terminal.verbatim_out())?.inspect(|note| terminal.note(note));
-        } else {
-            replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
-            changed.push(name.clone());
-            for (line, setting) in written_lines([before, after], &timeouts, solved) {
-                terminal.note(&escaped(&format!("{name}:{line}: set {setting}")));
-            }
+            continue;
+        }
+
+        replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
+        changed.push(name.clone());
+        for setting in plan.written.iter().filter(|setting| setting.file == *name) {
+            terminal.note(&escaped(&format!("{name}:{}: set {}", setting.line, setting.assignment)));
         }
     }
-    for failure in &edits.failures {
-        terminal.warning(&escaped(failure));
-        status = Status::Findings;
-    }
-    Ok(status)
-}
 
-/// Returns the number of each line that an edit wrote, with the setting that it has.
-fn written_lines(
-    [before, after]: [&Source; 2],
-    timeouts: &[(&Query, Millis)],
-    solved: &[(Query, Solution)],
-) -> Vec<(usize, String)> {
-    let [before, after] = [before, after].map(|source| String::from_utf8_lossy(source.bytes()));
-    let diff = TextDiff::from_lines(&*before, &*after);
-    let added: Vec<_> = diff.iter_all_changes().filter(|change| change.tag() == ChangeTag::Insert).collect();
-    let settings = solved.iter().filter_map(|(query, solution)| {
-        let (_, timeout) = timeouts.iter().find(|(own, _)| std::ptr::eq(*own, query))?;
-        Some((timeout.get().to_string(), timeout.format_assignment(solution.answer().timeout_key)))
-    });
-    let lines = settings.flat_map(|(digits, setting)| {
-        let own = added.iter().filter(move |line| line.value().contains(&digits));
-        // Profiles may spell the key differently, so the spelling that the line has comes first.
-        own.filter_map(move |line| {
-            Some((line.new_index()? + 1, !line.value().contains(&setting), setting.clone()))
-        })
-    });
-    let mut lines = sorted_unique(lines);
-    lines.dedup_by_key(|(line, ..)| *line);
-    lines.into_iter().map(|(line, _, setting)| (line, setting)).collect()
+    plan.refusals.iter().for_each(|refusal| terminal.warning(&escaped(refusal)));
+    Ok(status)
 }

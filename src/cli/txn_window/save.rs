@@ -8,7 +8,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
-        sizing::{Failure, Query, SizedClient, Sizing, ToSave, takes_precedence},
+        sizing::{CheckedWindow, Failure, Query, SizedClient, Sizing, ToSave, takes_precedence},
     },
     kafka::key,
     render::{escaped, join_and},
@@ -97,7 +97,13 @@ pub(super) fn write(
                 matches!(solution.advice, Advice::Set(_))
                     && solution.fitting_range().is_some()
                     && !solution.has_given_timeout()
-                    && client.query.unsafe_fix_reason(&solution).is_none()
+                    && sizing
+                        .plan_timeouts(
+                            &args.files.profile,
+                            &[CheckedWindow::judge(std::slice::from_ref(client.query))],
+                            false,
+                        )
+                        .is_ok_and(|plan| !plan.files.is_empty())
             })
         };
         if !will_edit && clients.iter().any(is_advised) {

@@ -16,11 +16,11 @@ use crate::{
     engine::lint::NoNotices,
     engine::{
         lint::Notices,
-        sizing::{Query, Sizing, ToSave, write_timeouts},
+        sizing::{CheckedWindow, EditPlan, Query, Sizing, ToSave},
     },
     kafka::{Role, key},
     render::{escaped, join_and, txn_window::command::command},
-    txn_window::advice::{Advice, Solution},
+    txn_window::advice::Solution,
     txn_window::driver::Driver,
 };
 
@@ -34,7 +34,8 @@ pub(super) struct Session<'a> {
 
 /// The edits that the user or the flags chose. None of them is written before the last answer.
 struct Choices {
-    edits_timeout: bool,
+    /// `None` if the timeout is to stay.
+    timeouts: Option<EditPlan>,
     limits: AcceptedLimits,
     saves_inputs: bool,
 }
@@ -66,8 +67,9 @@ impl Session<'_> {
         let mut changed = Vec::new();
         if choices.saves_inputs {
             let client = ToSave { query: &query, is_one_of_several };
-            changed = save::write(args, sizing, &[client], choices.edits_timeout, self.prompter.terminal)?;
-        } else if !choices.edits_timeout && choices.limits.is_empty() {
+            changed =
+                save::write(args, sizing, &[client], choices.timeouts.is_some(), self.prompter.terminal)?;
+        } else if choices.timeouts.is_none() && choices.limits.is_empty() {
             self.print_command(&query, &solution)?;
         }
         if !args.prints_text() {
@@ -91,32 +93,38 @@ impl Session<'_> {
         query: &Query,
         solution: &Solution,
     ) -> Result<Option<Choices>, CliError> {
-        let edits_timeout = match self.offer_edit(query, solution)? {
+        let args = self.args;
+        // The dialogue states the price of lowering Flink's timeout before it asks.
+        let accepts_risk =
+            args.unsafe_fixes || args.asks_before_editing() && query.lowering_warning(solution).is_some();
+        let window = CheckedWindow::judge(slice::from_ref(query));
+        let plan = sizing.plan_timeouts(&args.files.profile, &[window], accepts_risk)?;
+        let edits_timeout = match self.offer_edit(query, solution, &plan)? {
             Decision::ChangeInputs => return Ok(None),
             decision => decision == Decision::Yes,
         };
 
-        // `--fix` alone leaves out an unsafe edit.
-        let is_written =
-            edits_timeout && (self.accepts_risk() || query.unsafe_fix_reason(solution).is_none());
-        let new_timeout = solution.advice.timeout().filter(|_| is_written);
-        let Some(limits) =
-            limits::offer(self.args, sizing, (query, solution), new_timeout, &mut self.prompter)?
-        else {
+        let plan = if edits_timeout { plan } else { EditPlan::default() };
+        let Some(limits) = limits::offer(args, sizing, (query, solution), &plan, &mut self.prompter)? else {
             return Ok(None);
         };
 
         let polls_in_time = solution.answer().poll.is_none_or(|poll| poll.is_within_limit())
             || limits.raised.iter().any(|limit| limit.id == key::MAX_POLL_INTERVAL_MS);
-        Ok(match self.offer_save(query, solution, solution.fits_with(new_timeout) && polls_in_time)? {
-            Decision::ChangeInputs => None,
-            decision => Some(Choices { edits_timeout, limits, saves_inputs: decision == Decision::Yes }),
-        })
-    }
-
-    /// Whether an unsafe edit may be made. The dialogue states its price before it asks.
-    const fn accepts_risk(&self) -> bool {
-        self.args.unsafe_fixes || self.args.asks_before_editing()
+        Ok(
+            match self.offer_save(
+                query,
+                solution,
+                solution.fits_with(plan.first_timeout()) && polls_in_time,
+            )? {
+                Decision::ChangeInputs => None,
+                decision => Some(Choices {
+                    timeouts: edits_timeout.then_some(plan),
+                    limits,
+                    saves_inputs: decision == Decision::Yes,
+                }),
+            },
+        )
     }
 
     /// Prints the command that gives the same result without questions.
@@ -139,24 +147,17 @@ impl Session<'_> {
         choices: &Choices,
         changed: &mut Vec<String>,
     ) -> Result<Status, CliError> {
-        let accepts_risk = self.accepts_risk();
         let terminal = &mut *self.prompter.terminal;
         let mut status = Status::Clean;
-        if choices.edits_timeout {
-            status = output::apply_advice(
-                self.args,
-                sizing,
-                slice::from_ref(&sized),
-                accepts_risk,
-                changed,
-                terminal,
-            )?;
+        if let Some(plan) = &choices.timeouts {
+            let window = CheckedWindow::judge(slice::from_ref(&sized.0));
+            status = output::apply_plan(self.args, sizing, &[window], plan, changed, terminal)?;
         }
 
         let (query, solution) = &mut sized;
         let is_edited = status == Status::Clean
             && !self.args.diff
-            && (choices.edits_timeout || !choices.limits.is_empty());
+            && (choices.timeouts.is_some() || !choices.limits.is_empty());
         if is_edited {
             finish_writes_on_signal();
             choices.limits.write(sizing, changed, terminal)?;
@@ -165,7 +166,7 @@ impl Session<'_> {
         }
 
         if query.owner().is_some() && !self.args.diff {
-            let new_timeout = solution.advice.timeout().filter(|_| is_edited && choices.edits_timeout);
+            let new_timeout = choices.timeouts.as_ref().and_then(EditPlan::first_timeout);
             limits::report_remaining(solution, new_timeout, &choices.limits, terminal);
         }
         if choices.saves_inputs || is_edited {
@@ -227,7 +228,12 @@ impl Session<'_> {
     }
 
     /// Offers to write the recommended timeout, if that is possible and allowed.
-    fn offer_edit(&mut self, query: &Query, solution: &Solution) -> Result<Decision, CliError> {
+    fn offer_edit(
+        &mut self,
+        query: &Query,
+        solution: &Solution,
+        plan: &EditPlan,
+    ) -> Result<Decision, CliError> {
         if !self.args.asks_before_editing() {
             return Ok(Decision::Yes);
         }
@@ -235,28 +241,21 @@ impl Session<'_> {
         if let Some(price) = &price {
             self.prompter.terminal.warning(&format!("{}; raise the ceiling if you can", price.message));
         }
-        let Advice::Set(timeout) = solution.advice else { return Ok(Decision::No) };
         if query.owner().is_none() || solution.has_given_timeout() || self.sizing.given.is_some() {
             return Ok(Decision::No);
         }
 
-        if let Some(risk) =
-            query.unsafe_fix_reason(solution).filter(|_| price.is_none() && !self.args.unsafe_fixes)
-        {
+        if let Some(risk) = plan.withheld.values().next() {
+            let reason = risk.reason();
             self.prompter
                 .terminal
-                .warning(&format!("the timeout stays, because {risk}; --fix --unsafe-fixes changes it"));
-            return Ok(Decision::No);
+                .warning(&format!("the timeout stays, because {reason}; --fix --unsafe-fixes changes it"));
         }
-        let edits = write_timeouts(self.sizing, &self.args.files.profile, &[(query, timeout)])?;
-        edits.failures.iter().for_each(|failure| self.prompter.terminal.warning(failure));
-        if edits.files.is_empty() {
-            return Ok(Decision::No);
-        }
-        let setting = timeout.format_assignment(solution.answer().timeout_key);
-        let files = join_and(&edits.files.keys().collect::<Vec<_>>());
+        plan.refusals.iter().for_each(|refusal| self.prompter.terminal.warning(refusal));
+        let Some(setting) = plan.written.first() else { return Ok(Decision::No) };
+
         self.prompter.offer(
-            &format!("write {setting} to {files}?"),
+            &format!("write {} to {}?", setting.assignment, setting.file),
             price.is_none() && solution.answer().input_to_change().is_none(),
         )
     }

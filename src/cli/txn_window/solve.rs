@@ -3,7 +3,7 @@
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
     cli::CliError,
-    engine::sizing::{Query, SizingError},
+    engine::sizing::{CheckedWindow, Query, SizingError},
     txn_window::{
         advice::Solution,
         answer::{Answer, SolveError},
@@ -31,20 +31,24 @@ pub(super) fn solve_without_interval(args: &WindowArgs, queries: &[Query]) -> Re
     for query in &mut queries {
         query.request.sources.default_to_shortest_interval();
     }
-    Ok(solve_by_release(&queries, Query::solve_window)?
-        .iter()
-        .map(|solution| solution.answer().clone())
-        .collect())
+
+    let solve = |query: &Query| query.solve_window().map_err(|error| query_error(query, error));
+    let solutions = queries.iter().map(solve).collect::<Result<_, _>>()?;
+    Ok(merge_releases(solutions).iter().map(|solution| solution.answer().clone()).collect())
 }
 
-/// Solves each query, and merges the releases that have the same solution.
-pub(super) fn solve_by_release(
-    queries: &[Query],
-    solve: fn(&Query) -> Result<Solution, SolveError>,
-) -> Result<Vec<Solution>, CliError> {
+/// Fails if an input of the window is missing or invalid.
+pub(super) fn require_solved(window: CheckedWindow<'_>) -> Result<CheckedWindow<'_>, CliError> {
+    match window.error() {
+        Some(error) => Err(query_error(window.newest(), error.clone())),
+        None => Ok(window),
+    }
+}
+
+/// Merges the releases that have the same solution.
+pub(super) fn merge_releases(by_release: Vec<Solution>) -> Vec<Solution> {
     let mut solutions: Vec<Solution> = Vec::new();
-    for query in queries {
-        let mut solution = solve(query).map_err(|error| query_error(query, error))?;
+    for mut solution in by_release {
         let is_same = |known: &&mut Solution| {
             known.requested.is_same_as(&solution.requested)
                 && known.advice == solution.advice
@@ -59,7 +63,7 @@ pub(super) fn solve_by_release(
         }
         *known = solution;
     }
-    Ok(solutions)
+    solutions
 }
 
 pub(super) fn solve(query: &Query) -> Result<Solution, CliError> {

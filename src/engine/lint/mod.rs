@@ -72,7 +72,7 @@ pub(crate) use rules::groups::ClientGroup;
 pub(crate) use single_file::SingleFile;
 pub(crate) use {
     check::check_with_overlay,
-    edit::new_errors::new_errors,
+    edit::new_errors::{new_errors, new_findings},
     queries::compliance::{PolicyStatus, Standing},
     queries::inspection::inspect_clients,
     request::lookup::{GateOptions, Purpose},

@@ -1,76 +1,124 @@
-//! Computes the edits of `txn-window`, and rejects those that would add a finding.
+//! Plans the edits of `txn-window`, and rejects those that would add a finding.
+
+use std::{collections::HashSet, path::PathBuf};
 
 use super::options::Sizing;
 use crate::{
     analysis::{finding::Severity, report::Report},
-    base::source::Source,
+    base::{sort::sorted_unique, source::Source},
     engine::lint::{
-        Scope, check_with_overlay, new_errors,
+        Listing, NoNotices, check_with_overlay, new_findings,
         window::{
-            self, Query, SizingError, TimeoutEdits,
+            CheckedWindow, EditPlan, Planner, Query, SizedClient, SizingError,
             limit_edits::{self, LimitEdit},
         },
     },
-    txn_window::{millis::Millis, pause::PauseLimit},
+    txn_window::pause::PauseLimit,
+    workspace::project::Pipeline,
 };
 
-/// Computes the edits that set each query's timeout in its client's configuration.
-pub(crate) fn write_timeouts(
-    sizing: &Sizing,
-    profiles: &[String],
-    timeouts: &[(&Query, Millis)],
-) -> Result<TimeoutEdits, SizingError> {
-    window::write_timeouts(&sizing.sizer(profiles)?, timeouts, &|query, edits, [before, after]| {
-        let known = check(sizing, query, edits, before)?;
-        let report = check(sizing, query, edits, after)?;
-        Ok(new_errors(&known, &report).into_values().min())
-    })
-}
-
-/// Computes the edits that raise the limits which a pause reaches, for the files that get no new error or warning.
-pub(crate) fn raise_limits<'a>(
-    sizing: &Sizing,
-    profiles: &[String],
-    query: &'a Query,
-    limits: &'a [PauseLimit],
-    timeout_edits: &TimeoutEdits,
-) -> Result<Vec<LimitEdit<'a>>, SizingError> {
-    let mut harmless = Vec::new();
-    for edit in limit_edits::find(&sizing.sizer(profiles)?, query, limits, timeout_edits)? {
-        let known = check(sizing, query, timeout_edits, &edit.before)?;
-        let report = check(sizing, query, timeout_edits, &edit.after)?;
-        if !has_new_warning(&known, &report) {
-            harmless.push(edit);
+impl Sizing {
+    /// Plans the edits that give each window its advised timeout, and that break no saved window.
+    pub(crate) fn plan_timeouts(
+        &self,
+        profiles: &[String],
+        to_fix: &[CheckedWindow<'_>],
+        accepts_risk: bool,
+    ) -> Result<EditPlan, SizingError> {
+        let queries: Vec<_> =
+            to_fix.iter().filter(|one| one.new_timeout().is_some()).map(CheckedWindow::newest).collect();
+        if queries.is_empty() {
+            return Ok(EditPlan::default());
         }
+
+        // Flags and answers replace the saved inputs of the windows that were sized.
+        let name_of = |query: &Query| Some((query.pipeline.as_ref()?.name.clone(), query.owner()?.key()));
+        let sized: HashSet<_> = to_fix.iter().map(|window| name_of(window.newest())).collect();
+        let mut saved = self.saved_windows_of(&queries)?;
+        saved.retain(|client| !sized.contains(&name_of(client.newest())));
+        let saved: Vec<_> = saved.iter().map(|client| CheckedWindow::judge(&client.queries)).collect();
+
+        let sizer = self.sizer(profiles)?;
+        let mut plan = Planner::new(&sizer, to_fix.iter().chain(&saved)).plan(to_fix, accepts_risk)?;
+        self.drop_edits_that_cause_errors(&mut plan, &queries)?;
+        Ok(plan)
     }
-    Ok(harmless)
-}
 
-/// Whether a rule has more warnings or errors than before. Places do not count, because an edit moves them.
-fn has_new_warning(before: &Report, after: &Report) -> bool {
-    after.findings.iter().filter(|finding| finding.severity > Severity::Info).any(|finding| {
-        let count = |report: &Report| {
-            report
-                .findings
-                .iter()
-                .filter(|one| one.rule == finding.rule && one.severity >= finding.severity)
-                .count()
+    /// Plans the edits that raise the limits which a pause reaches, for the files that get no new error or warning.
+    pub(crate) fn plan_limits<'a>(
+        &self,
+        profiles: &[String],
+        query: &'a Query,
+        limits: &'a [PauseLimit],
+        timeouts: &EditPlan,
+    ) -> Result<Vec<LimitEdit<'a>>, SizingError> {
+        let earlier: Vec<_> = timeouts.files.values().map(|[_, new]| new).collect();
+        let mut harmless = Vec::new();
+        for edit in limit_edits::find(&self.sizer(profiles)?, query, limits, &timeouts.files)? {
+            if self.first_new_finding(&[query], &earlier, &[&edit.after], Severity::Warning)?.is_none() {
+                harmless.push(edit);
+            }
+        }
+        Ok(harmless)
+    }
+
+    /// Sizes the saved windows of all clients that share a file with these writers, as `check` would.
+    pub(crate) fn saved_windows_of(&self, queries: &[&Query]) -> Result<Vec<SizedClient>, SizingError> {
+        let sources = queries.iter().filter_map(|query| query.owner()).flat_map(|owner| owner.sources());
+        let paths = sorted_unique(sources.map(|source| PathBuf::from(source.name())));
+        let said = Pipeline { client: self.said.client.clone(), ..Pipeline::default() };
+        let without_flags = Self { said, given: None, ..self.with_paths(Vec::new()) };
+
+        let mut sizer = without_flags.sizer(&[])?;
+        let Some(listing) = Listing::with_windows(&paths, None, &sizer.lookup, &mut NoNotices)? else {
+            return Ok(Vec::new());
         };
-        count(after) > count(before)
-    })
-}
+        let windows = listing.saved.size(&mut sizer, &listing.producers, &[], |_| true);
+        Ok(windows.into_iter().flat_map(|(_, clients)| clients.unwrap_or_default()).collect())
+    }
 
-/// Checks the files of a query with `edits` applied and `file` overlaid.
-fn check(sizing: &Sizing, query: &Query, edits: &TimeoutEdits, file: &Source) -> Result<Report, SizingError> {
-    let Sizing { here, config, isolated, given, .. } = sizing;
-    let names = query.participants.iter().map(|one| &*one.input.shown).chain([file.name()]);
-    let scope = Scope {
-        here: here.clone(),
-        paths: names.map(Into::into).collect(),
-        given: Vec::new(),
-        config: config.clone(),
-        isolated: *isolated,
-        overrides: sizing.overrides(&[]),
-    };
-    Ok(check_with_overlay(scope, given.iter().chain(edits.files.values().map(|[_, new]| new)).chain([file]))?)
+    /// Tests the whole plan once. Only if that finds an error, it tests each file to find the cause.
+    fn drop_edits_that_cause_errors(
+        &self,
+        plan: &mut EditPlan,
+        queries: &[&Query],
+    ) -> Result<(), SizingError> {
+        let edited: Vec<_> = plan.files.values().map(|[_, new]| new.clone()).collect();
+        let all: Vec<_> = edited.iter().collect();
+        if all.is_empty() || self.first_new_finding(queries, &[], &all, Severity::Error)?.is_none() {
+            return Ok(());
+        }
+
+        let mut kept = Vec::new();
+        for file in all {
+            match self.first_new_finding(queries, &kept, &[file], Severity::Error)? {
+                Some(rule) => {
+                    plan.refuse_file(file.name(), &format!("the edit would cause the error {rule}"))
+                }
+                None => kept.push(file),
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the rule of a finding that the `changed` files would add after the `earlier` ones.
+    fn first_new_finding(
+        &self,
+        queries: &[&Query],
+        earlier: &[&Source],
+        changed: &[&Source],
+        least: Severity,
+    ) -> Result<Option<&'static str>, SizingError> {
+        let inputs = queries.iter().flat_map(|query| &query.participants).map(|one| &*one.input.shown);
+        let paths = sorted_unique(inputs.chain(changed.iter().map(|file| file.name())).map(PathBuf::from));
+
+        let before = self.check_with(&paths, earlier)?;
+        let after = self.check_with(&paths, &[earlier, changed].concat())?;
+        Ok(new_findings(&before, &after, least).into_values().min())
+    }
+
+    fn check_with(&self, paths: &[PathBuf], overlay: &[&Source]) -> Result<Report, SizingError> {
+        let scope = self.scope(paths.to_vec(), &[]);
+        Ok(check_with_overlay(scope, self.given.iter().chain(overlay.iter().copied()))?)
+    }
 }

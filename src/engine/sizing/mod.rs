@@ -33,11 +33,10 @@ pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
     super::lint::window::{
-        Acceptance, Overview, SizedClient,
+        Acceptance, CheckedWindow, EditPlan, Overview, SizedClient,
         limit_edits::{LimitEdit, raised_limits},
         takes_precedence,
     },
-    fix::{raise_limits, write_timeouts},
     outcome::Failure,
     save::ToSave,
     survey::Survey,

@@ -14,8 +14,7 @@ use crate::{
         files::InputSource,
         note_releases,
         window::{
-            self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, covered_clients, is_same_client,
-            writers_of,
+            self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, covered_clients, writers_of,
         },
     },
     kafka::Role,
@@ -160,7 +159,7 @@ impl Sizing {
             .producers
             .all
             .iter()
-            .find(|client| is_same_client(&window::participants(client)[0], &producer));
+            .find(|client| window::participants(client)[0].key() == producer.key());
         // A consumer does not belong to the producer merely because they share a file.
         if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
             participants.retain(|one| one.role != Role::Consumer || one.input != producer.input);

@@ -87,7 +87,7 @@ fn sized(client: &Overview) -> [Cell; 3] {
             messages::headline(solution.answer()),
         ),
         None => {
-            Verdict(if client.passes() { Tone::Doubt } else { Tone::Bad }, overview::verdict(client).into())
+            Verdict(if client.passes { Tone::Doubt } else { Tone::Bad }, overview::verdict(client).into())
         }
     };
     [timeout, window, vec![verdict]]

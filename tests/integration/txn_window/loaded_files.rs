@@ -281,8 +281,10 @@ fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
 fn a_new_timeout_for_code_that_was_not_sized_is_an_unsafe_fix() {
     let (project, _) = size_menu_entry("2");
     project.write(PRODUCER_FILE, PRODUCER);
+    add_loader(&project, "Audit", "Producer", "", "client.send(record);");
 
     project.run_line("check --fix").assert_status(1);
+    project.run_line("txn-window --fix").assert_status(1);
     assert_eq!(project.read(PRODUCER_FILE), PRODUCER);
 
     project.run_line("check --fix --unsafe-fixes");

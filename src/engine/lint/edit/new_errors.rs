@@ -1,4 +1,4 @@
-//! Finds the errors that edits would cause. Every command that edits settings checks this before it writes.
+//! Finds the errors, or also the warnings, that edits would cause. Every command that edits settings checks this before it writes.
 
 use std::collections::HashMap;
 
@@ -14,28 +14,43 @@ use crate::{
 /// Finds the errors in `after` that are not in `before`. Returns a map from file name to rule id, which also
 /// includes the other files of the affected clients.
 pub(crate) fn new_errors<'a>(before: &Report, after: &'a Report) -> HashMap<&'a str, &'static str> {
-    let is_error = |finding: &&Finding| finding.severity == Severity::Error;
+    new_findings(before, after, Severity::Error)
+}
+
+/// Like [`new_errors`], for the findings that are at least as severe as `least`.
+pub(crate) fn new_findings<'a>(
+    before: &Report,
+    after: &'a Report,
+    least: Severity,
+) -> HashMap<&'a str, &'static str> {
+    let counts = |finding: &&Finding| finding.severity >= least;
     let mut known: HashMap<_, usize> = HashMap::new();
-    for error in before.findings.iter().filter(is_error) {
-        let name = before.file(error.file).source().name();
+    for old in before.findings.iter().filter(counts) {
+        let name = before.file(old.file).source().name();
+        *known.entry((name, old.severity, Some(old.rule))).or_default() += 1;
+
         // Fixing an error may uncover another in the same setting, or anywhere in the file if the error has
         // no key.
-        for subject in [Some(error.rule), error.keys.first().map(String::as_str)] {
-            *known.entry((name, subject)).or_default() +=
-                if subject.is_some() { 1 } else { after.findings.len() };
+        if old.severity == Severity::Error {
+            let key = old.keys.first().map(String::as_str);
+            *known.entry((name, old.severity, key)).or_default() +=
+                if key.is_some() { 1 } else { after.findings.len() };
         }
     }
+
     let mut direct = HashMap::new();
-    for error in after.findings.iter().filter(is_error) {
-        let name = after.file(error.file).source().name();
-        let is_known =
-            [Some(error.rule), error.keys.first().map(String::as_str), None].into_iter().any(|subject| {
-                known.get_mut(&(name, subject)).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
-            });
+    for new in after.findings.iter().filter(counts) {
+        let name = after.file(new.file).source().name();
+        let of_errors = [Some(new.rule), new.keys.first().map(String::as_str), None]
+            .map(|subject| (name, Severity::Error, subject));
+        let is_known = [(name, new.severity, Some(new.rule))].iter().chain(&of_errors).any(|subject| {
+            known.get_mut(subject).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
+        });
         if !is_known {
-            direct.insert(name, error.rule);
+            direct.insert(name, new.rule);
         }
     }
+
     let mut all = direct.clone();
     for file in &after.files {
         let names = || file.document.source_map().into_iter().flat_map(SourceMap::sources).map(Source::name);

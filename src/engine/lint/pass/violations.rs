@@ -11,6 +11,7 @@ use crate::{
         finding::{Edit, FileId, Finding},
         rule::Violation,
     },
+    base::rule_id,
     base::source::Span,
     engine::lint::load::{
         inventory::Inventory,
@@ -188,6 +189,11 @@ impl ClientViolation {
         files: &[LoadedFile],
         dependents: &HashMap<usize, Vec<usize>>,
     ) {
+        // The plan of a window has already judged the other clients of its line.
+        if self.violation.finding.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT {
+            return;
+        }
+
         let Some(fix) = self.violation.finding.fix.as_mut().filter(|fix| fix.safe) else { return };
         if let Some(declared) = files[self.client.file].parts()[self.client.part].declared() {
             fix.safe = fix.edits.iter().all(|edit| {

@@ -10,9 +10,11 @@ use super::{
     broker_maximum,
     error::SizingError,
     fit::{Fit, WindowFits},
-    rejection::{Rejected, WindowViolation},
+    plan::Planner,
+    rejection::{SavedClient, WindowViolation},
     saved::SavedWindows,
     sizer::Sizer,
+    verdict::{CheckedWindow, WindowStatus},
 };
 use crate::{
     analysis::rule::{Rule, definition::FileRule},
@@ -121,7 +123,6 @@ impl SavedWindows {
             writers.contains(path)
         });
         let mut all = Vec::new();
-        let mut rejected = Vec::new();
         for (located, clients) in self.size(sizer, &producers, &[], |_| true) {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);
@@ -134,6 +135,8 @@ impl SavedWindows {
                 Err(error) => results.errors.push((input, located.error(&error.to_string()).into())),
             }
         }
+
+        let mut checked = Vec::new();
         for (located, input, client) in &all {
             results.sized.insert(client.listed.id());
             // A gap is listed under the pipeline's file, because the client's own may be a rendered one.
@@ -149,39 +152,32 @@ impl SavedWindows {
             if maximum.is_some_and(|own| own.origin.is_explicit()) {
                 results.with_broker_max.extend(client.merged.iter().chain([&id]));
             }
-            let solved = client.queries.iter().map(|query| Ok((query, query.solve()?)));
-            let solved = solved.collect::<Result<Vec<_>, _>>();
-            results.violations.extend(WindowViolation::of_pause(
-                located,
-                client,
-                id,
-                solved.as_deref().unwrap_or_default(),
-                inventory,
-            ));
-            let fit = match solved {
-                Ok(solved) if solved.iter().all(|(_, solution)| solution.passes()) => {
+
+            let saved = SavedClient { located, client, id, window: CheckedWindow::judge(&client.queries) };
+            results.violations.extend(saved.reached_limits(inventory));
+            let fit = match &saved.window.status {
+                WindowStatus::Fits | WindowStatus::Uncertain(_) => {
                     let part = client.id.map(|id| &inventory.files[id.file].parts()[id.part]);
-                    Fit::of_passing(&solved, part.and_then(Document::client))
+                    Fit::of_passing(&saved.window, part.and_then(Document::client))
                 }
-                Ok(solved) => {
-                    rejected.push(Rejected::new(located, client, id, solved));
-                    Fit::Rejected
-                }
-                Err(error @ SolveError::Input(_, None | Some(Origin::Project { .. }))) => {
+                WindowStatus::Rejected => Fit::Rejected,
+                WindowStatus::Invalid(error @ SolveError::Input(_, None | Some(Origin::Project { .. }))) => {
                     results.errors.push((input.clone(), located.error(&error.to_string()).into()));
                     Fit::Rejected
                 }
-                Err(error @ SolveError::Input(..)) => Fit::UnknownInput(error.to_string()),
-                Err(SolveError::Missing(..) | SolveError::Unread(_)) => {
+                WindowStatus::Invalid(error) => Fit::UnknownInput(error.to_string()),
+                WindowStatus::Incomplete(_, proved) => {
                     let missing = client.newest().missing_inputs();
-                    let keys: Vec<_> = missing.iter().map(|input| format!("`{input}`")).collect();
-                    let keys = join_and(&keys);
+                    let keys =
+                        join_and(&missing.iter().map(|input| format!("`{input}`")).collect::<Vec<_>>());
                     results
                         .violations
-                        .extend(WindowViolation::if_proved(located, client, id, &keys, inventory));
+                        .extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));
                     Fit::UnknownInput(format!("[pipeline.transaction] lacks {keys}"))
                 }
             };
+            checked.push(saved);
+
             results.gaps.extend(
                 fit.describe_gap(&located.name)
                     .map(|reason| (in_writer, Gap::new("saved-window", "saved windows", reason))),
@@ -193,9 +189,9 @@ impl SavedWindows {
         }
         // The profiles of one client share their gaps.
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));
-        let advised = rejected.iter().filter_map(|one| one.advised.as_ref());
-        let timeouts: Vec<_> = advised.map(|(query, _, timeout)| (*query, *timeout)).collect();
-        results.violations.extend(rejected.iter().map(|one| one.violation(sizer, &timeouts, inventory)));
+
+        let planner = Planner::new(sizer, checked.iter().map(|saved| &saved.window));
+        results.violations.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));
         results
     }
 }

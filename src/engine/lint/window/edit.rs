@@ -1,27 +1,21 @@
-//! Edits a client's configuration to set its transaction timeout, choosing a key and location that take
-//! effect.
+//! Finds the edits that set one client's transaction timeout, with a key and at a place that take effect.
 //!
-//! Each candidate edit is tried in memory. It is kept only if the reloaded client has the new value.
+//! Each edit is tried in memory. It counts only if the reloaded client has the new value.
 
-use std::{
-    collections::{BTreeMap, HashMap},
-    sync::Arc,
-};
+use std::{cell::RefCell, collections::HashMap, path::Path, rc::Rc};
 
 use super::{
     code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
     error::SizingError,
-    participant::Participant,
+    participant::{Participant, ParticipantKey},
     query::Query,
+    reload::{EditedFiles, apply, reload},
     sizer::Sizer,
 };
 use crate::{
-    analysis::{
-        finding::{Edit, FileId},
-        fix::{SideEffect, apply_edits, verify},
-    },
+    analysis::fix::SideEffect,
     base::{source::Source, version::Version},
-    engine::lint::NoNotices,
+    engine::lint::files::Input,
     input::{
         config_source::profiles_at,
         document::{Change, NewEntry},
@@ -32,182 +26,166 @@ use crate::{
 };
 
 const REFERENCED: &str = "another setting refers to its value and would change too";
+const SEVERAL: &str = "several clients share this configuration";
 
-/// The edits that set the timeouts, not yet written to disk.
-#[derive(Default, Clone)]
-pub(crate) struct TimeoutEdits {
-    /// The original and the edited contents of each changed file, by file name.
-    pub(crate) files: BTreeMap<String, [Source; 2]>,
-    /// A message for each timeout that could not be written.
-    pub(crate) failures: Vec<String>,
-}
+/// The clients of one role that a file contributes to, with the timeout of each branch.
+type Timeouts = HashMap<ParticipantKey, Vec<(Participant, Option<Millis>)>>;
 
-/// Finds the id of an error that a change to one file would cause. It gets the client, the earlier edits, and the
-/// file before and after the change.
-pub(crate) type NewError<'a> =
-    &'a dyn Fn(&Query, &TimeoutEdits, [&Source; 2]) -> Result<Option<&'static str>, SizingError>;
+/// Keeps the result of each reload, because the windows of one file try the same edits. It is valid until one is accepted.
+#[derive(Default)]
+pub(super) struct ReloadCache(RefCell<HashMap<ReloadKey, Rc<Timeouts>>>);
 
-/// Computes the edits that set each query's timeout in its client's configuration.
-pub(crate) fn write_timeouts(
-    sizer: &Sizer<'_>,
-    timeouts: &[(&Query, Millis)],
-    new_error: NewError<'_>,
-) -> Result<TimeoutEdits, SizingError> {
-    let mut edits = TimeoutEdits::default();
-    // If clients share a setting, the longest timeout is written last.
-    let mut timeouts = timeouts.to_vec();
-    timeouts.sort_by_key(|(_, timeout)| *timeout);
-    for (query, timeout) in &timeouts {
-        let Some(writer) = TimeoutWriter::new(sizer, query, *timeout, &timeouts, new_error) else {
-            edits.failures.push("there is no client file to write the timeout to".into());
-            continue;
-        };
-        let owner = writer.owner;
-        if let Err(reason) = writer.write(&mut edits)? {
-            let document = &owner.document;
-            let key = owner.new_timeout_key(writer.release).unwrap_or_default();
-            let entry = owner.timeout_entry(writer.release);
-            let place = entry
-                .map_or(document.source().name().into(), |at| format!("{}:{}", at.source().name(), at.line));
-            let name = document.name_of(&key);
-            edits
-                .failures
-                .push(format!("{place}: {} was not written: {reason}", timeout.format_assignment(&name)));
-        }
-    }
-    Ok(edits)
-}
-
-/// Returns the edit that sets one query's timeout, if there is one. `timeouts` has the new value of every client.
-/// The caller must reject an edit that causes an error.
-pub(super) fn find_edit(
-    sizer: &Sizer<'_>,
-    query: &Query,
-    timeout: Millis,
-    timeouts: &[(&Query, Millis)],
-) -> Option<(Source, Change)> {
-    let writer = TimeoutWriter::new(sizer, query, timeout, timeouts, &|_, _, _| Ok(None))?;
-    writer.write(&mut TimeoutEdits::default()).ok()?.ok()?
-}
-
-struct TimeoutWriter<'a> {
-    sizer: &'a Sizer<'a>,
-    query: &'a Query,
-    new_error: NewError<'a>,
-    owner: &'a Participant,
-    /// All clients whose timeout is set in this run, with their new values.
-    timeouts: &'a [(&'a Query, Millis)],
-    /// Whether the user selected a profile, in which case the clients of other profiles are not loaded.
-    is_for_profile: bool,
+#[derive(PartialEq, Eq, Hash)]
+struct ReloadKey {
+    input: String,
+    role: Role,
     release: Version,
-    timeout: Millis,
+    changed: Option<(String, Vec<u8>)>,
 }
 
-/// The edit that was made, `None` if none was needed, or else the reason why none is acceptable.
-type Written = Result<Option<(Source, Change)>, String>;
+/// An edit that gives its client the new timeout.
+pub(super) struct TriedEdit {
+    pub(super) source: Source,
+    pub(super) change: Change,
+    pub(super) changed: Source,
+    pub(super) timeout: Millis,
+    /// The clients whose timeout it changes, its own among them, with their old values.
+    pub(super) reached: Vec<(Participant, Option<Millis>)>,
+}
+
+pub(super) struct TimeoutWriter<'a> {
+    sizer: &'a Sizer<'a>,
+    cache: &'a ReloadCache,
+    edited: &'a EditedFiles,
+    query: &'a Query,
+    /// The client that sets the timeout, as it is after the earlier edits.
+    pub(super) owner: Participant,
+    release: Version,
+}
 
 impl<'a> TimeoutWriter<'a> {
-    fn new(
+    pub(super) fn new(
         sizer: &'a Sizer<'a>,
+        cache: &'a ReloadCache,
+        edited: &'a EditedFiles,
         query: &'a Query,
-        timeout: Millis,
-        timeouts: &'a [(&'a Query, Millis)],
-        new_error: NewError<'a>,
-    ) -> Option<Self> {
-        let owner = query.owner()?;
-        let is_for_profile = sizer.lookup.profiles.is_some() && owner.document.profile(None).is_some();
-        Some(Self {
-            sizer,
-            query,
-            new_error,
-            owner,
-            timeouts,
-            is_for_profile,
-            release: query.request.client,
-            timeout,
-        })
+        owner: &Participant,
+    ) -> Result<Self, SizingError> {
+        let mut writer =
+            Self { sizer, cache, edited, query, owner: owner.clone(), release: query.request.client };
+
+        // Earlier edits have moved the lines of their files.
+        if owner.sources().any(|source| edited.contains_key(source.name())) {
+            let clients = writer.timeouts(&owner.input, None)?;
+            if let Some(branches) = clients.get(&owner.key()) {
+                writer.owner = branches[0].0.clone();
+            }
+        }
+        Ok(writer)
     }
 
-    /// Adds the first acceptable edit to `edits`.
-    fn write(&self, edits: &mut TimeoutEdits) -> Result<Written, SizingError> {
-        let before = reload(self.sizer, self.owner, edits, None)?;
-        // The branches and containers of one client have the same id, and one edit has to reach them all.
-        let same: Vec<_> = before.iter().filter(|one| is_same_client(one, self.owner)).collect();
-        let id = |one: &Participant| one.document.identity().id(Some(Role::Producer), None);
-        if same.is_empty() || same.iter().any(|one| id(one) != id(same[0])) {
-            return Ok(Err("several clients share this configuration".into()));
-        }
-        let Some(&owner) = same.iter().find(|one| self.timeout_of(one) != Some(self.timeout.get())) else {
-            return Ok(Ok(None));
-        };
-        let is_for_connector = owner.role == Role::ConnectWorker
+    /// Returns the reason why no edit may give the client this timeout.
+    pub(super) fn obstacle(&self, timeout: Millis) -> Option<String> {
+        let is_for_connector = self.owner.role == Role::ConnectWorker
             && self.query.participants.iter().any(|one| one.role == Role::Connector);
-        if is_for_connector && self.timeout_of(owner) > Some(self.timeout.get()) {
-            return Ok(Err("the edit would shorten the timeout of all connectors of this worker".into()));
+        if is_for_connector && self.owner.timeout(self.release) > Some(timeout) {
+            return Some("the edit would shorten the timeout of all connectors of this worker".into());
         }
-        if let Some(reason) = self.declared_obstacle(owner) {
-            return Ok(Err(reason));
+        self.declared_obstacle(&self.owner)
+    }
+
+    /// Tries the [possible edit](Self::possible_edits) at index `place`. The inner error is the reason why it does harm, or
+    /// `None` if it has no effect.
+    pub(super) fn try_edit(
+        &self,
+        place: usize,
+        timeout: Millis,
+    ) -> Result<Result<TriedEdit, Option<&'static str>>, SizingError> {
+        let Some((source, change)) = self.possible_edits(timeout).into_iter().nth(place) else {
+            return Ok(Err(None));
+        };
+        let changed = match apply(&source, change.clone()) {
+            Some(Ok(changed)) => changed,
+            Some(Err(SideEffect::Reference(_))) => return Ok(Err(Some(REFERENCED))),
+            _ => return Ok(Err(None)),
+        };
+        if let Some(reason) = self.unloaded_readers(&changed, change.span.start + change.text.len()) {
+            return Ok(Err(Some(reason)));
         }
-        let mut reason =
-            "no edit is known to take effect and to change nothing else; set it yourself".to_owned();
-        for (source, change) in self.possible_edits(owner) {
-            let end = change.span.start + change.text.len();
-            let changed = match apply(&source, change.clone()) {
-                Some(Ok(changed)) => changed,
-                Some(Err(SideEffect::Reference(_))) => {
-                    reason = REFERENCED.into();
-                    continue;
-                }
-                _ => continue,
-            };
-            let client = owner.document.client();
-            if client.iter().flat_map(|client| &client.shared_files).any(|file| file.name() == source.name())
-            {
-                reason = "the edit would also change the other services of the config server".into();
-                continue;
-            }
-            let mut profile_files = client.iter().flat_map(|client| &client.profiles.served_files);
-            if self.is_for_profile
-                && profiles_at(&changed, end).is_empty()
-                && profile_files.all(|(name, _)| name != source.name())
-            {
-                reason = "the edit would also change the other profiles".into();
-                continue;
-            }
-            let after = reload(self.sizer, self.owner, edits, Some(&changed))?;
-            let timeout_after = |one| self.timeout_of(after.iter().find(|other| is_same_client(one, other))?);
-            let is_shortened = |one| {
-                let is_own = |query: &Query| query.owner().is_some_and(|owner| is_same_client(one, owner));
-                let advised =
-                    self.timeouts.iter().filter(|(query, _)| is_own(query)).map(|(_, timeout)| timeout).max();
-                timeout_after(one) < self.timeout_of(one)
-                    && advised.is_none_or(|advised| timeout_after(one) < Some(advised.get()))
-            };
-            let edited: Vec<_> = after.iter().filter(|one| is_same_client(one, owner)).collect();
-            if edited.len() != same.len() || !edited.iter().all(|one| self.has_new_timeout(one)) {
-                continue;
-            }
-            if same.iter().zip(edited).any(|(old, new)| self.changes_another_setting(old, new)) {
-                reason = REFERENCED.into();
-                continue;
-            }
-            if before
-                .iter()
-                .filter(|one| one.role == owner.role && one.may_use_transactions(self.release))
-                .any(is_shortened)
-            {
-                reason = "the edit would also shorten the timeout of another client or profile".into();
-                continue;
-            }
-            if let Some(rule) = (self.new_error)(self.query, edits, [&source, &changed])? {
-                reason = format!("the edit would cause the error {rule}");
-                continue;
-            }
-            edits.files.entry(source.name().into()).or_insert_with(|| [source.clone(), source.clone()])[1] =
-                changed;
-            return Ok(Ok(Some((source, change))));
+
+        let key = self.owner.key();
+        let input = self.input_with_all_readers(&source);
+        let before = self.timeouts(&input, None)?;
+        let after = self.timeouts(&input, Some(&changed))?;
+        let Some(old) = before.get(&key) else { return Ok(Err(Some(SEVERAL))) };
+
+        // The branches and containers of one client have the same id, and one edit has to reach them all.
+        let id = |one: &Participant| one.document.identity().id(Some(Role::Producer), None);
+        if old.iter().any(|(one, _)| id(one) != id(&old[0].0)) {
+            return Ok(Err(Some(SEVERAL)));
         }
-        Ok(Err(reason))
+        let new = after.get(&key).map_or(&[][..], Vec::as_slice);
+        if new.len() != old.len() || !new.iter().all(|(one, _)| self.has_timeout(one, timeout)) {
+            return Ok(Err(None));
+        }
+        if old.iter().zip(new).any(|((old, _), (new, _))| self.changes_another_setting(old, new)) {
+            return Ok(Err(Some(REFERENCED)));
+        }
+
+        let mut reached = Vec::new();
+        for (key, branches) in &*before {
+            let now = |index: usize| after.get(key)?.get(index)?.1;
+            let mut changed = branches.iter().enumerate().filter(|(index, (_, was))| now(*index) != *was);
+            reached.extend(changed.next().map(|(_, branch)| branch.clone()));
+        }
+        Ok(Ok(TriedEdit { source, change, changed, timeout, reached }))
+    }
+
+    /// Returns the reason why an edit that ends at offset `end` would reach clients that this run has not loaded.
+    fn unloaded_readers(&self, changed: &Source, end: usize) -> Option<&'static str> {
+        let client = self.owner.document.client()?;
+        if client.shared_files.iter().any(|file| file.name() == changed.name()) {
+            return Some("the edit would also change the other services of the config server");
+        }
+
+        let is_for_profile =
+            self.sizer.lookup.profiles.is_some() && self.owner.document.profile(None).is_some();
+        let is_in_profile = !profiles_at(changed, end).is_empty()
+            || client.profiles.served_files.iter().any(|(name, _)| name == changed.name());
+        (is_for_profile && !is_in_profile).then_some("the edit would also change the other profiles")
+    }
+
+    /// Returns the file to reload after an edit of `source`. That file itself leads to all of its readers, unless it only
+    /// supplies a constant.
+    fn input_with_all_readers(&self, source: &Source) -> Input {
+        if source.name() != self.owner.input.shown && !reader::is_source_code(source.file_name()) {
+            let input = self.sizer.input(Path::new(source.name()));
+            if self.timeouts(&input, None).is_ok_and(|clients| clients.contains_key(&self.owner.key())) {
+                return input;
+            }
+        }
+        self.owner.input.clone()
+    }
+
+    fn timeouts(&self, input: &Input, changed: Option<&Source>) -> Result<Rc<Timeouts>, SizingError> {
+        let key = ReloadKey {
+            input: input.shown.clone(),
+            role: self.owner.role,
+            release: self.release,
+            changed: changed.map(|source| (source.name().to_owned(), source.bytes().to_vec())),
+        };
+        if let Some(known) = self.cache.0.borrow().get(&key) {
+            return Ok(Rc::clone(known));
+        }
+
+        let mut clients = Timeouts::new();
+        for client in reload(self.sizer, &self.owner, input, self.edited, changed)? {
+            if client.role == self.owner.role {
+                let timeout = client.timeout(self.release);
+                clients.entry(client.key()).or_default().push((client, timeout));
+            }
+        }
+        Ok(Rc::clone(self.cache.0.borrow_mut().entry(key).or_insert(Rc::new(clients))))
     }
 
     /// Returns the reason why a declared client's timeout cannot go in its last own file.
@@ -223,12 +201,6 @@ impl<'a> TimeoutWriter<'a> {
         })
     }
 
-    fn timeout_of(&self, client: &Participant) -> Option<i64> {
-        client.resolve(self.release, |_, client| {
-            client.effective.value(key::TRANSACTION_TIMEOUT_MS)?.as_number()
-        })?
-    }
-
     /// Whether an edit changed a setting other than the timeout, such as one that refers to it through a
     /// placeholder.
     fn changes_another_setting(&self, before: &Participant, after: &Participant) -> bool {
@@ -240,18 +212,19 @@ impl<'a> TimeoutWriter<'a> {
         })
     }
 
-    /// Whether a client's effective timeout is known to equal the new value.
-    fn has_new_timeout(&self, client: &Participant) -> bool {
-        let timeout = client.resolve(self.release, |_, client| {
+    /// Whether a client's effective timeout is known to equal `timeout`.
+    fn has_timeout(&self, client: &Participant, timeout: Millis) -> bool {
+        let own = client.resolve(self.release, |_, client| {
             client.effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number)
         });
-        timeout.flatten() == Some(self.timeout.get())
+        own.flatten() == Some(timeout.get())
     }
 
     /// Returns the candidate edits that set the timeout, least intrusive first.
-    fn possible_edits(&self, owner: &Participant) -> Vec<(Source, Change)> {
+    pub(super) fn possible_edits(&self, timeout: Millis) -> Vec<(Source, Change)> {
+        let owner = &self.owner;
         let document = &*owner.document;
-        let value = self.timeout.get().to_string();
+        let value = timeout.get().to_string();
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
         let entry = owner.timeout_entry(self.release);
         // A declared client overrides a line of another file.
@@ -268,6 +241,10 @@ impl<'a> TimeoutWriter<'a> {
         let mut edits: Vec<_> = replaced.into_iter().chain(added).map(local).collect();
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
+            if let Some(file) = owner.last_loaded_file() {
+                let added = reader::read(file.clone()).with_entry(None, NewEntry::new(&key, &value));
+                edits.extend(added.map(|change| (file.clone(), change)));
+            }
             edits.extend(insert_builder_call(document, &key, &value));
             // A line that is indented further than the transactional id may be under another condition.
             let limit = document
@@ -285,48 +262,4 @@ impl<'a> TimeoutWriter<'a> {
         }
         edits
     }
-}
-
-/// Loads the clients of the `owner`'s file again, with `edits` and `changed` applied.
-pub(super) fn reload(
-    sizer: &Sizer<'_>,
-    owner: &Participant,
-    edits: &TimeoutEdits,
-    changed: Option<&Source>,
-) -> Result<Vec<Participant>, SizingError> {
-    let mut texts: HashMap<&str, &Source> =
-        edits.files.iter().map(|(name, [_, new])| (&**name, new)).collect();
-    texts.extend(changed.map(|source| (source.name(), source)));
-    let input = &owner.input;
-    let owner_source =
-        texts.get(&*input.shown).map_or_else(|| sizer.read(input), |source| Ok((*source).clone()))?;
-
-    let lookup = sizer.lookup.with_overlay(texts.into_values());
-    let mut clients = Participant::load(input, &owner_source, &lookup, &mut NoNotices)?;
-    // A flag may have given the file a role that its content does not show.
-    if !owner.document.is_part() && clients.iter().all(|one| one.role != owner.role) {
-        clients.push(Participant { document: Arc::new(reader::read(owner_source)), ..owner.clone() });
-    }
-    Ok(clients)
-}
-
-pub(crate) fn is_same_client(one: &Participant, other: &Participant) -> bool {
-    let identity = |client: &Participant| {
-        let document = &client.document;
-        (
-            client.role,
-            document.source().name().to_owned(),
-            document.label(),
-            document.last("name").map(|name| name.value.to_owned()),
-        )
-    };
-    identity(one) == identity(other)
-}
-
-/// Applies a change to `source`. The inner result is an error if another setting would change too.
-pub(super) fn apply(source: &Source, change: Change) -> Option<Result<Source, SideEffect>> {
-    let edit = Edit::of(FileId(0), change);
-    let changed = Source::new(source.name(), apply_edits(source, std::slice::from_ref(&edit))?);
-    let [before, after] = [source, &changed].map(|source| reader::read(source.clone()));
-    Some(verify(&before, &after, &[&edit], &[]).map(|()| changed))
 }

@@ -5,7 +5,7 @@ use std::{
     sync::Arc,
 };
 
-use super::query::Query;
+use super::{query::Query, verdict::CheckedWindow};
 use crate::{
     input::{
         client::{LayeredClient, Override},
@@ -42,7 +42,8 @@ pub(crate) enum Fit {
 
 impl Fit {
     /// Judges a client whose known inputs pass on every release.
-    pub(super) fn of_passing(solved: &[(&Query, Solution)], client: Option<&LayeredClient>) -> Self {
+    pub(super) fn of_passing(window: &CheckedWindow<'_>, client: Option<&LayeredClient>) -> Self {
+        let solved: Vec<_> = window.solved().collect();
         let fits = |line: &Override| {
             solved.iter().all(|(_, solution)| {
                 line.number

@@ -3,10 +3,10 @@
 //! Each file's edit is tried in memory. It is kept only if the reloaded clients have the new values.
 
 use super::{
-    edit::{TimeoutEdits, apply, is_same_client, reload},
     error::SizingError,
     participant::Participant,
     query::Query,
+    reload::{EditedFiles, apply, reload},
     sizer::Sizer,
 };
 use crate::{
@@ -44,7 +44,7 @@ pub(crate) fn find<'a>(
     sizer: &Sizer<'_>,
     query: &'a Query,
     limits: &'a [PauseLimit],
-    timeout_edits: &TimeoutEdits,
+    timeout_edits: &EditedFiles,
 ) -> Result<Vec<LimitEdit<'a>>, SizingError> {
     let mut uses = Vec::new();
     // The lines for librdkafka can include the timeout, which has its own edit.
@@ -62,15 +62,15 @@ pub(crate) fn find<'a>(
         let (client, _) = uses[0];
         let mut limits: Vec<_> = uses.iter().map(|(_, limit)| *limit).collect();
         limits.dedup();
-        let before = timeout_edits.files.get(name).map_or(client.document.source(), |[_, new]| new).clone();
+        let before = timeout_edits.get(name).map_or(client.document.source(), |[_, new]| new).clone();
         let Some(after) =
             limits.iter().copied().try_fold(before.clone(), |text, limit| with_limit(&text, limit))
         else {
             continue;
         };
 
-        let old = reload(sizer, client, timeout_edits, None)?;
-        let new = reload(sizer, client, timeout_edits, Some(&after))?;
+        let old = reload(sizer, client, &client.input, timeout_edits, None)?;
+        let new = reload(sizer, client, &client.input, timeout_edits, Some(&after))?;
         if uses.iter().all(|(client, limit)| only_raises(limit, client, query, [&old, &new])) {
             edits.push(LimitEdit {
                 before,
@@ -163,7 +163,7 @@ fn only_raises(
     [old, new]: [&[Participant]; 2],
 ) -> bool {
     let value = |one: &Participant| one.duration(query.request.client, limit.client, limit.id);
-    let new_value = |one: &Participant| value(new.iter().find(|other| is_same_client(one, other))?);
+    let new_value = |one: &Participant| value(new.iter().find(|other| other.key() == one.key())?);
 
     let mut in_code = new.iter().filter(|one| one.is_in_main_code()).filter_map(value);
     new_value(client) == limit.required

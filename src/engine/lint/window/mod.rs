@@ -24,15 +24,20 @@ mod overview;
 mod participant;
 mod pause_limits;
 mod pipeline;
+mod plan;
 mod project_brokers;
+mod proved;
 mod query;
 mod rejection;
+mod reload;
 mod requirements;
+mod risk;
 mod saved;
 mod sizer;
 mod supplied;
 mod transactional;
 mod values;
+mod verdict;
 
 pub use error::SizingError;
 pub use query::answer;
@@ -47,9 +52,10 @@ pub(crate) use {
     sizer::{Sizer, input_for},
 };
 pub(crate) use {
-    edit::{TimeoutEdits, is_same_client, write_timeouts},
     overview::{Acceptance, Overview},
     participant::Participant,
+    plan::{EditPlan, Planner},
     supplied::takes_precedence,
     transactional::{is_transactional, is_writer, mentions_transactional_id, participants, participants_of},
+    verdict::CheckedWindow,
 };

@@ -1,13 +1,19 @@
 //! Summarises a client's transaction timeout from its files when inputs of the window are missing.
 
-use super::{query::Query, saved::SizedClient};
+use std::slice;
+
+use super::{
+    proved::{ProvedProblem, TimeoutBounds},
+    saved::SizedClient,
+    verdict::{CheckedWindow, WindowStatus},
+};
 use crate::{
-    analysis::{finding::Severity, rows::ListedClient},
+    analysis::rows::ListedClient,
     txn_window::{
         advice::Solution,
         answer::SolveError,
         driver::Driver,
-        inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName},
+        inputs::{DEFAULT_BROKER_MAX, InputName},
         millis::Millis,
         note::Note,
         sources::{Candidate, Origin},
@@ -32,12 +38,15 @@ pub(crate) struct Overview {
     /// The shortest possible restart.
     pub(crate) shortest_restart: Option<(Millis, Origin)>,
     pub(crate) stall: Option<Millis>,
-    pub(crate) visibility: Option<Millis>,
     /// The inputs that would complete the window.
     pub(crate) missing: Vec<InputName>,
     pub(crate) notes: Vec<Note>,
     /// The solved window, if this client has all its inputs.
     pub(crate) solution: Option<Solution>,
+    /// The problem that the known values prove, if inputs are missing.
+    pub(crate) proved_problem: Option<ProvedProblem>,
+    /// Whether `--check` finds no problem.
+    pub(crate) passes: bool,
 }
 
 /// Whether the broker accepts a timeout.
@@ -54,16 +63,25 @@ pub(crate) enum Acceptance {
 impl Overview {
     /// Summarises a client on the newest release that `--check` rejects, or else on its newest one.
     pub(crate) fn of(client: &SizedClient) -> Result<Self, SolveError> {
-        let on_release = |query: &Query| {
-            let solution = query.missing_inputs().is_empty().then(|| query.solve()).transpose()?;
-            Ok(Self::of_query(client.listed.clone(), query, solution))
-        };
-        let mut all = client.queries.iter().map(on_release).collect::<Result<Vec<_>, _>>()?;
-        Ok(all.swap_remove(all.iter().rposition(|one| !one.passes()).unwrap_or(all.len() - 1)))
+        let mut all = Vec::new();
+        for query in &client.queries {
+            let window = CheckedWindow::judge(slice::from_ref(query));
+            if let Some(error) = window.error()
+                && query.missing_inputs().is_empty()
+            {
+                return Err(error.clone());
+            }
+            all.push(window);
+        }
+
+        let window = all.swap_remove(all.iter().rposition(CheckedWindow::fails).unwrap_or(all.len() - 1));
+        Ok(Self::of_release(client.listed.clone(), window))
     }
 
-    fn of_query(client: ListedClient, query: &Query, solution: Option<Solution>) -> Self {
-        let mut request = query.request_with_lower_bounds().unwrap_or_else(|| query.request.clone());
+    fn of_release(client: ListedClient, mut window: CheckedWindow<'_>) -> Self {
+        let query = window.newest();
+        let bounds = TimeoutBounds::of(query);
+        let mut request = query.raised_request();
         let has_maximum = request.sources.get(InputName::BrokerMax).is_some();
         let is_unread = |input| request.unread.iter().any(|(name, _)| *name == input);
         let is_maximum_unread = is_unread(InputName::BrokerMax);
@@ -71,22 +89,11 @@ impl Overview {
         let sources = &request.sources;
         let driver = request.driver.unwrap_or(Driver::Plain);
         let known = |input| sources.time(input);
-        let timeout = known(InputName::Timeout);
+        let timeout = bounds.current;
         let broker_max = known(InputName::BrokerMax).unwrap_or(DEFAULT_BROKER_MAX);
-        let work: i128 = [InputName::CommitInterval, InputName::CommitLatency]
-            .into_iter()
-            .filter_map(known)
-            .map(Millis::wide)
-            .sum();
         let restart =
             known(InputName::Restart).zip(sources.get(InputName::Restart).map(|candidate| &candidate.origin));
-        let sweep = known(InputName::Sweep).unwrap_or(DEFAULT_SWEEP);
         let required = InputName::FLOOR.into_iter().chain([InputName::Visibility, InputName::Timeout]);
-        let mut notes = request.notes.clone();
-        notes.retain(|note| {
-            note.rule.is_none() || !note.about.is_some_and(|input| sources.overrides_file_value(input))
-        });
-        notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
         Self {
             client,
             driver: request.driver,
@@ -101,38 +108,24 @@ impl Overview {
                 Some(false) => Acceptance::AboveDefault,
             },
             broker_max,
-            survives_at_most: timeout.map(|timeout| Millis::from_wide(timeout.wide() - work)),
+            survives_at_most: timeout.map(|timeout| bounds.survives_at_most(timeout)),
             shortest_restart: restart
                 .or_else(|| query.lower_bound(InputName::Restart))
                 .map(|(value, origin)| (value, origin.clone())),
-            stall: timeout.map(|timeout| Millis::from_wide(timeout.wide() + sweep.wide())),
-            visibility: known(InputName::Visibility),
+            stall: timeout.map(|timeout| bounds.stall(timeout)),
             missing: required.filter(|input| known(*input).is_none()).collect(),
-            notes,
-            solution,
+            notes: query.applicable_notes(),
+            proved_problem: if let WindowStatus::Incomplete(_, proved) = window.status {
+                proved
+            } else {
+                None
+            },
+            passes: !window.fails(),
+            solution: window.solutions.pop(),
         }
     }
 
     pub(crate) fn origin(&self, input: InputName) -> Option<&Origin> {
         self.inputs.iter().find(|(name, _)| *name == input).map(|(_, candidate)| &candidate.origin)
-    }
-
-    /// Whether `--check` finds no problem.
-    pub(crate) fn passes(&self) -> bool {
-        self.solution.as_ref().map_or_else(|| self.proved_problem().is_none(), Solution::passes)
-    }
-
-    /// Returns a short label for a problem that the known values already prove, such as "too short".
-    pub(crate) fn proved_problem(&self) -> Option<&'static str> {
-        let restart = self.shortest_restart.as_ref().map_or(Millis::ZERO, |(value, _)| *value);
-        if self.acceptance == Acceptance::Rejected
-            || self.notes.iter().any(|note| note.severity == Severity::Error)
-        {
-            Some("will not work")
-        } else if self.survives_at_most.is_some_and(|pause| pause <= restart) {
-            Some("too short")
-        } else {
-            self.stall.zip(self.visibility).filter(|(stall, limit)| stall > limit).map(|_| "too long")
-        }
     }
 }

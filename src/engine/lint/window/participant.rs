@@ -40,7 +40,27 @@ pub(crate) struct Participant {
     pub(super) loaders: Vec<Self>,
 }
 
+/// Tells a client's configuration from the others, also after an edit. The branches of one client in code share it.
+/// A [`ClientIdentity`](crate::input::document::ClientIdentity) cannot, because it depends on the other files of a run.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub(crate) struct ParticipantKey {
+    role: Role,
+    file: String,
+    label: Option<String>,
+    connector: Option<String>,
+}
+
 impl Participant {
+    pub(crate) fn key(&self) -> ParticipantKey {
+        let document = &self.document;
+        ParticipantKey {
+            role: self.role,
+            file: document.source().name().to_owned(),
+            label: document.label(),
+            connector: document.last("name").map(|name| name.value.to_owned()),
+        }
+    }
+
     pub(crate) fn new(role: Role, task: &Task, input: &Input, document: Arc<Document>) -> Self {
         let release = task.applied.releases_for(&document);
         let applied = Arc::new(FileSettings {
@@ -217,6 +237,18 @@ impl Participant {
         self.resolve(release, |_, client| {
             client.effective.value(key::TRANSACTION_TWO_PHASE_COMMIT_ENABLE) == Some(&Value::Boolean(true))
         }) == Some(true)
+    }
+
+    pub(super) fn timeout(&self, release: Version) -> Option<Millis> {
+        self.resolve(release, |_, client| {
+            client.effective.value(key::TRANSACTION_TIMEOUT_MS)?.as_number().map(Millis::new)
+        })?
+    }
+
+    /// Returns the last plain file that a client in code is known to load.
+    pub(super) fn last_loaded_file(&self) -> Option<&Source> {
+        let client = self.document.client().filter(|client| client.is_in_main_code())?;
+        client.whole_files().last().filter(|file| is_properties(file.file_name()))
     }
 
     /// Returns the entry that sets the transaction timeout.

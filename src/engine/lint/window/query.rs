@@ -12,6 +12,7 @@ use super::{
 use crate::txn_window::{
     advice::{Advice, Solution},
     answer::{Answer, SolveError},
+    driver::Driver,
     inputs::InputName,
     millis::Millis,
     note::Note,
@@ -84,6 +85,15 @@ impl Query {
         self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
     }
 
+    /// Returns the clients that have to fit this window. A file and its only loader are one writer.
+    pub(super) fn sized_writers(&self) -> impl Iterator<Item = &Participant> {
+        let only_loader = self.owner().and_then(|owner| match &owner.loaders[..] {
+            [only] if owner.gives_timeout_to_loader(self.request.client) => Some(only),
+            _ => None,
+        });
+        self.owner().into_iter().chain(&self.writer_variants).chain(only_loader)
+    }
+
     /// Returns the consumers whose offsets the transactions may commit.
     pub(super) fn consumers(&self) -> impl Iterator<Item = &Participant> {
         self.participants.iter().chain(&self.other_consumers).filter(|one| one.role == Role::Consumer)
@@ -118,41 +128,17 @@ impl Query {
             && self.owner().is_some_and(|file| file.gives_timeout_to_loader(self.request.client))
     }
 
-    /// Whether the advice lowers the timeout of a Flink sink, even if `--for` names another application.
-    fn lowers_flink_timeout(&self, solution: &Solution) -> bool {
-        solution.lowers_timeout()
-            && (solution.requested.abort_loses_records() || self.owner().is_some_and(Participant::is_flink))
+    /// Whether the writer is a Flink sink, even if `--for` names another application.
+    pub(super) fn is_for_flink(&self) -> bool {
+        self.request.driver == Some(Driver::Flink) || self.owner().is_some_and(Participant::is_flink)
     }
 
     /// Returns what a Flink job gives up if its timeout is lowered as advised. `None` for any other advice.
     pub(crate) fn lowering_warning(&self, solution: &Solution) -> Option<Note> {
-        job_limits::lowered_timeout_warning(solution).filter(|_| self.lowers_flink_timeout(solution))
-    }
-
-    /// Returns the reason why applying the advised timeout requires `--unsafe-fixes`, or `None` if it is
-    /// safe.
-    pub(crate) fn unsafe_fix_reason(&self, solution: &Solution) -> Option<&'static str> {
-        if self.lowers_flink_timeout(solution) {
-            return Some("Flink could then lose records");
+        if !solution.lowers_timeout() || !self.is_for_flink() {
+            return None;
         }
-        // Flink generates the transactional id, so the file of its producer has none.
-        let may_be_flink = |owner: &Participant| {
-            owner.role == Role::Producer
-                && owner.document.client().is_none_or(|own| own.has_whole_files)
-                && !owner.is_transactional()
-        };
-        if solution.lowers_timeout()
-            && self.request.driver.is_none()
-            && self.owner().is_some_and(may_be_flink)
-        {
-            return Some(
-                "a Flink job that loads this file could then lose records (--for names the application)",
-            );
-        }
-        let is_from_file =
-            matches!(solution.requested.origin(InputName::BrokerMax), Some(Origin::File { .. }));
-        (is_from_file && job_limits::raised_timeout_warning(solution).is_some())
-            .then_some("other brokers may reject it")
+        job_limits::lowered_timeout_warning(solution)
     }
 
     /// Whether the producer may be transactional. Always true for a plain client file, because code often
@@ -215,8 +201,22 @@ impl Query {
         bounds.map(|(_, value, origin)| (*value, origin)).max_by_key(|(value, _)| *value)
     }
 
+    pub(super) fn raised_request(&self) -> Request {
+        self.request_with_lower_bounds().unwrap_or_else(|| self.request.clone())
+    }
+
+    /// Returns the notes of an unsolved request, the most severe first. A finding about a replaced value is left out.
+    pub(super) fn applicable_notes(&self) -> Vec<Note> {
+        let Request { mut notes, sources, .. } = self.raised_request();
+        notes.retain(|note| {
+            note.rule.is_none() || !note.about.is_some_and(|input| sources.overrides_file_value(input))
+        });
+        notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
+        notes
+    }
+
     /// Returns the request with each input raised to its lower bound, or `None` if none needs raising.
-    pub(crate) fn request_with_lower_bounds(&self) -> Option<Request> {
+    fn request_with_lower_bounds(&self) -> Option<Request> {
         let mut raised = None;
         for input in InputName::FLOOR {
             let supplied = self.request.sources.get(input).zip(self.request.sources.time(input));

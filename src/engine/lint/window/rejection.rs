@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::{
-    edit::find_edit,
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
-    overview::Overview,
     pipeline::LocatedPipeline,
+    plan::{Planner, Refusal, risk_of},
+    proved::{ProvedProblem, TimeoutBounds},
     query::Query,
     saved::SizedClient,
-    sizer::Sizer,
+    verdict::CheckedWindow,
 };
 use crate::{
     analysis::rule::Clause,
@@ -29,12 +29,6 @@ use crate::{
         document::Entry,
     },
     kafka::{DeliveryGuarantee, Role, key},
-    txn_window::{
-        advice::{Advice, Solution},
-        inputs::InputName,
-        millis::Millis,
-        sources::Origin,
-    },
 };
 
 const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;
@@ -47,149 +41,123 @@ pub(crate) struct WindowViolation {
     pub(crate) problems: BTreeSet<String>,
 }
 
-/// A client that `txn-window --check` rejects.
-pub(super) struct Rejected<'a> {
-    located: &'a LocatedPipeline,
-    client: &'a SizedClient,
-    id: ClientId,
-    /// The rejected releases, oldest first.
-    releases: Vec<(&'a Query, Solution)>,
-    /// The value to set, with the release that needs it.
-    pub(super) advised: Option<(&'a Query, Solution, Millis)>,
+/// A client with one of its saved windows.
+pub(super) struct SavedClient<'a> {
+    pub(super) located: &'a LocatedPipeline,
+    pub(super) client: &'a SizedClient,
+    pub(super) id: ClientId,
+    pub(super) window: CheckedWindow<'a>,
 }
 
-impl<'a> Rejected<'a> {
-    pub(super) fn new(
-        located: &'a LocatedPipeline,
-        client: &'a SizedClient,
-        id: ClientId,
-        mut releases: Vec<(&'a Query, Solution)>,
-    ) -> Self {
-        let longest = releases.iter().max_by_key(|(_, solution)| solution.advice.length());
-        let advised = longest.and_then(|(query, solution)| match solution.advice {
-            Advice::Set(timeout) => Some((*query, solution.clone(), timeout)),
-            Advice::Keep(_) | Advice::None => None,
-        });
-        releases.retain(|(_, solution)| !solution.passes());
-        Self { located, client, id, releases, advised }
-    }
-
-    /// Builds the finding. `timeouts` has the advised value of every rejected client.
-    pub(super) fn violation(
-        &self,
-        sizer: &Sizer<'_>,
-        timeouts: &[(&Query, Millis)],
-        inventory: &Inventory,
-    ) -> WindowViolation {
-        let (query, solution) = self.releases.last().expect("a rejected client has a rejected release");
+impl SavedClient<'_> {
+    /// Reports a timeout that does not fit.
+    pub(super) fn rejection(&self, planner: &Planner<'_>, inventory: &Inventory) -> Option<WindowViolation> {
+        let rejected = self.window.solved().filter(|(_, solution)| !solution.passes());
+        let (query, solution) = rejected.clone().next_back()?;
         let answer = solution.answer();
-        let misfits = Misfit::all(solution);
+
         let listed = &self.client.listed;
-        let advised = self.advised.as_ref().map(|(.., timeout)| *timeout);
-        let mut details = Details::new([
-            (Argument::Value, describe_timeout(answer)),
-            (Argument::Owner, self.located.config_path.clone().unwrap_or_default()),
-            (Argument::Accepted, describe_window(answer)),
-            (Argument::Fault, misfits.first().map(|misfit| misfit.description.clone()).unwrap_or_default()),
-            (Argument::Remedy, describe_remedy(solution, advised, &self.located.name)),
-        ]);
         let is_editable = listed.evidence == EvidenceLevel::Observed
             && listed.identity.rendered.is_none()
             && answer.unread.is_empty()
-            && !answer.origin(InputName::Timeout).is_some_and(Origin::is_override);
-        let mut risk = None;
-        if let Some((query, solution, timeout)) = self.advised.as_ref().filter(|_| is_editable) {
-            let edit = find_edit(sizer, query, *timeout, timeouts);
-            details.edits.extend(
-                edit.and_then(|(source, change)| {
-                    Some(Edit::of(FileId(inventory.index_of(&source)?), change))
-                }),
-            );
-            details.arguments.push((Argument::Meant, timeout.format_assignment(answer.timeout_key)));
-            risk = query.unsafe_fix_reason(solution);
-            if risk.is_none() && query.has_unsized_loader() {
-                risk = Some("code that loads this file gets it too, and may need another window");
+            && !solution.has_given_timeout();
+        let found = if is_editable { planner.edit_for(&self.window).ok() } else { None };
+        let edit = found.iter().flatten().flatten().map(|planned| &planned.edit).next();
+        let advised = edit.map(|edit| edit.timeout).or(self.window.new_timeout());
+        let remedy = match &found {
+            Some(Err(conflict @ Refusal::Conflict(_))) => {
+                format!(
+                    "change the saved inputs, or give each client its own timeout, because {}",
+                    conflict.reason()
+                )
             }
+            _ => describe_remedy(solution, advised, &self.located.name),
+        };
+
+        let fault = Misfit::all(solution).into_iter().next().map(|misfit| misfit.description);
+        let mut details = self.details(fault.unwrap_or_default(), remedy);
+        details.arguments.push((Argument::Value, describe_timeout(answer)));
+        details.arguments.push((Argument::Accepted, describe_window(answer)));
+        if let Some(edit) = edit {
+            let file = inventory.index_of(&edit.source);
+            details.edits.extend(file.map(|file| Edit::of(FileId(file), edit.change.clone())));
+            details.arguments.push((Argument::Meant, edit.timeout.format_assignment(answer.timeout_key)));
         }
-        let releases = self.releases.iter().map(|(query, _)| query.request.client).collect();
-        let mut found =
-            WindowViolation::new(DOES_NOT_FIT, self.client, self.id, query, releases, &details, inventory);
+
+        let releases = rejected.clone().map(|(query, _)| query.request.client).collect();
+        let mut result = self.violation(DOES_NOT_FIT, query, releases, &details, inventory);
+        let problems = rejected.flat_map(|(_, solution)| Misfit::all(solution));
+        result.problems = problems.map(|misfit| misfit.name.to_owned()).collect();
+
         // If no timeout fits, the fix only writes the best available one.
-        let violation = &mut found.violation;
+        let violation = &mut result.violation;
         if let Some(remedy) = answer.mends.first() {
             let change = remedy.change(&answer.inputs, answer.driver);
             let step = Clause::Note(format!("{change}, because {}", answer.describe_shortage()));
             violation.advice.add_after_edit(step, &mut violation.finding);
         }
-        if let Some(risk) = risk {
+        if let Some(risk) = found.and_then(|found| risk_of(&self.window, &found)) {
             violation.finding.fix.iter_mut().for_each(|fix| fix.safe = false);
-            violation.advise(Clause::Caution(format!("but {risk}")));
+            violation.advise(Clause::Caution(format!("but {}", risk.reason())));
         }
-        let problems = self.releases.iter().flat_map(|(_, solution)| Misfit::all(solution));
-        WindowViolation { problems: problems.map(|misfit| misfit.name.to_owned()).collect(), ..found }
+        Some(result)
     }
-}
 
-impl WindowViolation {
-    /// Reports a client whose known inputs already prove a problem. `missing` names the other inputs.
-    pub(super) fn if_proved(
-        located: &LocatedPipeline,
-        client: &SizedClient,
-        id: ClientId,
+    /// Reports a problem that the known inputs already prove. `missing` names the other inputs.
+    pub(super) fn proved_problem(
+        &self,
+        problem: ProvedProblem,
         missing: &str,
         inventory: &Inventory,
-    ) -> Option<Self> {
-        let overview = Overview::of(client).ok()?;
-        let problem = overview.proved_problem()?;
-        let details = Details::new([
+    ) -> WindowViolation {
+        let query = self.window.newest();
+        let timeout = TimeoutBounds::of(query).current;
+        let remedy = format!("add {missing} to [pipeline.transaction] to get the value to set");
+
+        let mut details = self.details(problem.label().into(), remedy);
+        details.arguments.extend([
             (
                 Argument::Value,
-                overview.timeout.map_or_else(|| "the timeout".into(), |own| format!("the timeout of {own}")),
+                timeout.map_or_else(|| "the timeout".into(), |own| format!("the timeout of {own}")),
             ),
-            (Argument::Owner, located.config_path.clone().unwrap_or_default()),
             (Argument::Accepted, "even without its missing inputs".into()),
-            (Argument::Fault, problem.into()),
-            (Argument::Remedy, format!("add {missing} to [pipeline.transaction] to get the value to set")),
         ]);
-        let found =
-            Self::new(DOES_NOT_FIT, client, id, client.newest(), client.listed.releases, &details, inventory);
-        Some(Self { problems: [problem.replace(' ', "-")].into(), ..found })
+        let found = self.violation(DOES_NOT_FIT, query, self.client.listed.releases, &details, inventory);
+        WindowViolation { problems: [problem.baseline_name().into()].into(), ..found }
     }
 
-    /// Reports a client whose saved pause reaches its own limits, as they are on the newest such release.
-    pub(super) fn of_pause(
-        located: &LocatedPipeline,
-        client: &SizedClient,
-        id: ClientId,
-        solved: &[(&Query, Solution)],
-        inventory: &Inventory,
-    ) -> Option<Self> {
-        let reached = solved
-            .iter()
+    /// Reports a saved pause that reaches the client's own limits, as they are on the newest such release.
+    pub(super) fn reached_limits(&self, inventory: &Inventory) -> Option<WindowViolation> {
+        let reached = self
+            .window
+            .solved()
             .filter_map(|(query, solution)| Some((query, solution, solution.pause_limits.as_ref()?)));
         let (query, solution, limits) = reached.clone().next_back()?;
-        let details = Details::new([
-            (Argument::Fault, limits.describe(solution.answer().inputs.restart)),
-            (Argument::Owner, located.config_path.clone().unwrap_or_default()),
-            (Argument::Remedy, limits.remedy_with_price()),
-        ]);
+        let details =
+            self.details(limits.describe(solution.answer().inputs.restart), limits.remedy_with_price());
+
         let releases = reached.map(|(query, ..)| query.request.client).collect();
         let mut found =
-            Self::new(FileRule::PauseReachesClientLimit, client, id, query, releases, &details, inventory);
+            self.violation(FileRule::PauseReachesClientLimit, query, releases, &details, inventory);
         found.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
         found.violation.finding.keys = found.problems.iter().cloned().collect();
         Some(found)
     }
 
-    fn new(
+    fn details(&self, fault: String, remedy: String) -> Details {
+        let config = self.located.config_path.clone().unwrap_or_default();
+        Details::new([(Argument::Fault, fault), (Argument::Owner, config), (Argument::Remedy, remedy)])
+    }
+
+    fn violation(
+        &self,
         rule: FileRule,
-        client: &SizedClient,
-        id: ClientId,
         query: &Query,
         releases: VersionSet,
         details: &Details,
         inventory: &Inventory,
-    ) -> Self {
+    ) -> WindowViolation {
+        let Self { client, id, .. } = *self;
         let (file, span) = place(client, query, inventory)
             .map_or((id.file, client.listed.span), |(file, span)| (file, Some(span)));
         let finding = Finding {
@@ -199,7 +167,11 @@ impl WindowViolation {
             ..engine_finding(rule, FileId(file), span, details)
         };
         let violation = Violation { client: id.part, ..Violation::new(finding, client.listed.evidence) };
-        Self { clients: [vec![id], client.merged.clone()].concat(), violation, problems: BTreeSet::new() }
+        WindowViolation {
+            clients: [vec![id], client.merged.clone()].concat(),
+            violation,
+            problems: BTreeSet::new(),
+        }
     }
 }
 

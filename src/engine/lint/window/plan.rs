@@ -1,0 +1,320 @@
+//! Plans the edits that give windows their advised timeouts. Every command takes its edits from here.
+//!
+//! A line gets a value only if that value suits every window that uses the line, including those that pass.
+
+use std::collections::HashMap;
+
+use super::{
+    edit::{ReloadCache, TimeoutWriter, TriedEdit},
+    error::SizingError,
+    participant::{Participant, ParticipantKey},
+    query::Query,
+    reload::EditedFiles,
+    risk::Risk,
+    sizer::Sizer,
+    verdict::CheckedWindow,
+};
+use crate::{
+    base::{sort::sorted_unique, text::join_and},
+    txn_window::millis::Millis,
+};
+
+const NO_EDIT: &str = "no edit is known to take effect and to change nothing else; set it yourself";
+
+/// The edits of a run, not yet written to disk.
+#[derive(Default)]
+pub(crate) struct EditPlan {
+    pub(crate) files: EditedFiles,
+    pub(crate) written: Vec<WrittenSetting>,
+    /// The windows that get no edit because it is unsafe, by their index.
+    pub(crate) withheld: HashMap<usize, Risk>,
+    /// A message for each other timeout that could not be written.
+    pub(crate) refusals: Vec<String>,
+}
+
+impl EditPlan {
+    /// Returns the new timeout of a plan for one window.
+    pub(crate) fn first_timeout(&self) -> Option<Millis> {
+        self.written.first().map(|setting| setting.timeout)
+    }
+
+    /// Withdraws the edits of one file.
+    pub(crate) fn refuse_file(&mut self, name: &str, reason: &str) {
+        self.files.remove(name);
+        for WrittenSetting { line, assignment, .. } in self.written.extract_if(.., |one| one.file == name) {
+            self.refusals.push(format!("{name}:{line}: {assignment} was not written: {reason}"));
+        }
+    }
+}
+
+/// A setting that an edit wrote.
+pub(crate) struct WrittenSetting {
+    pub(crate) file: String,
+    /// The line in the new text.
+    pub(crate) line: usize,
+    pub(crate) timeout: Millis,
+    pub(crate) assignment: String,
+}
+
+/// The edit for one window.
+pub(super) struct PlannedEdit {
+    pub(super) edit: TriedEdit,
+    pub(super) risk: Option<Risk>,
+}
+
+/// The reason why a window gets no edit.
+pub(super) enum Refusal {
+    /// These pipelines use the line, and no advised value suits them all.
+    Conflict(Vec<String>),
+    Other(String),
+}
+
+impl Refusal {
+    pub(super) fn reason(&self) -> String {
+        match self {
+            Self::Conflict(names) => {
+                let noun = if names.len() == 1 { "pipeline" } else { "pipelines" };
+                format!(
+                    "no advised value suits every window that uses this line ({noun} {})",
+                    join_and(names)
+                )
+            }
+            Self::Other(reason) => reason.clone(),
+        }
+    }
+}
+
+pub(crate) struct Planner<'a> {
+    sizer: &'a Sizer<'a>,
+    /// The windows that each client has to fit.
+    windows: HashMap<ParticipantKey, Vec<&'a CheckedWindow<'a>>>,
+    cache: ReloadCache,
+    plan: EditPlan,
+    /// The timeouts that the plan gives so far.
+    new_timeouts: HashMap<ParticipantKey, Millis>,
+}
+
+impl<'a> Planner<'a> {
+    /// `all` has the windows to fix, and every other saved window of their files.
+    pub(crate) fn new(sizer: &'a Sizer<'a>, all: impl IntoIterator<Item = &'a CheckedWindow<'a>>) -> Self {
+        let mut windows = HashMap::<_, Vec<_>>::new();
+        for window in all {
+            for writer in window.newest().sized_writers() {
+                windows.entry(writer.key()).or_default().push(window);
+            }
+        }
+        Self {
+            sizer,
+            windows,
+            cache: ReloadCache::default(),
+            plan: EditPlan::default(),
+            new_timeouts: HashMap::new(),
+        }
+    }
+
+    /// Plans the edits of several windows, each on top of the earlier ones.
+    pub(crate) fn plan(
+        mut self,
+        to_fix: &[CheckedWindow<'_>],
+        accepts_risk: bool,
+    ) -> Result<EditPlan, SizingError> {
+        let mut pending: Vec<_> =
+            to_fix.iter().enumerate().filter(|(_, one)| one.new_timeout().is_some()).collect();
+        pending.sort_by_key(|(_, window)| window.new_timeout());
+
+        // A client that gets a line of its own no longer stands in the way of the others, so those are tried again.
+        loop {
+            let count = pending.len();
+            self.plan.refusals.clear();
+            let mut refused = Vec::new();
+            for (index, window) in pending {
+                if let Some(refusal) = self.add(index, window, accepts_risk)? {
+                    self.plan.refusals.push(describe_refusal(window, &refusal));
+                    refused.push((index, window));
+                }
+            }
+
+            if refused.is_empty() || refused.len() == count {
+                self.plan.written.sort_by_key(|setting| setting.line);
+                return Ok(self.plan);
+            }
+            pending = refused;
+        }
+    }
+
+    fn add(
+        &mut self,
+        index: usize,
+        window: &CheckedWindow<'_>,
+        accepts_risk: bool,
+    ) -> Result<Option<Refusal>, SizingError> {
+        let owner = window.newest().owner();
+        let planned = owner.and_then(|owner| self.new_timeouts.get(&owner.key()));
+        if planned.is_some_and(|timeout| window.accepts(*timeout)) {
+            return Ok(None);
+        }
+
+        let found = self.edit_for(window)?;
+        if !accepts_risk && let Some(risk) = risk_of(window, &found) {
+            self.plan.withheld.insert(index, risk);
+            return Ok(None);
+        }
+
+        match found {
+            Ok(Some(PlannedEdit { edit, .. })) => self.accept(window, edit),
+            Ok(None) => {}
+            Err(refusal) => return Ok(Some(refusal)),
+        }
+        Ok(None)
+    }
+
+    fn accept(&mut self, window: &CheckedWindow<'_>, edit: TriedEdit) {
+        let TriedEdit { source, change, changed, timeout, reached } = edit;
+        let file = source.name().to_owned();
+        let first_line = source.line_at(change.span.start);
+        let line_breaks = |text: &str| text.matches('\n').count();
+
+        let removed = line_breaks(&source.text(change.span));
+        for later in self.plan.written.iter_mut().filter(|one| one.file == file && one.line >= first_line) {
+            later.line = later.line + line_breaks(&change.text) - removed;
+        }
+        self.plan.written.push(WrittenSetting {
+            file: file.clone(),
+            line: first_line
+                + line_breaks(change.text.split(&timeout.get().to_string()).next().unwrap_or_default()),
+            timeout,
+            assignment: assignment(window, timeout),
+        });
+
+        self.new_timeouts.extend(reached.iter().map(|(client, _)| (client.key(), timeout)));
+        self.plan.files.entry(file).or_insert_with(|| [source.clone(), source])[1] = changed;
+        self.cache = ReloadCache::default();
+    }
+
+    /// Returns the first safe edit that suits all windows, or else the first unsafe one. `None` if none is needed.
+    pub(super) fn edit_for(
+        &self,
+        window: &CheckedWindow<'_>,
+    ) -> Result<Result<Option<PlannedEdit>, Refusal>, SizingError> {
+        let Some(((query, _), advised)) = window.deciding().zip(window.new_timeout()) else {
+            return Ok(Ok(None));
+        };
+        let Some(owner) = query.owner() else {
+            return Ok(Err(Refusal::Other("there is no client file to write the timeout to".into())));
+        };
+        let writer = TimeoutWriter::new(self.sizer, &self.cache, &self.plan.files, query, owner)?;
+        if writer.owner.timeout(query.request.client) == Some(advised) {
+            return Ok(Ok(None));
+        }
+        if let Some(reason) = writer.obstacle(advised) {
+            return Ok(Err(Refusal::Other(reason)));
+        }
+
+        let mut result = Err(Refusal::Other(NO_EDIT.into()));
+        for place in 0..writer.possible_edits(advised).len() {
+            match self.edit_at(&writer, query, place, advised)? {
+                Ok(edit) if edit.risk != Some(Risk::ReachesUnsizedCode) => return Ok(Ok(Some(edit))),
+                Ok(edit) if result.is_err() => result = Ok(Some(edit)),
+                Err(Some(refusal)) if result.is_err() => result = Err(refusal),
+                _ => {}
+            }
+        }
+        Ok(result)
+    }
+
+    /// Tries one of the writer's possible edits with the longest advised value that suits all users of its line. The inner
+    /// error is `None` if the edit has no effect.
+    fn edit_at(
+        &self,
+        writer: &TimeoutWriter<'_>,
+        query: &Query,
+        place: usize,
+        advised: Millis,
+    ) -> Result<Result<PlannedEdit, Option<Refusal>>, SizingError> {
+        let mut edit = match writer.try_edit(place, advised)? {
+            Ok(edit) => edit,
+            Err(reason) => return Ok(Err(reason.map(|reason| Refusal::Other(reason.into())))),
+        };
+
+        let users: Vec<_> = edit.reached.iter().flat_map(|(client, _)| self.windows_of(client)).collect();
+        let values = sorted_unique(users.iter().filter_map(|user| user.new_timeout()).chain([advised]));
+        let Some(timeout) = values.into_iter().rfind(|value| users.iter().all(|user| user.accepts(*value)))
+        else {
+            let names = users.iter().filter_map(|user| Some(user.newest().pipeline.as_ref()?.name.clone()));
+            return Ok(Err(Some(Refusal::Conflict(sorted_unique(names)))));
+        };
+        if timeout != advised {
+            let Ok(other) = writer.try_edit(place, timeout)? else { return Ok(Err(None)) };
+            edit = other;
+        }
+
+        let mut risk = users.iter().filter_map(|user| Risk::of(user, timeout)).min();
+        for (client, old) in &edit.reached {
+            // A file is no client of its own if it only supplies the settings of this one.
+            if !self.windows_of(client).is_empty()
+                || client.document.is_loaded_by(&writer.owner.document)
+                || !client.may_use_transactions(query.request.client)
+            {
+                continue;
+            }
+            if Some(timeout) < *old {
+                let reason = "the edit would also shorten the timeout of another client or profile";
+                return Ok(Err(Some(Refusal::Other(reason.into()))));
+            }
+            if is_left_out(client, query) {
+                let in_code = client.is_in_main_code();
+                risk = risk.or(Some(if in_code {
+                    Risk::ReachesUnsizedCode
+                } else {
+                    Risk::ReachesUnsizedClient
+                }));
+            }
+        }
+        Ok(Ok(PlannedEdit { edit, risk }))
+    }
+
+    fn windows_of(&self, client: &Participant) -> &[&'a CheckedWindow<'a>] {
+        self.windows.get(&client.key()).map_or(&[], Vec::as_slice)
+    }
+}
+
+/// Returns the risk of a window's edit. Without an edit, it is the risk of following the advice by hand.
+pub(super) fn risk_of(
+    window: &CheckedWindow<'_>,
+    found: &Result<Option<PlannedEdit>, Refusal>,
+) -> Option<Risk> {
+    match found {
+        Ok(Some(edit)) => edit.risk,
+        Err(Refusal::Conflict(_)) => None,
+        _ => Risk::of(window, window.new_timeout()?),
+    }
+}
+
+/// Whether a writer without a window is outside what the user sized. Flags for a file are meant for all of its readers.
+fn is_left_out(client: &Participant, query: &Query) -> bool {
+    let Some(owner) = query.owner() else { return false };
+    let adds_to_loaded_file =
+        owner.last_loaded_file().is_some() && owner.timeout_entry(query.request.client).is_none();
+    let is_elsewhere = client.document.source().name() != owner.document.source().name()
+        || owner.document.declared().is_some();
+
+    adds_to_loaded_file || query.is_covered && is_elsewhere
+}
+
+fn assignment(window: &CheckedWindow<'_>, timeout: Millis) -> String {
+    let key = window.deciding().map(|(_, solution)| solution.answer().timeout_key);
+    timeout.format_assignment(key.unwrap_or_default())
+}
+
+fn describe_refusal(window: &CheckedWindow<'_>, refusal: &Refusal) -> String {
+    let query = window.newest();
+    let Some((owner, timeout)) = query.owner().zip(window.new_timeout()) else { return refusal.reason() };
+
+    let release = query.request.client;
+    let place = match owner.timeout_entry(release) {
+        Some(entry) => format!("{}:{}", entry.source().name(), entry.line),
+        None => owner.document.source().name().into(),
+    };
+    let key = owner.document.name_of(&owner.new_timeout_key(release).unwrap_or_default());
+    format!("{place}: {} was not written: {}", timeout.format_assignment(&key), refusal.reason())
+}

@@ -1,0 +1,60 @@
+//! The reasons why a new timeout needs `--unsafe-fixes`.
+
+use super::{job_limits, participant::Participant, proved::TimeoutBounds, verdict::CheckedWindow};
+use crate::{
+    kafka::Role,
+    txn_window::{inputs::InputName, millis::Millis, sources::Origin},
+};
+
+/// The more serious risks come first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Risk {
+    FlinkLosesRecords,
+    MayBeFlink,
+    OtherBrokersMayReject,
+    ReachesUnsizedCode,
+    ReachesUnsizedClient,
+}
+
+impl Risk {
+    /// Returns the risk of giving a window's client this timeout, wherever it is written.
+    pub(super) fn of(window: &CheckedWindow<'_>, timeout: Millis) -> Option<Self> {
+        let (query, solution) = window.deciding().unzip();
+        let query = query.unwrap_or(window.newest());
+        let is_lowered = Some(timeout) < TimeoutBounds::of(query).current;
+
+        if is_lowered && query.is_for_flink() {
+            return Some(Self::FlinkLosesRecords);
+        }
+        if is_lowered && query.request.driver.is_none() && query.owner().is_some_and(may_be_loaded_by_flink) {
+            return Some(Self::MayBeFlink);
+        }
+
+        let solution = solution?;
+        let is_from_file =
+            matches!(solution.requested.origin(InputName::BrokerMax), Some(Origin::File { .. }));
+        let relies_on_local_broker = is_from_file && job_limits::raised_timeout_warning(solution).is_some();
+        relies_on_local_broker.then_some(Self::OtherBrokersMayReject)
+    }
+
+    pub(crate) const fn reason(self) -> &'static str {
+        match self {
+            Self::FlinkLosesRecords => "Flink could then lose records",
+            Self::MayBeFlink => {
+                "a Flink job that loads this file could then lose records (--for names the application)"
+            }
+            Self::OtherBrokersMayReject => "other brokers may reject it",
+            Self::ReachesUnsizedCode => "code that loads this file gets it too, and may need another window",
+            Self::ReachesUnsizedClient => {
+                "another client or profile gets it too, and may need another window"
+            }
+        }
+    }
+}
+
+/// Flink generates the transactional id, so the file of its producer has none.
+fn may_be_loaded_by_flink(owner: &Participant) -> bool {
+    owner.role == Role::Producer
+        && owner.document.client().is_none_or(|own| own.has_whole_files)
+        && !owner.is_transactional()
+}

@@ -1,0 +1,105 @@
+//! Judges a client's window on all of its releases. Every command takes its verdict and its advice from here.
+
+use super::{
+    proved::{ProvedProblem, TimeoutBounds},
+    query::Query,
+};
+use crate::txn_window::{
+    advice::{Advice, Solution},
+    answer::SolveError,
+    millis::Millis,
+    note::Note,
+};
+
+/// One client's window with its verdict.
+pub(crate) struct CheckedWindow<'a> {
+    /// A query for each release, oldest first. There is at least one.
+    pub(crate) queries: &'a [Query],
+    /// A solution for each query, or none if an input is missing or invalid.
+    pub(crate) solutions: Vec<Solution>,
+    pub(crate) status: WindowStatus,
+}
+
+pub(crate) enum WindowStatus {
+    Fits,
+    /// The known values fit, but the note names a setting that could not be read.
+    Uncertain(Note),
+    Rejected,
+    /// An input is missing or unknown. The others may still prove a problem.
+    Incomplete(SolveError, Option<ProvedProblem>),
+    Invalid(SolveError),
+}
+
+impl<'a> CheckedWindow<'a> {
+    pub(crate) fn judge(queries: &'a [Query]) -> Self {
+        let solutions = match queries.iter().map(Query::solve).collect::<Result<Vec<_>, _>>() {
+            Ok(solutions) => solutions,
+            Err(error) => return Self { queries, solutions: Vec::new(), status: unsolved(queries, error) },
+        };
+
+        let unread = solutions.iter().find_map(|solution| solution.answer().unread.first());
+        let status = match unread {
+            _ if !solutions.iter().all(Solution::passes) => WindowStatus::Rejected,
+            Some((_, note)) => WindowStatus::Uncertain(note.clone()),
+            None => WindowStatus::Fits,
+        };
+        Self { queries, solutions, status }
+    }
+
+    /// Whether the timeout is known not to fit.
+    pub(crate) const fn fails(&self) -> bool {
+        matches!(self.status, WindowStatus::Rejected | WindowStatus::Incomplete(_, Some(_)))
+    }
+
+    /// Returns the reason why the window has no solutions.
+    pub(crate) const fn error(&self) -> Option<&SolveError> {
+        match &self.status {
+            WindowStatus::Incomplete(error, _) | WindowStatus::Invalid(error) => Some(error),
+            WindowStatus::Fits | WindowStatus::Uncertain(_) | WindowStatus::Rejected => None,
+        }
+    }
+
+    pub(crate) fn newest(&self) -> &'a Query {
+        self.queries.last().expect("a window has a release")
+    }
+
+    pub(crate) fn solved(&self) -> impl DoubleEndedIterator<Item = (&'a Query, &Solution)> + Clone {
+        self.queries.iter().zip(&self.solutions)
+    }
+
+    /// Returns the release whose advice counts, because one value has to suit them all.
+    pub(crate) fn deciding(&self) -> Option<(&'a Query, &Solution)> {
+        self.solved().max_by_key(|(_, solution)| solution.advice.length())
+    }
+
+    /// Returns the timeout to set, if the current one should change.
+    pub(crate) fn new_timeout(&self) -> Option<Millis> {
+        match self.deciding()?.1.advice {
+            Advice::Set(timeout) => Some(timeout),
+            Advice::Keep(_) | Advice::None => None,
+        }
+    }
+
+    /// Whether a timeout suits this window. If none fits, the best available one does.
+    pub(super) fn accepts(&self, timeout: Millis) -> bool {
+        if matches!(self.status, WindowStatus::Incomplete(..)) {
+            return self.queries.iter().all(|query| TimeoutBounds::of(query).problem_with(timeout).is_none());
+        }
+
+        let suits = |solution: &Solution| match solution.fitting_range() {
+            Some(_) => solution.fits_with(Some(timeout)),
+            None => solution.answer().window.recommended == Some(timeout),
+        };
+        self.new_timeout() == Some(timeout) || self.solutions.iter().all(suits)
+    }
+}
+
+fn unsolved(queries: &[Query], error: SolveError) -> WindowStatus {
+    if matches!(error, SolveError::Input(..)) {
+        return WindowStatus::Invalid(error);
+    }
+
+    let mut incomplete = queries.iter().rev().filter(|query| !query.missing_inputs().is_empty());
+    let proved = incomplete.find_map(ProvedProblem::of);
+    WindowStatus::Incomplete(error, proved)
+}
