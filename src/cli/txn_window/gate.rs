@@ -8,10 +8,9 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{NoNotices, Notices},
-        sizing::{Query, SizedClient, Sizing, Survey},
+        sizing::{Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
-    txn_window::advice::Solution,
     workspace::project::preset::Edition,
 };
 
@@ -139,11 +138,19 @@ pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], term
     }
 }
 
-/// Fails `--check` if a result depends on a setting that could not be read.
-pub(super) fn require_certainty<'a>(
-    args: &WindowArgs,
-    mut solutions: impl Iterator<Item = &'a Solution>,
-) -> Result<Status, CliError> {
-    let unread = solutions.find_map(|solution| solution.answer().unread.first()).filter(|_| args.check);
-    unread.map_or(Ok(Status::Clean), |(_, place)| Err(CliError::Unread(place.line())))
+/// Returns the exit status for the verdicts. Only `--check` fails on one.
+pub(super) fn exit_status(args: &WindowArgs, verdicts: &[&WindowStatus]) -> Result<Status, CliError> {
+    if !args.check {
+        return Ok(Status::Clean);
+    }
+    if verdicts.iter().any(|verdict| verdict.fails()) {
+        return Ok(Status::Findings);
+    }
+
+    for verdict in verdicts {
+        if let WindowStatus::Uncertain(note) = verdict {
+            return Err(CliError::Unread(note.line()));
+        }
+    }
+    Ok(Status::Clean)
 }

@@ -16,7 +16,7 @@ use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
 use mode::{Mode, is_interactive, should_offer_prompt};
 use session::Session;
-use solve::{merge_releases, query_error, require_solved, solve, solve_without_interval};
+use solve::{merge_releases, query_error, require_solved, solve_without_interval};
 use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
@@ -24,13 +24,12 @@ use crate::{
     analysis::rows::ListedClient,
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Overview, Query, SizedClient, Sizing, Survey, ToSave},
+        sizing::{CheckedWindow, Overview, Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::{
         escaped,
         txn_window::{exactly_once, overview},
     },
-    txn_window::{advice::Solution, answer::SolveError},
 };
 
 pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
@@ -109,8 +108,8 @@ fn solve_discovered_clients(
     let Survey { mut clients, failures, undecided, is_complete, .. } = survey;
     let mut errors: Vec<CliError> = failures.into_iter().map(|(_, error)| error.into()).collect();
     // One client that cannot be sized does not keep the others from being saved or fixed.
-    let edits_others =
-        (args.save || args.fix) && clients.iter().any(|client| client.newest().solve().is_ok());
+    let is_solved = |client: &SizedClient| client.judge().error().is_none();
+    let edits_others = (args.save || args.fix) && clients.iter().any(is_solved);
     if !errors.is_empty() && !edits_others {
         return Err(errors.remove(0));
     }
@@ -122,11 +121,10 @@ fn solve_discovered_clients(
         }
     }
     let has_inputs = |client: &&SizedClient| {
-        let query = client.newest();
         if edits_others {
-            query.solve().is_ok()
+            is_solved(client)
         } else {
-            query.missing_inputs().is_empty() || !args.vary.is_empty()
+            client.newest().missing_inputs().is_empty() || !args.vary.is_empty()
         }
     };
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
@@ -148,7 +146,7 @@ fn solve_discovered_clients(
         let status =
             solve_all(args, sizing, queries.iter().map(|client| client.queries.clone()).collect(), terminal)?;
         // Print the complete clients' results first, then fail for each client that could not be sized.
-        errors.extend(incomplete.iter().filter_map(|client| solve(client.newest()).err()));
+        errors.extend(incomplete.iter().filter_map(|client| require_solved(client.judge()).err()));
         if let Some(last) = errors.pop() {
             for error in &errors {
                 terminal.print_error(error);
@@ -216,10 +214,7 @@ fn list_clients(
         overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
     }
     output::print_overviews(args, &overviews, undecided, terminal)?;
-    if args.check && !overviews.iter().all(|overview| overview.passes) {
-        return Ok(Status::Findings);
-    }
-    gate::require_certainty(args, overviews.iter().filter_map(|overview| overview.solution.as_ref()))
+    gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>())
 }
 
 /// Solves the timeout queries of all pipelines. Each pipeline has one query per release.
@@ -235,66 +230,73 @@ fn solve_all(
             query.request.sources.drop_replaced_saved_values();
         }
     }
-    if let [queries] = &pipelines[..]
-        && let Some(newest) = queries.last().filter(|_| is_interactive(args))
-        && let Err(SolveError::Missing(..) | SolveError::Unread(_)) = newest.solve()
+    pipelines.retain(|queries| !queries.is_empty());
+    let judged: Vec<_> = pipelines.iter().map(|queries| CheckedWindow::judge(queries)).collect();
+
+    if let [only] = &judged[..]
+        && matches!(only.status, WindowStatus::Incomplete(..))
+        && is_interactive(args)
     {
         if args.prints_text() {
-            output::print_solutions(args, &[], &solve_without_interval(args, queries)?, terminal)?;
+            output::print_solutions(args, &[], &solve_without_interval(args, only)?, terminal)?;
         }
         return Session { args, sizing, prompter: Prompter::new(terminal)?, found: None }
-            .run(newest.clone(), false);
+            .run(only.newest().clone(), false);
     }
-    let mut solutions = Vec::new();
+
     let mut windows = Vec::new();
     let mut partial = Vec::new();
-    for queries in pipelines.iter().filter(|queries| !queries.is_empty()) {
-        let without_interval = solve_without_interval(args, queries)?;
+    for window in judged {
+        let without_interval = solve_without_interval(args, &window)?;
         if without_interval.is_empty() {
-            let window = require_solved(CheckedWindow::judge(queries))?;
-            solutions.extend(merge_releases(window.solutions.clone()));
-            windows.push(window);
+            windows.push(require_solved(window)?);
         }
         partial.extend(without_interval);
     }
-    let advice: Vec<_> = windows
-        .iter()
-        .filter_map(CheckedWindow::deciding)
-        .map(|(query, solution)| (query.clone(), solution.clone()))
-        .collect();
+
+    let solutions: Vec<_> =
+        windows.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
     output::require_own_timeouts(args, &solutions)?;
-    if !args.diff {
+    if args.diff {
+        output::print_notes(&solutions, terminal);
+    } else {
         output::print_solutions(args, &solutions, &partial, terminal)?;
     }
-    if args.save && !advice.is_empty() {
-        for (_, solution) in &advice {
+
+    if args.save || args.fix || args.diff {
+        return write_files(args, sizing, &windows, terminal);
+    }
+    gate::exit_status(args, &windows.iter().map(|window| &window.status).collect::<Vec<_>>())
+}
+
+/// Saves the inputs and writes the timeouts, as far as the flags ask for that.
+fn write_files(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+    terminal: &mut Terminal,
+) -> Result<Status, CliError> {
+    if args.save && !windows.is_empty() {
+        for (_, solution) in windows.iter().filter_map(CheckedWindow::deciding) {
             save::warn_if_nothing_fits(solution, terminal);
         }
-        let clients: Vec<_> =
-            advice.iter().map(|(query, _)| ToSave { query, is_one_of_several: false }).collect();
-        save::write(args, sizing, &clients, args.fix, terminal)?;
+        save::write(args, sizing, windows, false, terminal)?;
     }
+
+    let mut status = Status::Clean;
     if args.fix || args.diff {
-        for note in solutions.iter().flat_map(|solution| &solution.requested.notes).filter(|_| args.diff) {
-            terminal.note(&escaped(&note.line()));
-            note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
-        }
         terminal.flush()?;
-        let plan = sizing.plan_timeouts(&args.files.profile, &windows, args.unsafe_fixes)?;
-        let status = output::apply_plan(args, sizing, &windows, &plan, &mut Vec::new(), terminal)?;
-        // After a refused edit, "now passes" would claim a change that was not made.
-        if !args.diff && (args.save || status == Status::Clean) {
-            save::report_outcome(sizing, &advice, terminal);
-        }
-        return Ok(status);
+        let plan = sizing.plan_timeouts(&args.files.profile, windows, args.unsafe_fixes)?;
+        status = output::apply_plan(args, sizing, windows, &plan, &mut Vec::new(), terminal)?;
+    } else {
+        save::suggest_fix(args, sizing, windows, terminal)?;
     }
-    if args.save {
-        save::report_outcome(sizing, &advice, terminal);
+
+    // After a refused edit, "now passes" would claim a change that was not made.
+    if !args.diff && (args.save || status == Status::Clean) {
+        save::report_outcome(sizing, windows, terminal);
     }
-    if args.check && !solutions.iter().all(Solution::passes) {
-        return Ok(Status::Findings);
-    }
-    gate::require_certainty(args, solutions.iter())
+    Ok(status)
 }
 
 /// The name of the `explain` page on exactly-once delivery.
@@ -315,7 +317,8 @@ pub(super) fn explain_exactly_once(inputs: &InputArgs, terminal: &mut Terminal) 
         if index > 0 {
             writeln!(terminal.out())?;
         }
-        exactly_once::exactly_once(Some(solve(&query)?.answer()), style, terminal.out())?;
+        let window = require_solved(CheckedWindow::judge(std::slice::from_ref(&query)))?;
+        exactly_once::exactly_once(Some(window.solutions[0].answer()), style, terminal.out())?;
     }
     Ok(Status::Clean)
 }

@@ -96,7 +96,7 @@ fn discover_clients(
     let mut survey = sizing.survey(profiles, terminal)?;
     if matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix {
         // These formats have one result for a file, so it is that of a client which does not fit.
-        survey.clients.sort_by_cached_key(|client| Overview::of(client).is_ok_and(|one| one.passes));
+        survey.clients.sort_by_cached_key(|client| Overview::of(client).is_ok_and(|one| !one.status.fails()));
         survey.clients.truncate(1);
     }
     Ok(Some(survey))

@@ -62,6 +62,14 @@ pub(super) fn print_solutions(
     })
 }
 
+/// Prints only the notes of a report, for a run whose output is a diff.
+pub(super) fn print_notes(solutions: &[Solution], terminal: &mut Terminal) {
+    for note in solutions.iter().flat_map(|solution| &solution.requested.notes) {
+        terminal.note(&escaped(&note.line()));
+        note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
+    }
+}
+
 pub(super) fn print_overviews(
     args: &WindowArgs,
     overviews: &[Overview],

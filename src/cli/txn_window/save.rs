@@ -12,7 +12,7 @@ use crate::{
     },
     kafka::key,
     render::{escaped, join_and},
-    txn_window::advice::{Advice, Solution},
+    txn_window::advice::Solution,
     txn_window::inputs::InputName,
 };
 
@@ -55,18 +55,22 @@ pub(super) fn require_one_client(
     Ok(())
 }
 
-/// Writes the inputs of the clients to `ackward.toml`, and says what was written. Returns the files.
+/// Writes the inputs of the windows to `ackward.toml`, and says what was written. Returns the files. `is_one_of_several`
+/// says that the client's file has other transactional clients, which must not get these inputs.
 pub(super) fn write(
     args: &WindowArgs,
     sizing: &Sizing,
-    clients: &[ToSave<'_>],
-    will_edit: bool,
+    windows: &[CheckedWindow<'_>],
+    is_one_of_several: bool,
     terminal: &mut Terminal,
 ) -> Result<Vec<String>, CliError> {
+    let clients: Vec<_> =
+        windows.iter().map(|window| ToSave { query: window.newest(), is_one_of_several }).collect();
     if !clients.iter().all(|client| can_save(client.query)) {
         return Err(CliError::Unread(NO_CLIENT.into()));
     }
-    let saved = sizing.save(clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?;
+
+    let saved = sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?;
     for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));
@@ -79,38 +83,11 @@ pub(super) fn write(
             "--client is not saved; unless a build file names that library, set `client` in ackward.toml",
         );
     }
-    let is_uncertain = |ToSave { query, .. }: &ToSave<'_>| {
-        let is_contradicted = |input: &InputName| {
-            query.supplied.iter().any(|(name, own)| {
-                name == input
-                    && query.request.sources.get(*input).is_some_and(|typed| typed.value != own.value)
-            })
-        };
-        query.request.unread.iter().any(|(input, _)| is_contradicted(input))
-            || query.solve().is_ok_and(|solution| !solution.answer().unread.is_empty())
-    };
-    if clients.iter().any(is_uncertain) {
+    if windows.iter().any(is_unconfirmed) {
         terminal.warning("`ackward check` cannot confirm the window, because the files leave a value unknown; set it there, or save it with its flag, such as --timeout");
-    } else {
-        let is_advised = |client: &ToSave<'_>| {
-            client.query.solve().is_ok_and(|solution| {
-                matches!(solution.advice, Advice::Set(_))
-                    && solution.fitting_range().is_some()
-                    && !solution.has_given_timeout()
-                    && sizing
-                        .plan_timeouts(
-                            &args.files.profile,
-                            &[CheckedWindow::judge(std::slice::from_ref(client.query))],
-                            false,
-                        )
-                        .is_ok_and(|plan| !plan.files.is_empty())
-            })
-        };
-        if !will_edit && clients.iter().any(is_advised) {
-            terminal.note("`ackward txn-window --fix` writes the recommended timeout");
-        }
     }
-    for ToSave { query, .. } in clients {
+
+    for ToSave { query, .. } in &clients {
         for (input, own) in &query.supplied {
             let typed = query.request.sources.get(*input).filter(|typed| typed.origin.is_override());
             if let Some(typed) = typed.filter(|typed| takes_precedence(*input, own.value, typed.value)) {
@@ -135,8 +112,43 @@ pub(super) fn write(
     Ok(saved.into_iter().map(|one| one.path).collect())
 }
 
+/// Whether a value of the files may be replaced, and the saved inputs do not settle it.
+fn is_unconfirmed(window: &CheckedWindow<'_>) -> bool {
+    let query = window.newest();
+    let is_contradicted = |input: InputName| {
+        let typed = query.request.sources.get(input);
+        query
+            .supplied
+            .iter()
+            .any(|(name, own)| *name == input && typed.is_some_and(|typed| typed.value != own.value))
+    };
+
+    query.request.unread.iter().any(|(input, _)| is_contradicted(*input))
+        || window.solutions.iter().any(|solution| !solution.answer().unread.is_empty())
+}
+
+/// Names `--fix` after a run that only saved, if it would write a timeout that fits.
+pub(super) fn suggest_fix(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    let mut solutions = windows.iter().filter_map(CheckedWindow::deciding);
+    let may_fit =
+        solutions.any(|(_, solution)| solution.fitting_range().is_some() && !solution.has_given_timeout());
+
+    if may_fit
+        && !windows.iter().any(is_unconfirmed)
+        && !sizing.plan_timeouts(&args.files.profile, windows, false)?.files.is_empty()
+    {
+        terminal.note("`ackward txn-window --fix` writes the recommended timeout");
+    }
+    Ok(())
+}
+
 /// Returns what is left to do if the pause reaches a limit of any client.
-fn step_for_pause(sized: &[(Query, Solution)]) -> Option<String> {
+fn step_for_pause(sized: &[(&Query, &Solution)]) -> Option<String> {
     let mut reached = sized.iter().find_map(|(_, solution)| solution.pause_limits.clone())?;
     if sized.len() > 1 {
         return Some("raise the limits that each client's warning lists".into());
@@ -147,7 +159,8 @@ fn step_for_pause(sized: &[(Query, Solution)]) -> Option<String> {
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.
-pub(super) fn report_outcome(sizing: &Sizing, sized: &[(Query, Solution)], terminal: &mut Terminal) {
+pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], terminal: &mut Terminal) {
+    let sized = &windows.iter().filter_map(CheckedWindow::deciding).collect::<Vec<_>>();
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
     let mut text = match sizing.first_failure(poll_interval) {

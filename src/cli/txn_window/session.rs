@@ -16,7 +16,7 @@ use crate::{
     engine::lint::NoNotices,
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, EditPlan, Query, Sizing, ToSave},
+        sizing::{CheckedWindow, EditPlan, Query, Sizing},
     },
     kafka::{Role, key},
     render::{escaped, join_and, txn_window::command::command},
@@ -65,10 +65,13 @@ impl Session<'_> {
         output::require_own_timeouts(args, slice::from_ref(&solution))?;
 
         let mut changed = Vec::new();
+        let window = CheckedWindow::judge(slice::from_ref(&query));
         if choices.saves_inputs {
-            let client = ToSave { query: &query, is_one_of_several };
-            changed =
-                save::write(args, sizing, &[client], choices.timeouts.is_some(), self.prompter.terminal)?;
+            let windows = slice::from_ref(&window);
+            changed = save::write(args, sizing, windows, is_one_of_several, self.prompter.terminal)?;
+            if choices.timeouts.is_none() {
+                save::suggest_fix(args, sizing, windows, self.prompter.terminal)?;
+            }
         } else if choices.timeouts.is_none() && choices.limits.is_empty() {
             self.print_command(&query, &solution)?;
         }
@@ -76,7 +79,7 @@ impl Session<'_> {
             output::print_solutions(args, slice::from_ref(&solution), &[], self.prompter.terminal)?;
         }
 
-        let result = self.edit_files(sizing, (query, solution), &choices, &mut changed);
+        let result = self.edit_files(sizing, window, &choices, &mut changed);
         if result.is_err() && !changed.is_empty() {
             let names = join_and(&sorted_unique(changed));
             self.prompter
@@ -143,18 +146,19 @@ impl Session<'_> {
     fn edit_files(
         &mut self,
         sizing: &Sizing,
-        mut sized: (Query, Solution),
+        mut window: CheckedWindow<'_>,
         choices: &Choices,
         changed: &mut Vec<String>,
     ) -> Result<Status, CliError> {
         let terminal = &mut *self.prompter.terminal;
         let mut status = Status::Clean;
         if let Some(plan) = &choices.timeouts {
-            let window = CheckedWindow::judge(slice::from_ref(&sized.0));
-            status = output::apply_plan(self.args, sizing, &[window], plan, changed, terminal)?;
+            status =
+                output::apply_plan(self.args, sizing, slice::from_ref(&window), plan, changed, terminal)?;
         }
 
-        let (query, solution) = &mut sized;
+        let query = window.newest();
+        let solution = &mut window.solutions[0];
         let is_edited = status == Status::Clean
             && !self.args.diff
             && (choices.timeouts.is_some() || !choices.limits.is_empty());
@@ -170,7 +174,7 @@ impl Session<'_> {
             limits::report_remaining(solution, new_timeout, &choices.limits, terminal);
         }
         if choices.saves_inputs || is_edited {
-            save::report_outcome(sizing, &[sized], terminal);
+            save::report_outcome(sizing, &[window], terminal);
         }
         Ok(status)
     }

@@ -13,21 +13,21 @@ use crate::{
 
 /// Solves the queries assuming the shortest commit interval. Returns an empty list unless the interval is the
 /// only missing input and no flag requires it.
-pub(super) fn solve_without_interval(args: &WindowArgs, queries: &[Query]) -> Result<Vec<Answer>, CliError> {
+pub(super) fn solve_without_interval(
+    args: &WindowArgs,
+    window: &CheckedWindow<'_>,
+) -> Result<Vec<Answer>, CliError> {
     let needs_interval = args.check
         || args.save
         || args.fix
         || args.diff
         || !args.vary.is_empty()
         || matches!(args.format, WindowFormat::Json | WindowFormat::Svg);
-    let lacks_only_interval = |query: &Query| {
-        let answer = Answer::of(query.request.clone());
-        matches!(answer, Err(SolveError::Missing(inputs, _)) if inputs == [InputName::CommitInterval])
-    };
-    if needs_interval || !queries.iter().all(lacks_only_interval) {
+    let lacks_only_interval = matches!(window.error(), Some(SolveError::Missing(inputs, _)) if *inputs == [InputName::CommitInterval]);
+    if needs_interval || !lacks_only_interval {
         return Ok(Vec::new());
     }
-    let mut queries = queries.to_vec();
+    let mut queries = window.queries.to_vec();
     for query in &mut queries {
         query.request.sources.default_to_shortest_interval();
     }
@@ -64,10 +64,6 @@ pub(super) fn merge_releases(by_release: Vec<Solution>) -> Vec<Solution> {
         *known = solution;
     }
     solutions
-}
-
-pub(super) fn solve(query: &Query) -> Result<Solution, CliError> {
-    query.solve().map_err(|error| query_error(query, error))
 }
 
 pub(super) fn query_error(query: &Query, error: SolveError) -> CliError {

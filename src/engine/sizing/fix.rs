@@ -36,7 +36,7 @@ impl Sizing {
         let sized: HashSet<_> = to_fix.iter().map(|window| name_of(window.newest())).collect();
         let mut saved = self.saved_windows_of(&queries)?;
         saved.retain(|client| !sized.contains(&name_of(client.newest())));
-        let saved: Vec<_> = saved.iter().map(|client| CheckedWindow::judge(&client.queries)).collect();
+        let saved: Vec<_> = saved.iter().map(SizedClient::judge).collect();
 
         let sizer = self.sizer(profiles)?;
         let mut plan = Planner::new(&sizer, to_fix.iter().chain(&saved)).plan(to_fix, accepts_risk)?;

@@ -33,7 +33,7 @@ pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
     super::lint::window::{
-        Acceptance, CheckedWindow, EditPlan, Overview, SizedClient,
+        Acceptance, CheckedWindow, EditPlan, Overview, SizedClient, WindowStatus,
         limit_edits::{LimitEdit, raised_limits},
         takes_precedence,
     },

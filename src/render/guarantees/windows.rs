@@ -86,9 +86,10 @@ fn sized(client: &Overview) -> [Cell; 3] {
             if solution.passes() { Tone::Good } else { Tone::Bad },
             messages::headline(solution.answer()),
         ),
-        None => {
-            Verdict(if client.passes { Tone::Doubt } else { Tone::Bad }, overview::verdict(client).into())
-        }
+        None => Verdict(
+            if !client.status.fails() { Tone::Doubt } else { Tone::Bad },
+            overview::verdict(client).into(),
+        ),
     };
     [timeout, window, vec![verdict]]
 }

@@ -125,7 +125,7 @@ fn write_markdown_body(overview: &Overview, out: &mut dyn Write) -> io::Result<(
 /// Returns the summary rows: the current timeout and, if enough inputs are known, the window and the critical
 /// commit interval.
 fn summary_rows(overview: &Overview) -> Vec<SummaryRow> {
-    let colour = if overview.proved_problem.is_some() { AnsiColor::Red } else { AnsiColor::Yellow };
+    let colour = if overview.status.proved_problem().is_some() { AnsiColor::Red } else { AnsiColor::Yellow };
     let mut rows =
         vec![SummaryRow::new(timeout_setting(overview), "").with_verdict(verdict(overview), colour)];
     let mut sources = Sources::default();
@@ -160,7 +160,7 @@ fn timeout_setting(overview: &Overview) -> String {
 }
 
 pub(crate) fn verdict(overview: &Overview) -> &'static str {
-    if let Some(problem) = overview.proved_problem {
+    if let Some(problem) = overview.status.proved_problem() {
         return problem.label();
     }
 

@@ -14,7 +14,7 @@ use super::{
     rejection::{SavedClient, WindowViolation},
     saved::SavedWindows,
     sizer::Sizer,
-    verdict::{CheckedWindow, WindowStatus},
+    verdict::WindowStatus,
 };
 use crate::{
     analysis::rule::{Rule, definition::FileRule},
@@ -153,7 +153,7 @@ impl SavedWindows {
                 results.with_broker_max.extend(client.merged.iter().chain([&id]));
             }
 
-            let saved = SavedClient { located, client, id, window: CheckedWindow::judge(&client.queries) };
+            let saved = SavedClient { located, client, id, window: client.judge() };
             results.violations.extend(saved.reached_limits(inventory));
             let fit = match &saved.window.status {
                 WindowStatus::Fits | WindowStatus::Uncertain(_) => {

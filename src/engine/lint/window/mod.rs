@@ -57,5 +57,5 @@ pub(crate) use {
     plan::{EditPlan, Planner},
     supplied::takes_precedence,
     transactional::{is_transactional, is_writer, mentions_transactional_id, participants, participants_of},
-    verdict::CheckedWindow,
+    verdict::{CheckedWindow, WindowStatus},
 };

@@ -3,7 +3,7 @@
 use std::slice;
 
 use super::{
-    proved::{ProvedProblem, TimeoutBounds},
+    proved::TimeoutBounds,
     saved::SizedClient,
     verdict::{CheckedWindow, WindowStatus},
 };
@@ -43,10 +43,7 @@ pub(crate) struct Overview {
     pub(crate) notes: Vec<Note>,
     /// The solved window, if this client has all its inputs.
     pub(crate) solution: Option<Solution>,
-    /// The problem that the known values prove, if inputs are missing.
-    pub(crate) proved_problem: Option<ProvedProblem>,
-    /// Whether `--check` finds no problem.
-    pub(crate) passes: bool,
+    pub(crate) status: WindowStatus,
 }
 
 /// Whether the broker accepts a timeout.
@@ -74,7 +71,8 @@ impl Overview {
             all.push(window);
         }
 
-        let window = all.swap_remove(all.iter().rposition(CheckedWindow::fails).unwrap_or(all.len() - 1));
+        let window =
+            all.swap_remove(all.iter().rposition(|window| window.status.fails()).unwrap_or(all.len() - 1));
         Ok(Self::of_release(client.listed.clone(), window))
     }
 
@@ -115,12 +113,7 @@ impl Overview {
             stall: timeout.map(|timeout| bounds.stall(timeout)),
             missing: required.filter(|input| known(*input).is_none()).collect(),
             notes: query.applicable_notes(),
-            proved_problem: if let WindowStatus::Incomplete(_, proved) = window.status {
-                proved
-            } else {
-                None
-            },
-            passes: !window.fails(),
+            status: window.status,
             solution: window.solutions.pop(),
         }
     }

@@ -13,6 +13,7 @@ use super::{
     pipeline::LocatedPipeline,
     query::Query,
     sizer::Sizer,
+    verdict::CheckedWindow,
 };
 use crate::{
     analysis::rows::ListedClient,
@@ -57,6 +58,10 @@ pub(crate) struct SizedClient {
 type SizedPipeline = (Arc<LocatedPipeline>, Result<Vec<SizedClient>, SizingError>);
 
 impl SizedClient {
+    pub(crate) fn judge(&self) -> CheckedWindow<'_> {
+        CheckedWindow::judge(&self.queries)
+    }
+
     pub(crate) fn newest(&self) -> &Query {
         self.queries.last().expect("a client is sized only if it has a release")
     }

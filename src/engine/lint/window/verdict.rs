@@ -30,6 +30,17 @@ pub(crate) enum WindowStatus {
     Invalid(SolveError),
 }
 
+impl WindowStatus {
+    /// Whether the timeout is known not to fit.
+    pub(crate) const fn fails(&self) -> bool {
+        matches!(self, Self::Rejected | Self::Incomplete(_, Some(_)))
+    }
+
+    pub(crate) const fn proved_problem(&self) -> Option<ProvedProblem> {
+        if let Self::Incomplete(_, proved) = self { *proved } else { None }
+    }
+}
+
 impl<'a> CheckedWindow<'a> {
     pub(crate) fn judge(queries: &'a [Query]) -> Self {
         let solutions = match queries.iter().map(Query::solve).collect::<Result<Vec<_>, _>>() {
@@ -44,11 +55,6 @@ impl<'a> CheckedWindow<'a> {
             None => WindowStatus::Fits,
         };
         Self { queries, solutions, status }
-    }
-
-    /// Whether the timeout is known not to fit.
-    pub(crate) const fn fails(&self) -> bool {
-        matches!(self.status, WindowStatus::Rejected | WindowStatus::Incomplete(_, Some(_)))
     }
 
     /// Returns the reason why the window has no solutions.

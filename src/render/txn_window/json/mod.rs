@@ -90,7 +90,7 @@ pub(crate) fn write_overviews(
             .iter()
             .map(note_json)
             .collect(),
-        passes: overview.passes,
+        passes: !overview.status.fails(),
     };
     let clients = overviews.iter().map(client).collect();
     write_json(&Output::Clients(shape::ClientsJson { version: 1, clients, undecided }), out)
