@@ -57,14 +57,26 @@ impl Unchecked<'_> {
             }
             paths.extend(sizing.paths.iter().map(Path::new));
         }
-        for path in paths {
-            let (has_key, edition) = sizing.gate_of(path)?;
-            if args.fail_on_unchecked || has_key && edition >= Edition::V2026_4 {
-                return Ok(Status::Failed);
-            }
-        }
-        Ok(status)
+        Ok(if fails_on_unchecked(args, sizing, &paths, false)? { Status::Failed } else { status })
     }
+}
+
+/// Whether an unchecked client at one of the `paths` fails the run.
+fn fails_on_unchecked(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    paths: &[&Path],
+    is_whole_project: bool,
+) -> Result<bool, CliError> {
+    for path in paths {
+        let (has_key, edition) = sizing.gate_of(path)?;
+        // Before preset 2026.5, a run without a path ignored the clients that have no pipeline.
+        let is_ignored = is_whole_project && edition < Edition::V2026_5;
+        if !is_ignored && (args.fail_on_unchecked || has_key && edition >= Edition::V2026_4) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Completes a `--check` without paths, which starts from the pipelines of the nearest `ackward.toml`. Adds the saved
@@ -102,21 +114,19 @@ pub(super) fn cover_project(
             listed.path
         ));
     }
-    let mut unchecked: Vec<&str> =
-        unsaved.iter().map(|client| &client.listed).chain(&undecided).map(|client| &*client.path).collect();
+    let mut unchecked: Vec<&Path> = unsaved
+        .iter()
+        .map(|client| &client.listed)
+        .chain(&undecided)
+        .map(|client| client.path.as_ref())
+        .collect();
     if !is_complete {
         terminal.warning(
             "some files could not be read, and may have transactional clients; `ackward check` names them",
         );
-        unchecked.push(".");
+        unchecked.push(".".as_ref());
     }
-    for path in unchecked {
-        let (has_key, edition) = sizing.gate_of(path.as_ref())?;
-        if (args.fail_on_unchecked || has_key) && edition >= Edition::V2026_5 {
-            return Ok(true);
-        }
-    }
-    Ok(false)
+    fails_on_unchecked(args, sizing, &unchecked, true)
 }
 
 /// Whether to search the current directory when there is no path argument.

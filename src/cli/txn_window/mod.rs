@@ -14,7 +14,7 @@ mod terminal_input;
 
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
-use mode::{Mode, is_interactive, should_offer_prompt};
+use mode::{discover_clients, is_interactive, search_working_dir, should_offer_prompt};
 use session::Session;
 use solve::{merge_releases, query_error, require_solved, solve_without_interval};
 use terminal_input::Prompter;
@@ -57,22 +57,30 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
 }
 
 fn size_clients(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
-    match Mode::choose(args, sizing, terminal)? {
-        Mode::Discovered(survey) => solve_discovered_clients(args, sizing, survey, terminal),
-        Mode::WorkingDirectory(project, survey) => solve_discovered_clients(args, &project, survey, terminal),
-        Mode::ProjectGate(mut pipelines) => {
-            let fails = gate::cover_project(args, sizing, &mut pipelines, terminal)?;
-            let status = solve_all(args, sizing, pipelines, terminal)?;
-            Ok(if fails { Status::Failed } else { status })
-        }
-        Mode::GateWithoutClient(pipelines) => {
-            solve_all(args, sizing, pipelines, terminal)?;
-            terminal.flush()?;
-            terminal.warning(gate::NO_CLIENT);
-            Ok(Status::Findings)
-        }
-        Mode::Requested(pipelines) => solve_all(args, sizing, pipelines, terminal),
+    if let Some(survey) = discover_clients(args, sizing, terminal)? {
+        return solve_discovered_clients(args, sizing, survey, terminal);
     }
+
+    let mut requested = sizing.queries(&args.files.profile, terminal)?;
+    if let Some((project, survey)) = search_working_dir(args, sizing, &requested, terminal)? {
+        return solve_discovered_clients(args, &project, survey, terminal);
+    }
+
+    let checks_project = args.check && sizing.is_empty() && sizing.pipeline.is_none();
+    let fails_unchecked = checks_project && gate::cover_project(args, sizing, &mut requested, terminal)?;
+    // A gate on paths without a transactional client must not pass.
+    let lacks_client = args.check
+        && !sizing.paths.is_empty()
+        && args.inputs.timeout.is_none()
+        && !requested.iter().flatten().any(Query::may_have_transactions);
+
+    let status = solve_all(args, sizing, requested, terminal)?;
+    if lacks_client {
+        terminal.flush()?;
+        terminal.warning(gate::NO_CLIENT);
+        return Ok(Status::Findings);
+    }
+    Ok(if fails_unchecked { Status::Failed } else { status })
 }
 
 fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
@@ -114,6 +122,7 @@ fn solve_discovered_clients(
         return Err(errors.remove(0));
     }
     gate::note_undecided(args, &undecided, terminal);
+    // With a path, JSON's `pipeline` is the client's title. That was released, so it stays.
     for SizedClient { listed, queries, .. } in &mut clients {
         for query in queries {
             let name = query.pipeline.as_ref().map(|located| format!(", pipeline {}", located.name));
@@ -140,6 +149,7 @@ fn solve_discovered_clients(
     if args.save {
         save::require_one_client(args, sizing, &clients)?;
     }
+    // A search lists the clients that lack inputs, while a run without a path or with `--pipeline` exits with 2 for them.
     let needs_window = args.save || args.fix || args.diff || args.format == WindowFormat::Svg;
     let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };

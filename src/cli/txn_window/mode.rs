@@ -11,64 +11,35 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::NoNotices,
-        sizing::{Overview, Query, Sizing, Survey},
+        sizing::{Query, Sizing, Survey},
     },
     kafka::Role,
 };
 
-/// The subject of one run. A list of queries has one entry for each window, with a query for each release.
-pub(super) enum Mode {
-    /// The transactional clients under the named paths.
-    Discovered(Survey),
-    /// The transactional clients in the working directory, for an interactive run without a path or a pipeline.
-    WorkingDirectory(Box<Sizing>, Survey),
-    /// `--check` without a path, which covers every saved window and every client of the project.
-    ProjectGate(Vec<Vec<Query>>),
-    /// `--check` on paths without a transactional client, which must not pass.
-    GateWithoutClient(Vec<Vec<Query>>),
-    /// The windows that the flags, files and pipelines describe.
-    Requested(Vec<Vec<Query>>),
-}
-
-impl Mode {
-    pub(super) fn choose(
-        args: &WindowArgs,
-        sizing: &Sizing,
-        terminal: &mut Terminal,
-    ) -> Result<Self, CliError> {
-        if let Some(survey) = discover_clients(args, sizing, terminal)? {
-            return Ok(Self::Discovered(survey));
-        }
-
-        let profiles = &args.files.profile;
-        let pipelines = sizing.queries(profiles, terminal)?;
-        if args.check && sizing.is_empty() && sizing.pipeline.is_none() {
-            return Ok(Self::ProjectGate(pipelines));
-        }
-
-        let has_pipeline = pipelines.iter().flatten().any(|query| query.request.pipeline.is_some());
-        if sizing.is_empty()
-            && !has_pipeline
-            && should_offer_prompt(args)
-            && gate::may_search_working_dir(sizing)
-        {
-            let project = sizing.with_paths(vec![".".into()]);
-            let survey = project.survey(profiles, terminal)?;
-            if !survey.clients.is_empty() {
-                return Ok(Self::WorkingDirectory(Box::new(project), survey));
-            }
-        }
-
-        let lacks_client = args.check
-            && !sizing.paths.is_empty()
-            && args.inputs.timeout.is_none()
-            && !pipelines.iter().flatten().any(Query::may_have_transactions);
-        Ok(if lacks_client { Self::GateWithoutClient(pipelines) } else { Self::Requested(pipelines) })
+/// Searches the working directory, for an interactive run without a path or a pipeline. Returns `None` if it has no
+/// transactional client.
+pub(super) fn search_working_dir(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    requested: &[Vec<Query>],
+    terminal: &mut Terminal,
+) -> Result<Option<(Sizing, Survey)>, CliError> {
+    let has_pipeline = requested.iter().flatten().any(|query| query.request.pipeline.is_some());
+    if !sizing.is_empty()
+        || has_pipeline
+        || !should_offer_prompt(args)
+        || !gate::may_search_working_dir(sizing)
+    {
+        return Ok(None);
     }
+
+    let project = sizing.with_paths(vec![".".into()]);
+    let survey = project.survey(&args.files.profile, terminal)?;
+    Ok((!survey.clients.is_empty()).then_some((project, survey)))
 }
 
 /// Searches the named paths for clients. Returns `None` if the command line describes its windows itself.
-fn discover_clients(
+pub(super) fn discover_clients(
     args: &WindowArgs,
     sizing: &Sizing,
     terminal: &mut Terminal,
@@ -96,7 +67,7 @@ fn discover_clients(
     let mut survey = sizing.survey(profiles, terminal)?;
     if matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix {
         // These formats have one result for a file, so it is that of a client which does not fit.
-        survey.clients.sort_by_cached_key(|client| Overview::of(client).is_ok_and(|one| !one.status.fails()));
+        survey.clients.sort_by_cached_key(|client| !client.judge().status.fails());
         survey.clients.truncate(1);
     }
     Ok(Some(survey))

@@ -9,8 +9,9 @@ use crate::{
     engine::lint::{
         Listing, NoNotices, check_with_overlay, new_findings,
         window::{
-            CheckedWindow, EditPlan, Planner, Query, SizedClient, SizingError,
+            CheckedWindow, EditPlan, Planner, Query, Selection, SizedClient, SizingError,
             limit_edits::{self, LimitEdit},
+            select,
         },
     },
     txn_window::pause::PauseLimit,
@@ -73,8 +74,8 @@ impl Sizing {
         let Some(listing) = Listing::with_windows(&paths, None, &sizer.lookup, &mut NoNotices)? else {
             return Ok(Vec::new());
         };
-        let windows = listing.saved.size(&mut sizer, &listing.producers, &[], |_| true);
-        Ok(windows.into_iter().flat_map(|(_, clients)| clients.unwrap_or_default()).collect())
+        let selected = select(&Selection::default(), &listing.saved, &listing.producers, &mut sizer)?;
+        Ok(selected.windows.into_iter().flat_map(|window| window.clients.unwrap_or_default()).collect())
     }
 
     /// Tests the whole plan once. Only if that finds an error, it tests each file to find the cause.

@@ -1,20 +1,20 @@
 //! Builds the requests for each pipeline and release.
 
 use std::{
-    collections::HashSet,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use super::options::Sizing;
 use crate::{
-    base::{sort::sorted_unique, source::normalize_path, text::join_and, version::VersionSet},
+    base::{source::normalize_path, text::join_and, version::VersionSet},
     engine::lint::{
         Listing, NoNotices, Notices, ReleaseSpec,
         files::InputSource,
         note_releases,
         window::{
-            self, LocatedPipeline, Query, SizedClient, Sizer, SizingError, covered_clients, writers_of,
+            self, LocatedPipeline, Query, Selected, SelectedWindow, Selection, SizedClient, Sizer,
+            SizingError, TransactionUse, select, writers_left_out,
         },
     },
     kafka::Role,
@@ -75,15 +75,13 @@ impl Sizing {
             return Ok(Vec::new());
         };
         let named: Vec<PathBuf> = named.iter().map(|path| normalize_path(self.here.join(path))).collect();
-        let is_named = |located: &LocatedPipeline| {
-            let Some((_, writer)) = located.writer() else { return false };
-            let mut clients =
-                listing.producers.reading(&writer).chain(covered_clients(located, &listing.producers));
-            named.contains(&writer) || clients.any(|client| named.iter().any(|path| client.reads(path)))
+        let selection = Selection {
+            paths: &self.paths,
+            writers_files: &named,
+            pipeline: self.pipeline.as_deref(),
+            ..Selection::default()
         };
-        let is_selected =
-            |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
-        self.size_windows(&listing, sizer, notices, |located| is_selected(located) && is_named(located))
+        self.size_windows(&selection, &listing, sizer, notices)
     }
 
     /// Whether the command line names a client that can write, and not only a consumer or a broker.
@@ -108,24 +106,27 @@ impl Sizing {
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let has_members = |located: &LocatedPipeline| located.writer().is_some();
-        let listing = if pipelines.iter().any(has_members) && !self.names_writer(sizer)? {
-            let directory = self.project_directory()?.unwrap_or_else(|| ".".into());
-            Some(Listing::of_pipelines(pipelines, &self.scope(vec![directory], profiles), notices)?)
-        } else {
-            None
-        };
+        let has_writer = |located: &LocatedPipeline| located.writer().is_some();
+        let sizes_members = pipelines.iter().any(has_writer) && !self.names_writer(sizer)?;
 
         let mut all = Vec::new();
-        for parts in pipelines.chunk_by(LocatedPipeline::is_same_as) {
-            let located = &parts[0];
-            all.extend(match listing.as_ref().filter(|_| has_members(located)) {
-                Some(listing) => {
-                    self.size_windows(listing, sizer, notices, |other| other.is_same_as(located))?
-                }
-                None => self.size_named_files(&Arc::new(located.clone()), sizer, notices)?,
-            });
+        if sizes_members {
+            let directory = self.project_directory()?.unwrap_or_else(|| ".".into());
+            let listing = Listing::of_pipelines(pipelines, &self.scope(vec![directory], profiles), notices)?;
+            all = self.size_windows(
+                &Selection { paths: &self.paths, ..Selection::default() },
+                &listing,
+                sizer,
+                notices,
+            )?;
         }
+        for parts in pipelines.chunk_by(LocatedPipeline::is_same_as) {
+            if !(sizes_members && has_writer(&parts[0])) {
+                all.extend(self.size_named_files(&Arc::new(parts[0].clone()), sizer, notices)?);
+            }
+        }
+
+        all.sort_by_cached_key(|queries| Some(queries.first()?.pipeline.as_ref()?.name.clone()));
         Ok(all)
     }
 
@@ -178,7 +179,7 @@ impl Sizing {
         let path = normalize_path(self.here.join(file));
         let clients = listing.producers.reading(&path).filter(|client| client.listed.unread.is_none());
         let (known, others): (Vec<_>, Vec<_>) =
-            clients.partition(|client| window::is_transactional(client) == Some(true));
+            clients.partition(|client| TransactionUse::of(client) == TransactionUse::Configured);
         let clients = if known.is_empty() { others } else { known };
         let mut all = Vec::new();
         for &client in &clients {
@@ -193,22 +194,22 @@ impl Sizing {
         Ok(all)
     }
 
-    /// Sizes the clients of the wanted windows. Several clients of one window are told apart by their titles.
+    /// Sizes the clients of the selected windows. Several clients of one window are told apart by their titles.
     fn size_windows(
         &self,
+        selection: &Selection<'_>,
         listing: &Listing,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-        is_wanted: impl Fn(&LocatedPipeline) -> bool,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let windows = listing.saved.size(sizer, &listing.producers, &self.paths, is_wanted);
-        let pipelines: Vec<_> = windows.iter().map(|(located, _)| &**located).collect();
+        let Selected { windows, .. } = select(selection, &listing.saved, &listing.producers, sizer)?;
+        let pipelines: Vec<_> = windows.iter().map(|window| &*window.located).collect();
         for parts in pipelines.chunk_by(|one, other| one.is_same_as(other)) {
-            note_writers_left_out(parts, listing, notices);
+            note_writers_left_out(&parts[0].name, &writers_left_out(parts, &listing.producers), notices);
         }
 
         let mut all = Vec::new();
-        for (located, clients) in windows {
+        for SelectedWindow { located, clients } in windows {
             let clients = clients?;
             if let Some((_, writer)) = located.writer()
                 && listing.producers.is_outside_profiles(&writer, &sizer.lookup)
@@ -244,22 +245,14 @@ impl Sizing {
     }
 }
 
-/// Names the writers that the files of one pipeline stand for, and that its window does not cover.
-fn note_writers_left_out(parts: &[&LocatedPipeline], listing: &Listing, notices: &mut dyn Notices) {
-    let covered = parts.iter().flat_map(|part| covered_clients(part, &listing.producers));
-    let covered: HashSet<_> = covered.map(|client| client.listed.id()).collect();
-    let writers = parts.iter().flat_map(|part| writers_of(part, &listing.producers));
-    let left_out = writers.filter(|client| !covered.contains(&client.listed.id()));
-
-    let places = sorted_unique(left_out.map(|client| client.listed.location()));
+fn note_writers_left_out(pipeline: &str, places: &[String], notices: &mut dyn Notices) {
     let (noun, pronoun) = match places.len() {
         0 => return,
         1 => ("writer", "it"),
         _ => ("writers", "them"),
     };
     notices.note(&format!(
-        "pipeline {}: its window leaves out the {noun} at {}; `ackward txn-window .` sizes {pronoun}",
-        parts[0].name,
-        join_and(&places)
+        "pipeline {pipeline}: its window leaves out the {noun} at {}; `ackward txn-window .` sizes {pronoun}",
+        join_and(places)
     ));
 }

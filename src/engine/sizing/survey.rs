@@ -1,6 +1,6 @@
 //! Finds every transactional client under the requested paths.
 
-use std::{collections::HashSet, path::Path, sync::Arc};
+use std::{path::Path, sync::Arc};
 
 use super::options::Sizing;
 use crate::{
@@ -9,13 +9,8 @@ use crate::{
     base::version::{Version, VersionSet},
     engine::lint::{
         Brokers, Listing, Notices, Scope, note_releases,
-        window::{
-            LocatedPipeline, Query, SizedClient, SizingError, is_transactional, mentions_transactional_id,
-            participants,
-        },
+        window::{LocatedPipeline, Query, Selected, Selection, SizedClient, SizingError, select},
     },
-    input::client::EvidenceLevel,
-    kafka::Role,
     txn_window::inputs::InputName,
     workspace::project::preset::Edition,
 };
@@ -77,71 +72,22 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Survey, SizingError> {
         let Listing { producers, saved, is_complete } = Listing::of_scope(scope, brokers, notices)?;
-        let mut survey = Survey {
-            clients: Vec::new(),
-            failures: Vec::new(),
-            undecided: Vec::new(),
-            possible: Vec::new(),
-            is_complete,
-        };
-        let mut sizer = self.sizer(profiles)?;
-        let mut covered = HashSet::new();
-        let is_selected =
-            |located: &LocatedPipeline| self.pipeline.as_ref().is_none_or(|name| *name == located.name);
-        for (located, clients) in saved.size(&mut sizer, &producers, &[], is_selected) {
-            match clients {
-                Ok(clients) => {
-                    covered.extend(clients.iter().filter_map(|client| client.id));
-                    survey.clients.extend(clients);
-                }
-                Err(error) => {
-                    let clients = located
-                        .writer()
-                        .map(|(_, path)| producers.reading(&path).collect::<Vec<_>>())
-                        .unwrap_or_default();
-                    covered.extend(clients.iter().map(|client| client.id));
-                    survey
-                        .failures
-                        .push((clients.iter().map(|client| client.listed.clone()).collect(), error));
-                }
+        let selection =
+            Selection { pipeline: self.pipeline.as_deref(), includes_unsaved: true, ..Selection::default() };
+        let Selected { windows, unsaved, undecided, possible } =
+            select(&selection, &saved, &producers, &mut self.sizer(profiles)?)?;
+
+        let mut survey =
+            Survey { clients: Vec::new(), failures: Vec::new(), undecided, possible, is_complete };
+        for window in windows {
+            let readers = window.readers(&producers).map(|client| client.listed.clone());
+            match window.clients {
+                Ok(clients) => survey.clients.extend(clients),
+                Err(error) => survey.failures.push((readers.collect(), error)),
             }
         }
-        // `--pipeline` selects its clients, if it has any under the paths.
-        let lists_others = self.pipeline.is_none() || survey.clients.is_empty();
-        // As with a linked worker, the tasks of a pipeline's worker are listed under its connector.
-        let in_pipelines = survey.clients.iter().flat_map(|client| &client.newest().participants);
-        let workers: HashSet<_> = in_pipelines
-            .filter(|one| one.role == Role::ConnectWorker)
-            .map(|one| one.input.shown.clone())
-            .collect();
-        let no_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
-        for client in producers.all.into_iter().filter(|_| lists_others) {
-            let is_covered = client.listed.role.is_some() && covered.contains(&client.id)
-                || client.roles.contains(&Role::ConnectWorker) && workers.contains(&client.listed.path);
-            if is_covered || !client.is_affected || client.listed.evidence == EvidenceLevel::Test {
-                continue;
-            }
-            let mut with_queries = || {
-                let releases = client.listed.releases.newest().into_iter().collect();
-                let queries = sizer.queries(&no_pipeline, participants(&client), releases, Some(&client));
-                queries.map(|queries| SizedClient {
-                    listed: client.listed.clone(),
-                    id: Some(client.id),
-                    merged: client.merged.clone(),
-                    queries,
-                })
-            };
-            match is_transactional(&client) {
-                Some(true) => survey.clients.push(with_queries()?),
-                Some(false) => {}
-                None => {
-                    if mentions_transactional_id(&client.listed, &client.config.1) {
-                        survey.possible.extend(with_queries().ok());
-                    }
-                    survey.undecided.push(client.listed);
-                }
-            }
-        }
+        survey.clients.extend(unsaved);
+
         survey.clients.sort_by(|a, b| (&a.listed.path, a.listed.part).cmp(&(&b.listed.path, b.listed.part)));
         let applied = survey.clients.iter().map(|client| &client.newest().participants[0].applied);
         note_releases(applied.map(|applied| applied.default_releases()), notices);

@@ -13,6 +13,7 @@ use super::{
     plan::Planner,
     rejection::{SavedClient, WindowViolation},
     saved::SavedWindows,
+    select::{SelectedWindow, Selection, select},
     sizer::Sizer,
     verdict::WindowStatus,
 };
@@ -123,7 +124,9 @@ impl SavedWindows {
             writers.contains(path)
         });
         let mut all = Vec::new();
-        for (located, clients) in self.size(sizer, &producers, &[], |_| true) {
+        // Only a client without a saved window can fail the whole selection.
+        let selected = select(&Selection::default(), self, &producers, sizer).unwrap_or_default();
+        for SelectedWindow { located, clients } in selected.windows {
             let Some((_, writer)) = located.writer() else { continue };
             let input = input_at(&writer, request);
             match clients {

@@ -1,18 +1,21 @@
 //! Chooses the clients that a pipeline's window covers. They are the same with and without saved inputs.
 
+use std::collections::HashSet;
+
 use super::{
     pipeline::LocatedPipeline,
-    transactional::{is_transactional, is_writer, participants},
+    transactional::{TransactionUse, is_writer, participants},
 };
 use crate::{
     analysis::rows::ListedClient,
+    base::sort::sorted_unique,
     engine::lint::rules::deployed::{DeployedClient, DeployedClients},
     input::client::EvidenceLevel,
     kafka::{Role, key},
 };
 
 /// Returns the clients that the window of a pipeline with one writer's file covers.
-pub(crate) fn covered_clients<'a>(
+pub(super) fn covered_clients<'a>(
     located: &LocatedPipeline,
     producers: &'a DeployedClients,
 ) -> Vec<&'a DeployedClient> {
@@ -28,7 +31,7 @@ pub(crate) fn covered_clients<'a>(
     let (own, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|client| client.reads(&file));
     let own_where =
         |test: fn(&DeployedClient) -> bool| own.iter().copied().filter(move |client| test(client));
-    if own.iter().any(|client| is_transactional(client) == Some(true)) {
+    if own.iter().any(|client| TransactionUse::of(client) == TransactionUse::Configured) {
         return own_where(writes).collect();
     }
     if located.may_only_feed {
@@ -44,14 +47,18 @@ pub(crate) fn covered_clients<'a>(
     if covered.is_empty() { own.into_iter().take(1).collect() } else { covered }
 }
 
-/// Returns the writers outside tests that a pipeline's file stands for.
-pub(crate) fn writers_of<'a>(
-    located: &LocatedPipeline,
-    producers: &'a DeployedClients,
-) -> Vec<&'a DeployedClient> {
-    let mut all = candidates(located, producers);
-    all.retain(|client| client.listed.evidence != EvidenceLevel::Test && writes(client));
-    all
+/// Returns the places of the writers outside tests that the files of one pipeline stand for, and that its window does not cover.
+pub(crate) fn writers_left_out(parts: &[&LocatedPipeline], producers: &DeployedClients) -> Vec<String> {
+    let covered = parts.iter().flat_map(|part| covered_clients(part, producers));
+    let covered: HashSet<_> = covered.map(|client| client.listed.id()).collect();
+
+    let mut all: Vec<_> = parts.iter().flat_map(|part| candidates(part, producers)).collect();
+    all.retain(|client| {
+        client.listed.evidence != EvidenceLevel::Test
+            && !covered.contains(&client.listed.id())
+            && writes(client)
+    });
+    sorted_unique(all.iter().map(|client| client.listed.location()))
 }
 
 /// Returns the producers that read the pipeline's file, and then the further writers that it stands for.
@@ -75,12 +82,13 @@ pub(super) fn stable_id(client: &ListedClient) -> String {
 
 fn writes(client: &DeployedClient) -> bool {
     let (_, document) = &client.config;
-    is_transactional(client) == Some(true) || is_writer(&client.listed, document, || participants(client))
+    TransactionUse::of(client) == TransactionUse::Configured
+        || is_writer(&client.listed, document, || participants(client))
 }
 
 /// Whether anything suggests that a producer without a known transactional id uses transactions.
 fn may_write(client: &DeployedClient) -> bool {
-    is_transactional(client).is_none()
+    matches!(TransactionUse::of(client), TransactionUse::Mentioned | TransactionUse::Possible)
         || client.is_seen_in_transactions
         || client.listed.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).is_some()
 }

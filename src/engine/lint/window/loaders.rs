@@ -56,7 +56,7 @@ impl Participant {
     }
 
     fn may_be_writer(&self) -> bool {
-        self.is_transactional()
+        self.has_transactional_id()
             || self.applied.clients.newest().is_none_or(|release| self.may_use_transactions(release))
     }
 

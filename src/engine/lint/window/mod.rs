@@ -33,6 +33,7 @@ mod reload;
 mod requirements;
 mod risk;
 mod saved;
+mod select;
 mod sizer;
 mod supplied;
 mod transactional;
@@ -43,12 +44,13 @@ pub use error::SizingError;
 pub use query::answer;
 pub(crate) use {
     check::WindowResults,
-    covered_clients::{covered_clients, writers_of},
+    covered_clients::writers_left_out,
     fit::{Fit, WindowFits},
     pipeline::LocatedPipeline,
     query::Query,
     rejection::WindowViolation,
-    saved::{SavedWindows, SizedClient},
+    saved::SavedWindows,
+    select::{Selected, SelectedWindow, Selection, SizedClient, select},
     sizer::{Sizer, input_for},
 };
 pub(crate) use {
@@ -56,6 +58,6 @@ pub(crate) use {
     participant::Participant,
     plan::{EditPlan, Planner},
     supplied::takes_precedence,
-    transactional::{is_transactional, is_writer, mentions_transactional_id, participants, participants_of},
+    transactional::{TransactionUse, is_writer, participants, participants_of},
     verdict::{CheckedWindow, WindowStatus},
 };

@@ -4,7 +4,7 @@ use std::slice;
 
 use super::{
     proved::TimeoutBounds,
-    saved::SizedClient,
+    select::SizedClient,
     verdict::{CheckedWindow, WindowStatus},
 };
 use crate::{

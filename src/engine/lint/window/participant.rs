@@ -148,7 +148,7 @@ impl Participant {
         document.client().map_or_else(is_unread, |client| client.may_override(key))
     }
 
-    pub(crate) fn is_transactional(&self) -> bool {
+    pub(crate) fn has_transactional_id(&self) -> bool {
         self.document.has_transactional_id()
     }
 
@@ -307,7 +307,7 @@ pub(crate) fn timeout_owner(all: &[Participant]) -> Option<&Participant> {
 }
 
 fn transactional_producer(all: &[Participant]) -> Option<&Participant> {
-    all.iter().find(|one| one.role == Role::Producer && one.is_transactional())
+    all.iter().find(|one| one.role == Role::Producer && one.has_transactional_id())
 }
 
 /// Returns the roles that take part in the transaction window: the broker, and either the plain clients or
@@ -333,7 +333,7 @@ pub(crate) fn select_for_role(
     let candidates = all.iter().filter(|one| one.role == role);
     let picked = candidates.clone().min_by_key(|one| {
         let closeness = producer.map(|producer| Closeness::of(&producer.document, false, &one.document));
-        Reverse((one.is_transactional(), closeness))
+        Reverse((one.has_transactional_id(), closeness))
     })?;
 
     // The consumers that load a file are not alternatives to it. Each producer has a timeout of its own.

@@ -8,7 +8,7 @@ use super::{
     plan::{Planner, Refusal, risk_of},
     proved::{ProvedProblem, TimeoutBounds},
     query::Query,
-    saved::SizedClient,
+    select::SizedClient,
     verdict::CheckedWindow,
 };
 use crate::{

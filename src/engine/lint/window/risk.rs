@@ -56,5 +56,5 @@ impl Risk {
 fn may_be_loaded_by_flink(owner: &Participant) -> bool {
     owner.role == Role::Producer
         && owner.document.client().is_none_or(|own| own.has_whole_files)
-        && !owner.is_transactional()
+        && !owner.has_transactional_id()
 }

@@ -1,4 +1,4 @@
-//! Finds the pipelines that have saved transaction inputs, and sizes the clients that those apply to.
+//! Finds the pipelines that have saved transaction inputs, and the files that they need.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -6,65 +6,28 @@ use std::{
     sync::Arc,
 };
 
-use super::{
-    covered_clients::{candidates, covered_clients, stable_id},
-    error::SizingError,
-    participant::timeout_owner,
-    pipeline::LocatedPipeline,
-    query::Query,
-    sizer::Sizer,
-    verdict::CheckedWindow,
-};
+use super::pipeline::LocatedPipeline;
 use crate::{
-    analysis::rows::ListedClient,
-    base::{sort::sorted_unique, source::slash_path, text::join_and},
+    base::{sort::sorted_unique, source::slash_path},
     engine::lint::{
-        Error, Lookup, NoNotices,
-        load::{loaded::ClientId, moved_files::MissingFile},
+        Lookup,
+        load::moved_files::MissingFile,
         request::{file_request::FileRequest, pipelines::file_outside_checkout},
-        rules::{
-            deployed::{DeployedClient, DeployedClients},
-            only_broker::defines_brokers,
-        },
+        rules::only_broker::defines_brokers,
     },
-    input::client::EvidenceLevel,
-    workspace::git::display_path_in,
 };
 
 /// The `[pipeline.transaction]` tables of a run's projects, one for each writer.
 #[derive(Default)]
 pub(crate) struct SavedWindows(Vec<SavedWindow>);
 
-struct SavedWindow {
-    located: Arc<LocatedPipeline>,
-    writer: PathBuf,
+pub(super) struct SavedWindow {
+    pub(super) located: Arc<LocatedPipeline>,
+    pub(super) writer: PathBuf,
     /// Whether the run includes `ackward.toml`, or a file that the pipeline takes an input from.
-    is_requested: bool,
+    pub(super) is_requested: bool,
     /// An input that a sparse checkout leaves out, so that the window cannot be checked.
-    left_out: Option<String>,
-}
-
-/// A client with a query for each of its releases, oldest first.
-pub(crate) struct SizedClient {
-    pub(crate) listed: ListedClient,
-    /// The client's place in the inventory, or `None` if only its pipeline says that the file is a client.
-    pub(crate) id: Option<ClientId>,
-    pub(crate) queries: Vec<Query>,
-    /// See [`DeployedClient::merged`].
-    pub(crate) merged: Vec<ClientId>,
-}
-
-/// A pipeline with its clients, or with the reason why it is invalid.
-type SizedPipeline = (Arc<LocatedPipeline>, Result<Vec<SizedClient>, SizingError>);
-
-impl SizedClient {
-    pub(crate) fn judge(&self) -> CheckedWindow<'_> {
-        CheckedWindow::judge(&self.queries)
-    }
-
-    pub(crate) fn newest(&self) -> &Query {
-        self.queries.last().expect("a client is sized only if it has a release")
-    }
+    pub(super) left_out: Option<String>,
 }
 
 impl SavedWindows {
@@ -125,6 +88,10 @@ impl SavedWindows {
         self.0.is_empty()
     }
 
+    pub(super) fn iter(&self) -> impl Iterator<Item = &SavedWindow> {
+        self.0.iter()
+    }
+
     /// Keeps the windows whose writer's file passes a test.
     pub(super) fn filter(mut self, is_kept: impl Fn(&Path) -> bool) -> Self {
         self.0.retain(|window| is_kept(&window.writer));
@@ -162,24 +129,6 @@ impl SavedWindows {
         let requested = self.0.iter().filter(|window| window.is_requested && window.left_out.is_none());
         sorted_unique(requested.map(|window| window.writer.clone()))
     }
-
-    /// Sizes the clients that the requested files affect, and returns them by pipeline. `paths` are further files
-    /// of each window.
-    pub(crate) fn size(
-        &self,
-        sizer: &mut Sizer<'_>,
-        producers: &DeployedClients,
-        paths: &[PathBuf],
-        is_wanted: impl Fn(&LocatedPipeline) -> bool,
-    ) -> Vec<SizedPipeline> {
-        let windows = self.0.iter().filter(|window| {
-            let clients = || producers.reading(&window.writer).chain(producers.standing_for(&window.writer));
-            (window.is_requested || clients().any(|client| client.is_affected))
-                && window.left_out.is_none()
-                && is_wanted(&window.located)
-        });
-        windows.map(|window| (Arc::clone(&window.located), window.size(sizer, producers, paths))).collect()
-    }
 }
 
 impl SavedWindow {
@@ -192,88 +141,5 @@ impl SavedWindow {
         let left_out = left_out.map(slash_path);
 
         Some(Self { located: located.into(), writer, is_requested, left_out })
-    }
-
-    fn size(
-        &self,
-        sizer: &mut Sizer<'_>,
-        producers: &DeployedClients,
-        paths: &[PathBuf],
-    ) -> Result<Vec<SizedClient>, SizingError> {
-        let Self { located, writer, is_requested, .. } = self;
-        let invalid = |cause: &str| Error::from(located.error(cause));
-        let shown = display_path_in(&*sizer.lookup.file_system, writer, &sizer.lookup.here);
-        if let Some(cause) =
-            MissingFile::error(&located.pipeline, &located.name, &located.directory, &sizer.lookup)
-        {
-            return Err(invalid(&cause).into());
-        }
-        // Read alone, the file of another environment would lack its other layers.
-        if producers.is_outside_profiles(writer, &sizer.lookup) {
-            return Ok(Vec::new());
-        }
-
-        let mut clients = covered_clients(located, producers);
-        if let Some(id) = &located.client_id {
-            let candidates = candidates(located, producers);
-            let known = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
-            let has_id = |client: &DeployedClient| {
-                stable_id(&client.listed) == client.listed.identity.without_location(id)
-            };
-            // `--profile` leaves out the clients of other profiles.
-            if !candidates.into_iter().any(has_id) && sizer.lookup.profiles.is_none() {
-                let others = known
-                    .first()
-                    .map(|first| {
-                        format!("; it has {}, so write `id = {first:?}` or remove `id`", join_and(&known))
-                    })
-                    .unwrap_or_default();
-                return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
-            }
-        } else if clients.is_empty() && !located.may_only_feed {
-            return Ok(Vec::from_iter(self.size_client(sizer, None, producers, paths)?));
-        }
-
-        clients.retain(|client| *is_requested || client.is_affected);
-        let results =
-            clients.into_iter().map(|client| self.size_client(sizer, Some(client), producers, paths));
-        results.filter_map(Result::transpose).collect()
-    }
-
-    /// Sizes a client on each of its releases. Without `client`, the writer's file is read in its pipeline role.
-    fn size_client(
-        &self,
-        sizer: &mut Sizer<'_>,
-        client: Option<&DeployedClient>,
-        loaded: &DeployedClients,
-        paths: &[PathBuf],
-    ) -> Result<Option<SizedClient>, SizingError> {
-        let participants = sizer.participants(&self.located, paths, client, Some(loaded), &mut NoNotices)?;
-        let Some(owner) = timeout_owner(&participants) else { return Ok(None) };
-        let listed = client.map_or_else(
-            || ListedClient {
-                releases: owner.applied.clients,
-                ..ListedClient::unresolved(
-                    &owner.document,
-                    None,
-                    "it has no producer".into(),
-                    EvidenceLevel::Observed,
-                )
-            },
-            |client| client.listed.clone(),
-        );
-
-        let mut queries = sizer.queries(&self.located, participants, listed.releases, client)?;
-        for query in &mut queries {
-            query.is_covered = true;
-        }
-
-        let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
-        Ok((!queries.is_empty()).then(|| SizedClient {
-            listed,
-            id: client.map(|client| client.id),
-            queries,
-            merged,
-        }))
     }
 }

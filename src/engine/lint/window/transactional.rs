@@ -38,10 +38,31 @@ pub(crate) fn participants_of(
         .collect()
 }
 
-/// Whether a client is configured for transactions, or `None` if that is unknown.
-pub(crate) fn is_transactional(client: &DeployedClient) -> Option<bool> {
-    let participants = participants_of(&client.roles, &client.config, client.worker.as_ref());
-    is_configured_for_transactions(&client.listed, &participants)
+/// What is known about a client's use of transactions.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TransactionUse {
+    /// Its settings have a transactional id or turn exactly-once on.
+    Configured,
+    /// Its settings are not fully known, but its file mentions a transactional id.
+    Mentioned,
+    /// Its settings are not fully known.
+    Possible,
+    RuledOut,
+}
+
+impl TransactionUse {
+    pub(crate) fn of(client: &DeployedClient) -> Self {
+        Self::of_row(&client.listed, &participants_of(&client.roles, &client.config, client.worker.as_ref()))
+    }
+
+    fn of_row(row: &ListedClient, participants: &[Participant]) -> Self {
+        match is_configured_for_transactions(row, participants) {
+            Some(true) => Self::Configured,
+            Some(false) => Self::RuledOut,
+            None if mentions_transactional_id(row, &participants[0].document) => Self::Mentioned,
+            None => Self::Possible,
+        }
+    }
 }
 
 /// Whether a client's files or code write a transactional id or turn exactly-once on. Its `transactional` may still be
@@ -61,19 +82,19 @@ pub(crate) fn is_writer(
         return false;
     }
 
-    is_configured_for_transactions(row, &participants())
-        .unwrap_or_else(|| mentions_transactional_id(row, document))
+    matches!(
+        TransactionUse::of_row(row, &participants()),
+        TransactionUse::Configured | TransactionUse::Mentioned
+    )
 }
 
-/// Whether the file of a client that was read mentions a transactional id. Such a client may use transactions even if
-/// [`is_transactional`] cannot tell.
-pub(crate) fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
+fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
     const NAMES: [&str; 2] = ["transactional.id", "TRANSACTIONAL_ID"];
     let has_id = document.last(NAMES[0]).is_some() || has_outside_comments(document.source(), &NAMES);
     has_id && listed.unread.is_none() && !listed.releases.is_empty()
 }
 
-/// Like [`is_transactional`], from a client's row and its participants.
+/// Returns `None` if the settings that are known do not decide it.
 fn is_configured_for_transactions(listed: &ListedClient, participants: &[Participant]) -> Option<bool> {
     let primary = &participants[0];
     let release = listed.releases.newest().filter(|_| listed.unread.is_none())?;

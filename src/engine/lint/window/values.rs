@@ -83,7 +83,7 @@ pub(super) fn add_inputs(request: &mut Request, parts: &[Participant]) {
         let is_set = |key| InputValue::of(producer, key, release).entry.is_some();
         // If the timeout is set, a rule reports this.
         if !chosen_driver.is_some_and(Driver::generates_transactional_id)
-            && !producer.is_transactional()
+            && !producer.has_transactional_id()
             && !is_set("transactional.id")
             && !is_set(TIMEOUT)
         {

@@ -1,0 +1,261 @@
+//! Chooses the clients that a run sizes, and the saved window of each. Every command takes its clients from here.
+
+use std::{collections::HashSet, path::PathBuf, sync::Arc};
+
+use super::{
+    covered_clients::{candidates, covered_clients, stable_id},
+    error::SizingError,
+    participant::timeout_owner,
+    pipeline::LocatedPipeline,
+    query::Query,
+    saved::{SavedWindow, SavedWindows},
+    sizer::Sizer,
+    transactional::{TransactionUse, participants},
+    verdict::CheckedWindow,
+};
+use crate::{
+    analysis::rows::ListedClient,
+    base::{sort::sorted_unique, text::join_and},
+    engine::lint::{
+        Error, NoNotices,
+        load::{loaded::ClientId, moved_files::MissingFile},
+        rules::deployed::{DeployedClient, DeployedClients},
+    },
+    input::client::EvidenceLevel,
+    kafka::Role,
+    workspace::git::display_path_in,
+};
+
+/// What the user asked for. By default, that is every saved window that the requested files affect.
+#[derive(Default)]
+pub(crate) struct Selection<'a> {
+    /// The files of the command line, which take part in each window.
+    pub(crate) paths: &'a [PathBuf],
+    /// If there are any, only the windows of the writers that read one of these absolute paths.
+    pub(crate) writers_files: &'a [PathBuf],
+    pub(crate) pipeline: Option<&'a str>,
+    /// Whether to add the transactional clients that have no saved window.
+    pub(crate) includes_unsaved: bool,
+}
+
+#[derive(Default)]
+pub(crate) struct Selected {
+    pub(crate) windows: Vec<SelectedWindow>,
+    /// The other transactional clients, each with a query only for its newest release.
+    pub(crate) unsaved: Vec<SizedClient>,
+    /// The clients that could not be read fully enough to determine whether they are transactional.
+    pub(crate) undecided: Vec<ListedClient>,
+    /// The undecided clients whose files mention a transactional id.
+    pub(crate) possible: Vec<SizedClient>,
+}
+
+/// A pipeline with the clients that it covers, or with the reason why it is invalid.
+pub(crate) struct SelectedWindow {
+    pub(crate) located: Arc<LocatedPipeline>,
+    pub(crate) clients: Result<Vec<SizedClient>, SizingError>,
+}
+
+/// A client with a query for each of its releases, oldest first.
+pub(crate) struct SizedClient {
+    pub(crate) listed: ListedClient,
+    /// The client's place in the inventory, or `None` if only its pipeline says that the file is a client.
+    pub(crate) id: Option<ClientId>,
+    pub(crate) queries: Vec<Query>,
+    /// See [`DeployedClient::merged`].
+    pub(crate) merged: Vec<ClientId>,
+}
+
+impl SizedClient {
+    fn new(listed: ListedClient, client: Option<&DeployedClient>, queries: Vec<Query>) -> Self {
+        let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
+        Self { listed, id: client.map(|client| client.id), queries, merged }
+    }
+
+    pub(crate) fn judge(&self) -> CheckedWindow<'_> {
+        CheckedWindow::judge(&self.queries)
+    }
+
+    pub(crate) fn newest(&self) -> &Query {
+        self.queries.last().expect("a client is sized only if it has a release")
+    }
+}
+
+pub(crate) fn select(
+    selection: &Selection<'_>,
+    saved: &SavedWindows,
+    producers: &DeployedClients,
+    sizer: &mut Sizer<'_>,
+) -> Result<Selected, SizingError> {
+    let mut selected = Selected::default();
+    for window in saved.iter().filter(|window| selection.includes(window, producers)) {
+        let clients = window.size(sizer, producers, selection.paths);
+        selected.windows.push(SelectedWindow { located: Arc::clone(&window.located), clients });
+    }
+
+    // `--pipeline` selects only its clients, if it has any under the paths.
+    if selection.includes_unsaved
+        && (selection.pipeline.is_none() || selected.saved_clients().next().is_none())
+    {
+        selected.add_unsaved(producers, sizer)?;
+    }
+    Ok(selected)
+}
+
+impl Selection<'_> {
+    fn includes(&self, window: &SavedWindow, producers: &DeployedClients) -> bool {
+        let SavedWindow { located, writer, .. } = window;
+        if window.left_out.is_some() || self.pipeline.is_some_and(|name| name != located.name) {
+            return false;
+        }
+
+        let mut clients = producers.reading(writer).chain(producers.standing_for(writer));
+        if !window.is_requested && !clients.any(|client| window.is_concerned(client)) {
+            return false;
+        }
+        if self.writers_files.is_empty() || self.writers_files.contains(writer) {
+            return true;
+        }
+
+        let mut clients = producers.reading(writer).chain(covered_clients(located, producers));
+        clients.any(|client| self.writers_files.iter().any(|path| client.reads(path)))
+    }
+}
+
+impl Selected {
+    fn saved_clients(&self) -> impl Iterator<Item = &SizedClient> {
+        self.windows.iter().flat_map(|window| window.clients.iter().flatten())
+    }
+
+    fn add_unsaved(&mut self, producers: &DeployedClients, sizer: &mut Sizer<'_>) -> Result<(), SizingError> {
+        let mut covered: HashSet<_> = self.saved_clients().filter_map(|client| client.id).collect();
+        for window in self.windows.iter().filter(|window| window.clients.is_err()) {
+            covered.extend(window.readers(producers).map(|client| client.id));
+        }
+        // As with a linked worker, the tasks of a pipeline's worker are listed under its connector.
+        let in_pipelines = self.saved_clients().flat_map(|client| &client.newest().participants);
+        let workers: HashSet<_> = in_pipelines
+            .filter(|one| one.role == Role::ConnectWorker)
+            .map(|one| one.input.shown.clone())
+            .collect();
+
+        let no_pipeline = Arc::new(LocatedPipeline::empty(&sizer.lookup.here));
+        for client in &producers.all {
+            let listed = &client.listed;
+            let is_covered = listed.role.is_some() && covered.contains(&client.id)
+                || client.roles.contains(&Role::ConnectWorker) && workers.contains(&listed.path);
+            if is_covered || !client.is_affected || listed.evidence == EvidenceLevel::Test {
+                continue;
+            }
+
+            let mut size = || {
+                let releases = listed.releases.newest().into_iter().collect();
+                let queries = sizer.queries(&no_pipeline, participants(client), releases, Some(client));
+                queries.map(|queries| SizedClient::new(listed.clone(), Some(client), queries))
+            };
+            match TransactionUse::of(client) {
+                TransactionUse::Configured => self.unsaved.push(size()?),
+                TransactionUse::Mentioned => {
+                    self.possible.extend(size().ok());
+                    self.undecided.push(listed.clone());
+                }
+                TransactionUse::Possible => self.undecided.push(listed.clone()),
+                TransactionUse::RuledOut => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+impl SelectedWindow {
+    /// Returns the clients that read the writer's file.
+    pub(crate) fn readers<'a>(
+        &self,
+        producers: &'a DeployedClients,
+    ) -> impl Iterator<Item = &'a DeployedClient> + use<'a> {
+        self.located.writer().into_iter().flat_map(|(_, path)| producers.reading(&path))
+    }
+}
+
+impl SavedWindow {
+    /// Whether the run includes a file that this window takes a value of `client` from.
+    fn is_concerned(&self, client: &DeployedClient) -> bool {
+        self.is_requested || client.is_affected
+    }
+
+    fn size(
+        &self,
+        sizer: &mut Sizer<'_>,
+        producers: &DeployedClients,
+        paths: &[PathBuf],
+    ) -> Result<Vec<SizedClient>, SizingError> {
+        let Self { located, writer, .. } = self;
+        let invalid = |cause: &str| Error::from(located.error(cause));
+        let shown = display_path_in(&*sizer.lookup.file_system, writer, &sizer.lookup.here);
+        if let Some(cause) =
+            MissingFile::error(&located.pipeline, &located.name, &located.directory, &sizer.lookup)
+        {
+            return Err(invalid(&cause).into());
+        }
+        // Read alone, the file of another environment would lack its other layers.
+        if producers.is_outside_profiles(writer, &sizer.lookup) {
+            return Ok(Vec::new());
+        }
+
+        let mut clients = covered_clients(located, producers);
+        if let Some(id) = &located.client_id {
+            let candidates = candidates(located, producers);
+            let known = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
+            let has_id = |client: &DeployedClient| {
+                stable_id(&client.listed) == client.listed.identity.without_location(id)
+            };
+            // `--profile` leaves out the clients of other profiles.
+            if !candidates.into_iter().any(has_id) && sizer.lookup.profiles.is_none() {
+                let others = known
+                    .first()
+                    .map(|first| {
+                        format!("; it has {}, so write `id = {first:?}` or remove `id`", join_and(&known))
+                    })
+                    .unwrap_or_default();
+                return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
+            }
+        } else if clients.is_empty() && !located.may_only_feed {
+            return Ok(Vec::from_iter(self.size_client(sizer, None, producers, paths)?));
+        }
+
+        clients.retain(|client| self.is_concerned(client));
+        let results =
+            clients.into_iter().map(|client| self.size_client(sizer, Some(client), producers, paths));
+        results.filter_map(Result::transpose).collect()
+    }
+
+    /// Sizes a client on each of its releases. Without `client`, the writer's file is read in its pipeline role.
+    fn size_client(
+        &self,
+        sizer: &mut Sizer<'_>,
+        client: Option<&DeployedClient>,
+        loaded: &DeployedClients,
+        paths: &[PathBuf],
+    ) -> Result<Option<SizedClient>, SizingError> {
+        let participants = sizer.participants(&self.located, paths, client, Some(loaded), &mut NoNotices)?;
+        let Some(owner) = timeout_owner(&participants) else { return Ok(None) };
+        let listed = client.map_or_else(
+            || ListedClient {
+                releases: owner.applied.clients,
+                ..ListedClient::unresolved(
+                    &owner.document,
+                    None,
+                    "it has no producer".into(),
+                    EvidenceLevel::Observed,
+                )
+            },
+            |client| client.listed.clone(),
+        );
+
+        let mut queries = sizer.queries(&self.located, participants, listed.releases, client)?;
+        for query in &mut queries {
+            query.is_covered = true;
+        }
+
+        Ok((!queries.is_empty()).then(|| SizedClient::new(listed, client, queries)))
+    }
+}
