@@ -1,13 +1,15 @@
-//! `check` reports exactly the saved windows that `txn-window --check` rejects, and its fix gives the same files.
+//! `check` reports exactly the saved windows that `txn-window --check` rejects, and its fix gives the same files. No fix
+//! breaks a window that passed.
 
 use std::{collections::BTreeSet, fmt::Write as _};
 
 use proptest::{option, prelude::*, sample::select};
 use rayon::prelude::*;
 
-use super::{flink_job, hook::misfits, run_in};
+use super::{PRODUCER, SPRING, flink_job, hook::misfits, run_in};
 use crate::{
-    project::Project,
+    poms::pom,
+    project::{Project, unwrapped},
     sample::{generated_cases, sample_size},
 };
 
@@ -225,6 +227,213 @@ fn assert_commands_agree(case: &Case) -> bool {
         assert_eq!(project.read(name), other.read(name), "{case:?}\n{name}");
     }
     is_reported
+}
+
+/// The clients that take their timeout from one line, or would if it were written.
+#[derive(Clone, Copy, Debug)]
+enum Writers {
+    File,
+    /// A Spring application, whose profile `prod` may have a timeout of its own.
+    Profiles(Option<u32>),
+    /// A class that loads the file, and may replace its timeout.
+    Loader(Option<u32>),
+    /// The same, and a second class that keeps the file's timeout.
+    TwoLoaders(Option<u32>),
+}
+
+/// The client that a pipeline's `id` names.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Named {
+    All,
+    File,
+    Loader,
+}
+
+/// Saved inputs, with the lowest and the highest timeout in seconds that they accept.
+type Inputs = (&'static str, u32, u32);
+
+const SLOW: Inputs = ("commit-interval = '30s'\nrestart = '180s'\nvisibility = '480s'", 444, 470);
+const MEDIUM: Inputs = ("commit-interval = '5s'\nrestart = '28s'\nvisibility = '480s'", 90, 470);
+const FAST: Inputs = ("commit-interval = '1s'\nrestart = '7s'\nvisibility = '120s'", 40, 110);
+const WITHOUT_PAUSE: Inputs = ("commit-interval = '1s'\nvisibility = '120s'", 14, 110);
+
+/// A project with one or two saved windows for the same file. Durations are in seconds.
+#[derive(Debug)]
+struct SharedLine {
+    writers: Writers,
+    timeout: Option<u32>,
+    windows: Vec<(Named, Inputs)>,
+}
+
+impl SharedLine {
+    /// Returns the files. The pipelines name the first.
+    fn files(&self) -> Vec<(&'static str, String)> {
+        let line = |prefix: &str, timeout: Option<u32>| {
+            timeout
+                .map(|seconds| format!("{prefix}transaction.timeout.ms={seconds}000\n"))
+                .unwrap_or_default()
+        };
+        let loader = |class: &str, timeout: Option<u32>| {
+            let put =
+                timeout.map(|seconds| format!("p.put(\"transaction.timeout.ms\", \"{seconds}000\");\n"));
+            format!(
+                "import org.apache.kafka.clients.producer.*;\nclass {class} {{ void run() throws Exception {{\n\
+                 var p = new java.util.Properties();\np.load({class}.class.getResourceAsStream(\"/producer.properties\"));\n\
+                 {}var client = new KafkaProducer<>(p, keys, values);\n}} }}\n",
+                put.unwrap_or_default()
+            )
+        };
+
+        let spring = "spring.kafka.producer.properties.";
+        let plain = ("src/main/resources/producer.properties", PRODUCER.to_owned() + &line("", self.timeout));
+        match self.writers {
+            Writers::File => vec![plain],
+            Writers::Profiles(in_prod) => vec![
+                ("application.properties", SPRING.to_owned() + &line(spring, self.timeout)),
+                ("application-prod.properties", format!("{spring}linger.ms=5\n{}", line(spring, in_prod))),
+            ],
+            Writers::Loader(own) => vec![plain, ("src/main/java/Till.java", loader("Till", own))],
+            Writers::TwoLoaders(own) => vec![
+                plain,
+                ("src/main/java/Till.java", loader("Till", own)),
+                ("src/main/java/Audit.java", loader("Audit", None)),
+            ],
+        }
+    }
+
+    fn project(&self) -> Project {
+        let project = Project::repository(&[("pom.xml", &pom("kafka-clients"))]);
+        let files = self.files();
+        for (name, text) in &files {
+            project.write(name, text);
+        }
+
+        let mut config = String::new();
+        for (index, (named, (inputs, ..))) in self.windows.iter().enumerate() {
+            let id = match (named, self.writers) {
+                (Named::All, _) | (_, Writers::Profiles(_)) => "",
+                (Named::File, _) | (_, Writers::File) => "id = 'dues/producer/producer'",
+                (Named::Loader, _) => "id = 'dues/producer/Till.run.client'",
+            };
+            let file = files[0].0;
+            writeln!(config, "[[pipeline]]\nname = 'w{index}'\nproducer = '{file}'\n{id}").unwrap();
+            writeln!(config, "[pipeline.transaction]\nfor = 'plain'\ncommit-latency = '12s'\n{inputs}")
+                .unwrap();
+        }
+        project.write("ackward.toml", config);
+        project
+    }
+
+    fn texts(&self, project: &Project) -> Vec<String> {
+        self.files().iter().map(|(name, _)| project.read(name)).collect()
+    }
+
+    /// Returns whether each window passes.
+    fn verdicts(&self, project: &Project) -> Vec<bool> {
+        let passes =
+            |index| run_in(project, &format!(". --pipeline w{index} --check")).completed().status == 0;
+        (0..self.windows.len()).map(passes).collect()
+    }
+}
+
+fn shared_line() -> impl Strategy<Value = SharedLine> {
+    let timeout = || option::weighted(0.7, select(&[10, 60, 100, 450, 900][..]));
+    let writers = prop_oneof![
+        Just(Writers::File),
+        timeout().prop_map(Writers::Profiles),
+        Just(Writers::Loader(None)),
+        timeout().prop_map(Writers::Loader),
+        timeout().prop_map(Writers::TwoLoaders),
+    ];
+    let named = select(&[Named::All, Named::File, Named::Loader][..]);
+    let window = (named, select(&[SLOW, MEDIUM, FAST, WITHOUT_PAUSE][..]));
+
+    (writers, timeout(), prop::collection::vec(window, 1..=2))
+        .prop_map(|(writers, timeout, windows)| SharedLine { writers, timeout, windows })
+}
+
+#[test]
+fn the_commands_agree_on_windows_that_share_a_line_and_no_fix_breaks_one() {
+    let mut cases = vec![
+        SharedLine {
+            writers: Writers::File,
+            timeout: Some(60),
+            windows: vec![(Named::All, SLOW), (Named::All, FAST)],
+        },
+        SharedLine { writers: Writers::Loader(None), timeout: None, windows: vec![(Named::Loader, SLOW)] },
+        SharedLine {
+            writers: Writers::Loader(Some(10)),
+            timeout: Some(450),
+            windows: vec![(Named::File, SLOW)],
+        },
+    ];
+    cases.extend(generated_cases(12, sample_size(3, 120), &shared_line()));
+
+    let is_edited: BTreeSet<bool> = cases.par_iter().map(assert_one_verdict_and_one_plan).collect();
+    assert_eq!(is_edited.len(), 2, "the cases must include one with an edit and one without");
+}
+
+/// Returns whether the fix edits a file.
+fn assert_one_verdict_and_one_plan(case: &SharedLine) -> bool {
+    let project = case.project();
+    let before = case.verdicts(&project);
+    assert_same_verdict(case, &project, before.iter().all(|passes| *passes));
+
+    let original = case.texts(&project);
+    let fix = run_in(&project, ". --fix");
+    let fixed = case.texts(&project);
+    let output = format!("{case:?}\n{}", fix.err);
+    assert_notes_match_files(&project, &fix.err, fixed != original);
+
+    let after = case.verdicts(&project);
+    assert!(before.iter().zip(&after).all(|(passed, passes)| *passes || !passed), "{output}");
+    let passes = after.iter().all(|passes| *passes);
+    assert!(passes || fix.status != 0 && !fix.err.contains("now passes"), "{output}");
+
+    run_in(&project, ". --fix");
+    assert_eq!(case.texts(&project), fixed, "a second run edits again: {output}");
+
+    let other = case.project();
+    other.run_line("check --select transaction-timeout-does-not-fit --fix").completed();
+    assert_eq!(case.texts(&other), fixed, "`check` edits otherwise: {output}");
+    fixed != original
+}
+
+fn assert_same_verdict(case: &SharedLine, project: &Project, passes: bool) {
+    let file = case.files()[0].0;
+    for path in ["", file] {
+        assert_eq!(misfits(&project.json(&format!("check {path}"))).is_empty(), passes, "{path}: {case:?}");
+    }
+
+    // Without a path, missing inputs are an error.
+    let lacks_input = case.windows.iter().any(|(_, inputs)| *inputs == WITHOUT_PAUSE);
+    for (path, status) in [("", if lacks_input { 2 } else { i32::from(!passes) }), (".", i32::from(!passes))]
+    {
+        let run = run_in(project, &format!("{path} --check"));
+        assert_eq!(run.status, status, "{path}: {case:?}\n{}{}", run.out, run.err);
+    }
+
+    // The only writer in code must fit every window, whichever id that has.
+    if let Writers::Loader(own) = case.writers {
+        let timeout = own.or(case.timeout).unwrap_or(60);
+        let fits = |(_, (_, from, to)): &(Named, Inputs)| (*from..=*to).contains(&timeout);
+        assert!(!passes || case.windows.len() > 1 || fits(&case.windows[0]), "a false pass: {case:?}");
+    }
+}
+
+fn assert_notes_match_files(project: &Project, notes: &str, is_edited: bool) {
+    let notes = unwrapped(notes);
+    let written: Vec<_> = notes.split("note: ").filter_map(|note| note.split_once(": set ")).collect();
+    let written: Vec<_> = written.into_iter().filter(|(place, _)| !place.contains(' ')).collect();
+    assert_eq!(!written.is_empty(), is_edited, "{notes}");
+
+    for (place, assignment) in written {
+        let (file, line) = place.split_once(':').unwrap();
+        let (_, value) = assignment.split(' ').next().unwrap().split_once('=').unwrap();
+        let text = project.read(file);
+        let line = text.lines().nth(line.parse::<usize>().unwrap() - 1).unwrap();
+        assert_eq!(line.replace(|char: char| !char.is_ascii_digit(), ""), value, "{notes}");
+    }
 }
 
 #[test]

@@ -240,9 +240,7 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
             project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms={in_file}\n"));
 
             assert_eq!(misfits(&project.json("check")).len(), expected, "{entry}: {in_file}, {in_code:?}");
-            if expected > 0 {
-                project.run_line("txn-window --check").assert_status(1);
-            }
+            project.run_line("txn-window --check").assert_status(i32::from(expected > 0));
         }
     }
 }

@@ -227,6 +227,12 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
     let failing: HashSet<usize> = failures.map(|(id, _)| id.file).collect();
     let mut is_private = HashMap::new();
     let is_superseded = |(id, own): &(ClientId, &Finding)| {
+        // A pipeline says which clients its window is for, and the others have no such finding.
+        if [rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT, rule_id::PAUSE_REACHES_CLIENT_LIMIT]
+            .contains(&own.rule)
+        {
+            return false;
+        }
         if is_read_by_other_client(*id, own, files, &dependents) {
             return true;
         }

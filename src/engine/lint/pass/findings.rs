@@ -107,10 +107,7 @@ pub(crate) fn collect(
     {
         let findings: Vec<_> = all.iter().map(|found| (found.client, &found.violation.finding)).collect();
         let mut is_superseded = settings_files::superseded_findings(&findings, inventory).into_iter();
-        all.retain(|found| {
-            is_superseded.next() != Some(true)
-                || windows.holds_for_unsized_loader(found.client, found.violation.finding.rule)
-        });
+        all.retain(|_| is_superseded.next() != Some(true));
     }
     if inventory.renders.is_enabled {
         all = parallel::map_heavy(merge_inherited_from_workers(all, inventory), |mut found| {

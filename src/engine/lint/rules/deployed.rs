@@ -57,6 +57,8 @@ pub(crate) struct DeployedClient {
     pub(crate) pairing: Pairing,
     /// Whether code is seen to send in transactions with this producer. Only known if it reads a pipeline's file.
     pub(crate) is_seen_in_transactions: bool,
+    /// The absolute path of the file that the client is listed under.
+    pub(crate) path: PathBuf,
     /// The absolute paths of the files that configure the client.
     files: Vec<PathBuf>,
     worker_files: Vec<PathBuf>,
@@ -197,6 +199,7 @@ impl DeployedClients {
                     brokers,
                     is_seen_in_transactions: paths(id).iter().any(|path| members.contains(path))
                         && sends_in_transactions(document(id), cache),
+                    path: cache.path(document(id).source()),
                     files: paths(id),
                     worker_files: worker.map(paths).unwrap_or_default(),
                 });

@@ -49,20 +49,8 @@ pub(crate) struct WindowResults {
     pub(crate) with_broker_max: HashSet<ClientId>,
     /// The ids of the clients that have a saved window.
     pub(crate) sized: HashSet<String>,
-    /// The plain files whose timeout is used by code that the pipeline's `id` leaves out.
-    with_unsized_loader: HashSet<ClientId>,
     /// The pipelines that are invalid, by the file of their clients.
     pub(crate) errors: Vec<(Input, Error)>,
-}
-
-impl WindowResults {
-    /// Whether a finding about a file's window also holds for the code that loads the file. That code was not sized, so it
-    /// has no finding that could supersede this one.
-    #[cfg(feature = "tree-sitter")]
-    pub(crate) fn holds_for_unsized_loader(&self, client: ClientId, rule_id: &str) -> bool {
-        self.with_unsized_loader.contains(&client)
-            && WINDOW_RULES.iter().any(|rule| Rule::of(*rule).id == rule_id)
-    }
 }
 
 impl SavedWindows {
@@ -147,9 +135,6 @@ impl SavedWindows {
             let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
                 continue;
             };
-            if client.newest().has_unsized_loader() {
-                results.with_unsized_loader.insert(id);
-            }
 
             let maximum = client.newest().request.sources.get(InputName::BrokerMax);
             if maximum.is_some_and(|own| own.origin.is_explicit()) {

@@ -10,7 +10,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::sort::sorted_unique,
     engine::lint::rules::deployed::{DeployedClient, DeployedClients},
-    input::client::EvidenceLevel,
+    input::{client::EvidenceLevel, reader::is_source_code},
     kafka::{Role, key},
 };
 
@@ -21,7 +21,12 @@ pub(super) fn covered_clients<'a>(
 ) -> Vec<&'a DeployedClient> {
     let mut candidates = candidates(located, producers);
     if let Some(id) = &located.client_id {
-        candidates.retain(|client| stable_id(&client.listed) == client.listed.identity.without_location(id));
+        // A file and its only loader are one writer, so it is sized once, where its timeout is set.
+        let loader = only_loader(located, &candidates);
+        if loader.iter().any(|branch| sets_own_timeout(branch)) {
+            return loader;
+        }
+        candidates.retain(|client| has_id(client, id));
     }
     if candidates.iter().any(|client| client.listed.evidence != EvidenceLevel::Test) {
         candidates.retain(|client| client.listed.evidence != EvidenceLevel::Test);
@@ -47,12 +52,52 @@ pub(super) fn covered_clients<'a>(
     if covered.is_empty() { own.into_iter().take(1).collect() } else { covered }
 }
 
+/// Returns the branches of the only writer in code that loads the file which the pipeline's `id` names. It is empty if there
+/// are several, or if another saved window names that writer.
+fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient]) -> Vec<&'a DeployedClient> {
+    let Some(id) = &located.client_id else { return Vec::new() };
+    let Some(file) = candidates.iter().find(|client| has_id(client, id)) else { return Vec::new() };
+
+    let mut loaders = candidates.to_vec();
+    loaders.retain(|one| {
+        file.config.1.is_loaded_by(&one.config.1) && TransactionUse::of(one) != TransactionUse::RuledOut
+    });
+    let Some(first) = loaders.first() else { return Vec::new() };
+
+    let first_id = stable_id(&first.listed);
+    let named = &located.named_clients;
+    let is_named = named.ids.contains(&first_id) || named.files.contains(&first.path);
+    if is_named || loaders.iter().any(|other| stable_id(&other.listed) != first_id) {
+        return Vec::new();
+    }
+    loaders
+}
+
+fn sets_own_timeout(loader: &DeployedClient) -> bool {
+    let entry = loader.config.1.last(key::TRANSACTION_TIMEOUT_MS.name());
+    entry.is_some_and(|entry| is_source_code(entry.source().file_name()))
+}
+
+pub(super) fn has_id(client: &DeployedClient, id: &str) -> bool {
+    stable_id(&client.listed) == client.listed.identity.without_location(id)
+}
+
 /// Returns the places of the writers outside tests that the files of one pipeline stand for, and that its window does not cover.
 pub(crate) fn writers_left_out(parts: &[&LocatedPipeline], producers: &DeployedClients) -> Vec<String> {
-    let covered = parts.iter().flat_map(|part| covered_clients(part, producers));
-    let covered: HashSet<_> = covered.map(|client| client.listed.id()).collect();
+    let mut all = Vec::new();
+    let mut covered = HashSet::new();
+    for part in parts {
+        let candidates = candidates(part, producers);
+        let named = candidates
+            .iter()
+            .copied()
+            .filter(|client| part.client_id.as_ref().is_some_and(|id| has_id(client, id)));
+        let own =
+            covered_clients(part, producers).into_iter().chain(only_loader(part, &candidates)).chain(named);
+        covered.extend(own.map(|client| client.listed.id()));
+        all.extend(candidates);
+    }
 
-    let mut all: Vec<_> = parts.iter().flat_map(|part| candidates(part, producers)).collect();
     all.retain(|client| {
         client.listed.evidence != EvidenceLevel::Test
             && !covered.contains(&client.listed.id())

@@ -85,12 +85,10 @@ impl Participant {
         clients
     }
 
-    /// Whether any loader runs with the transaction timeout of this file.
-    pub(super) fn gives_timeout_to_loader(&self, release: Version) -> bool {
-        self.loaders.iter().any(|loader| {
-            let client = RunningClient { participant: self, loader: Some(loader) };
-            client.loader_that_sets(release, Role::Producer, key::TRANSACTION_TIMEOUT_MS).is_none()
-        })
+    /// Returns the loader if there is only one, which may have several branches.
+    pub(super) fn only_loader(&self) -> Option<&Self> {
+        let (first, others) = self.loaders.split_first()?;
+        others.iter().all(|other| other.key() == first.key()).then_some(first)
     }
 
     /// Returns the loader that sets the shortest poll interval, or `None` if the participant's own value counts.

@@ -1,6 +1,10 @@
 //! A pipeline of `ackward.toml` with the place that declares it.
 
-use std::path::{Path, PathBuf};
+use std::{
+    collections::HashSet,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use crate::{
     base::source::{normalize_path, slash_path},
@@ -23,14 +27,38 @@ pub(crate) struct LocatedPipeline {
     pub(crate) name: String,
     /// The id of the only client that the inputs apply to.
     pub(crate) client_id: Option<String>,
+    /// The clients that the saved windows of the same `ackward.toml` name.
+    pub(super) named_clients: Arc<NamedClients>,
     /// Whether the pipeline also has a framework, which this writer may only feed. It is then not presumed to use
     /// transactions.
     pub(super) may_only_feed: bool,
 }
 
+#[derive(Default)]
+pub(super) struct NamedClients {
+    pub(super) ids: HashSet<String>,
+    /// The absolute paths of the writers' files.
+    pub(super) files: HashSet<PathBuf>,
+}
+
+impl NamedClients {
+    fn of(layer: &Layer) -> Self {
+        let mut named = Self::default();
+        for (pipeline, id) in layer.pipelines().filter(|(pipeline, _)| pipeline.value.transaction.is_some()) {
+            named.ids.extend(id.map(str::to_owned));
+            named
+                .files
+                .extend(pipeline.value.writers().map(|(_, path)| normalize_path(layer.folder.join(path))));
+        }
+        named
+    }
+}
+
 impl LocatedPipeline {
     pub(crate) fn all_in(layer: &Layer) -> impl Iterator<Item = Self> {
-        layer.pipelines().map(|(pipeline, id)| Self {
+        let named_clients = Arc::new(NamedClients::of(layer));
+        layer.pipelines().map(move |(pipeline, id)| Self {
+            named_clients: Arc::clone(&named_clients),
             config_path: Some(layer.shown.to_string()),
             line: layer.line(pipeline),
             directory: layer.folder.clone(),

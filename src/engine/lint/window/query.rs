@@ -87,10 +87,7 @@ impl Query {
 
     /// Returns the clients that have to fit this window. A file and its only loader are one writer.
     pub(super) fn sized_writers(&self) -> impl Iterator<Item = &Participant> {
-        let only_loader = self.owner().and_then(|owner| match &owner.loaders[..] {
-            [only] if owner.gives_timeout_to_loader(self.request.client) => Some(only),
-            _ => None,
-        });
+        let only_loader = self.owner().and_then(Participant::only_loader);
         self.owner().into_iter().chain(&self.writer_variants).chain(only_loader)
     }
 
@@ -120,12 +117,6 @@ impl Query {
             .resolve(self.request.client, |_, client| client.inner.map(|inner| inner.qualified_name()))?;
         let identity = writer.document.identity();
         Some(identity.without_location(&identity.id(Some(Role::Producer), inner)))
-    }
-
-    /// Whether a pipeline's `id` selects a plain file, and so leaves out code that runs with that file's timeout.
-    pub(super) fn has_unsized_loader(&self) -> bool {
-        self.pipeline.as_ref().is_some_and(|located| located.client_id.is_some())
-            && self.owner().is_some_and(|file| file.gives_timeout_to_loader(self.request.client))
     }
 
     /// Whether the writer is a Flink sink, even if `--for` names another application.

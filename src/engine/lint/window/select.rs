@@ -3,7 +3,7 @@
 use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
 use super::{
-    covered_clients::{candidates, covered_clients, stable_id},
+    covered_clients::{candidates, covered_clients, has_id, stable_id},
     error::SizingError,
     participant::timeout_owner,
     pipeline::LocatedPipeline,
@@ -205,11 +205,8 @@ impl SavedWindow {
         if let Some(id) = &located.client_id {
             let candidates = candidates(located, producers);
             let known = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
-            let has_id = |client: &DeployedClient| {
-                stable_id(&client.listed) == client.listed.identity.without_location(id)
-            };
             // `--profile` leaves out the clients of other profiles.
-            if !candidates.into_iter().any(has_id) && sizer.lookup.profiles.is_none() {
+            if !candidates.into_iter().any(|client| has_id(client, id)) && sizer.lookup.profiles.is_none() {
                 let others = known
                     .first()
                     .map(|first| {
