@@ -5,6 +5,7 @@ mod classes;
 mod config_def;
 mod delivery;
 mod description;
+pub(crate) mod event_hubs;
 pub(crate) mod family;
 mod guarantee;
 mod hash;

@@ -36,6 +36,8 @@ pub(crate) struct PauseLimit {
     pub(crate) longest_pause: Option<Millis>,
     /// A value that is enough, or `None` if the client can set none.
     pub(crate) required: Option<Millis>,
+    /// What must hold for the line to be valid, if the files leave that open. Only the user may then write it.
+    pub(crate) condition: Option<&'static str>,
     /// The line to paste, with [`Self::VALUE`] in place of the required value, or else the reason why there is none.
     pub(crate) template: String,
 }
@@ -54,7 +56,11 @@ impl PauseLimit {
             _ => String::new(),
         };
         let value = if self.required.is_some() { current.get().to_string() } else { current.to_string() };
-        format!("{:<22} {}", format!("{client} (now {value}{place}):"), self.setting())
+        format!("{:<22} {}", format!("{client} (now {value}{place}){}:", self.condition()), self.setting())
+    }
+
+    fn condition(&self) -> String {
+        self.condition.map(|condition| format!(" if {condition}")).unwrap_or_default()
     }
 
     fn setting(&self) -> String {
@@ -72,6 +78,7 @@ impl PauseLimits {
             };
             match self.limits.iter_mut().find(is_same) {
                 Some(own) => {
+                    own.condition = own.condition.or(new.condition);
                     own.current = own.current.min(new.current);
                     own.required = own.required.max(new.required);
                     own.longest_pause = own.longest_pause.into_iter().chain(new.longest_pause).min();
@@ -118,8 +125,9 @@ impl PauseLimits {
         if !self.can_raise() {
             return "run `ackward txn-window` to see the limits, because a higher value cannot be set for each".into();
         }
-        let by_client =
-            group_by_key(unique_in_order(self.limits.iter().map(|one| (one.client, one.setting()))));
+        let by_client = group_by_key(unique_in_order(
+            self.limits.iter().map(|one| (one.client, one.setting() + &one.condition())),
+        ));
         let steps: Vec<_> =
             by_client.iter().map(|(client, lines)| format!("{} for the {client}", join_and(lines))).collect();
         format!("set {}", steps.join(", and "))

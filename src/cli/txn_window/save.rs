@@ -1,5 +1,7 @@
 //! Saves the inputs of sized clients, for `--save` and at the end of the prompt.
 
+use std::collections::HashSet;
+
 use super::args::WindowArgs;
 use crate::{
     base::sort::{group_by_key, sorted_unique},
@@ -158,13 +160,38 @@ fn step_for_pause(sized: &[(&Query, &Solution)]) -> Option<String> {
     Some(reached.remedy())
 }
 
+/// Judges the saved windows of the written files again. Returns what is left to do if the pause reaches a limit that the
+/// report did not show, such as that of another profile.
+fn step_for_unreported_limit(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> Option<String> {
+    let shown = sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref());
+    let shown: HashSet<_> =
+        shown.flat_map(|reached| &reached.limits).map(|limit| (limit.id, limit.current)).collect();
+    let queries: Vec<_> = sized.iter().map(|(query, _)| *query).collect();
+
+    for client in sizing.saved_windows_of(&queries).ok()? {
+        let window = client.judge();
+        let Some(reached) = window.solutions.last().and_then(|solution| solution.pause_limits.as_ref())
+        else {
+            continue;
+        };
+        if reached.limits.iter().any(|limit| !shown.contains(&(limit.id, limit.current))) {
+            let place = client.listed.location();
+            let longest = reached.longest_pause;
+            return Some(format!(
+                "raise the limits that `ackward txn-window` lists, which allow only {longest} at {place}"
+            ));
+        }
+    }
+    None
+}
+
 /// Ends the output with whether a plain run now passes, or else with what to change.
 pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], terminal: &mut Terminal) {
     let sized = &windows.iter().filter_map(CheckedWindow::deciding).collect::<Vec<_>>();
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
     let mut text = match sizing.first_failure(poll_interval) {
-        Ok(None) => match step_for_pause(sized) {
+        Ok(None) => match step_for_unreported_limit(sizing, sized).or_else(|| step_for_pause(sized)) {
             Some(step) => {
                 format!(
                     "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {step}"

@@ -2,7 +2,7 @@
 
 use super::Sizing;
 use crate::{
-    analysis::report::SecretsCache,
+    analysis::{finding::Finding, report::SecretsCache},
     base::rule_id,
     engine::lint::{Check, Error, NoNotices, Scope},
     txn_window::millis::Millis,
@@ -10,7 +10,7 @@ use crate::{
 
 /// The finding to correct first, among those that fail the check.
 pub(crate) struct Failure {
-    /// The place of the finding, and its help.
+    /// The place of the finding, and what to do about it.
     pub(crate) step: String,
     pub(crate) others: usize,
 }
@@ -30,19 +30,23 @@ impl Sizing {
         let run = Check { scope, ..Check::default() }.run(&mut NoNotices)?;
         let failing: Vec<_> =
             run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-        let Some(first) =
-            failing.iter().min_by_key(|finding| !finding.rule.starts_with("transaction-timeout"))
-        else {
+        let is_about_window = |finding: &Finding| finding.rule.starts_with("transaction-timeout");
+        let Some(first) = failing.iter().min_by_key(|finding| !is_about_window(finding)) else {
             return Ok(run
                 .incomplete
                 .then(|| Failure { step: "some files cannot be read".into(), others: 0 }));
         };
         let line =
             run.report.position(first).map(|position| format!(":{}", position.line)).unwrap_or_default();
-        let advice = first.help.as_deref().unwrap_or(&first.message);
+        // The report has just described the window. Any other help needs its message, which may name another line.
+        let advice = match &first.help {
+            Some(help) if is_about_window(first) => help.to_string(),
+            Some(help) => format!("{}; {help}", first.message),
+            None => first.message.to_string(),
+        };
         let advice = match poll_interval.filter(|_| first.rule == rule_id::POLL_INTERVAL_BELOW_SESSION) {
             Some(interval) => format!("set max.poll.interval.ms={}", interval.get()),
-            None => SecretsCache::new(&run.report).file(first.file).scrub(advice).into_owned(),
+            None => SecretsCache::new(&run.report).file(first.file).scrub(&advice).into_owned(),
         };
         let step = format!("{}{line}: {advice}", run.report.file(first.file).source().name());
         Ok(Some(Failure { step, others: failing.len() - 1 }))

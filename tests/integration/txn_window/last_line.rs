@@ -70,3 +70,44 @@ fn a_refused_fix_does_not_say_that_a_run_now_passes() {
     run.assert_status(1);
     assert!(run.err.contains("not changed") && !run.err.contains("now passes"), "{}", run.err);
 }
+
+#[test]
+fn the_last_line_names_a_profile_whose_limit_the_report_did_not_show() {
+    let limit = |name: &str, value: u32| format!("spring.kafka.producer.properties.{name}={value}\n");
+    let base = SPRING.to_owned() + &limit("max.block.ms", 300_000) + &limit("delivery.timeout.ms", 300_000);
+
+    for (in_prod, is_named) in [(10_000, true), (250_000, false)] {
+        let project = Project::repository(&[
+            ("application.properties", &base),
+            ("application-prod.properties", &limit("max.block.ms", in_prod)),
+        ]);
+        let run = project
+            .run_line(&format!("txn-window application.properties --for plain {FITTING} --save --fix"));
+
+        let text = all_text(&run);
+        assert!(text.contains("now passes"), "{text}");
+        assert_eq!(text.contains("allow only 5 s at application-prod.properties"), is_named, "{text}");
+    }
+}
+
+#[test]
+fn the_last_line_gives_another_finding_with_its_message() {
+    let text = format!("{PRODUCER}transaction.timeout.ms=30000\ntransaction.timeout.ms=60000\n");
+    let project = Project::repository(&[("producer.properties", &text)]);
+    let run = project.run_line(&format!("txn-window producer.properties {FITTING} --save --fix"));
+
+    let report = project.json("check");
+    let message = report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|one| one["rule"] == "duplicate-key")
+        .unwrap()["message"]
+        .as_str()
+        .unwrap();
+    assert!(
+        all_text(&run).contains(&format!("still to do: producer.properties:4: {message}; ")),
+        "{}",
+        run.err
+    );
+}

@@ -2,7 +2,7 @@
 
 use super::{
     hook::misfits,
-    prompt::{LIMITS, SAVE, converse},
+    prompt::{LIMITS, SAVE, accept_all, converse},
     prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER, TIMEOUT, reply},
 };
 use crate::{
@@ -322,4 +322,17 @@ fn only_a_loop_without_an_offset_reset_is_told_that_it_can_lose_records() {
         assert_eq!(project.read(CONSUMER_FILE), before);
         assert!(!project.json("check").to_string().contains("until its first commit"));
     }
+}
+
+#[test]
+fn the_timeout_and_the_limits_of_code_go_in_the_file_that_it_loads() {
+    let project = loop_with_loaders("", &[]);
+    add_loader(&project, "Till", "Producer", "", "client.send(record);");
+    let code = project.read("src/main/java/Till.java");
+
+    let output = accept_all(&project, &format!("src/main/java/Till.java --for plain {INPUTS}"), "3m");
+    let lines = "transaction.timeout.ms=450000\nmax.block.ms=210000\ndelivery.timeout.ms=210000\n";
+    assert_eq!(project.read(PRODUCER_FILE), format!("{PRODUCER}{lines}"), "{output}");
+    assert_eq!(project.read("src/main/java/Till.java"), code);
+    assert!(!output.contains("survives a pause of at most"), "{output}");
 }

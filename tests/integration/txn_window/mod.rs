@@ -14,6 +14,8 @@ mod flink;
 mod gate;
 mod guidance;
 mod hook;
+#[cfg(unix)]
+mod input_consumer;
 mod last_line;
 #[cfg(unix)]
 mod loaded_files;

@@ -86,6 +86,34 @@ fn a_line_that_environments_share_gets_the_value_that_is_enough_for_all() {
 }
 
 #[test]
+fn a_session_is_advised_only_if_the_projects_broker_or_event_hubs_accepts_it() {
+    let broker =
+        "process.roles=broker\ntransaction.max.timeout.ms=800000\ngroup.max.session.timeout.ms=120000\n";
+    let event_hubs = "shop.servicebus.windows.net:9093";
+
+    for (address, server, pause, expected) in [
+        ("k:9092", broker, "100s", "120000"),
+        ("k:9092", broker, "101s", "null"),
+        (event_hubs, "", "280s", "300000"),
+        (event_hubs, "", "281s", "null"),
+    ] {
+        let project = Project::repository(&[
+            ("app/producer.properties", &PRODUCER.replace("k:9092", address)),
+            (
+                "app/consumer.properties",
+                &(CONSUMER.replace("k:9092", address) + "connections.max.idle.ms=180000\n"),
+            ),
+            ("ops/server.properties", server),
+        ]);
+
+        let report = project.json(&format!("{COMMAND} app/producer.properties --for loop --pause {pause}"));
+        let lines: Vec<_> = limits(&report).map(line).collect();
+        assert!(lines.contains(&format!("session.timeout.ms={expected}")), "{pause}: {lines:?}");
+        assert!(lines.iter().all(|line| !line.starts_with("connections.")), "{pause}: {lines:?}");
+    }
+}
+
+#[test]
 fn a_line_has_the_spelling_of_its_file() {
     let prefixed = "kafka.producer.bootstrap.servers=k:9092\nkafka.producer.transactional.id=t\n";
     let nested = |key| {

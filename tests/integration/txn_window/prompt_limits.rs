@@ -267,6 +267,25 @@ fn a_new_limit_lowers_that_of_no_other_environment() {
 }
 
 #[test]
+fn a_session_is_only_a_line_to_paste_if_the_group_protocol_is_unknown() {
+    for (protocol, is_written) in [("classic", true), ("${PROTOCOL}", false)] {
+        let project = LOOP.project(false);
+        project.write(
+            "consumer.properties",
+            project.read("consumer.properties") + &format!("group.protocol={protocol}\n"),
+        );
+
+        let output = accept_all(&project, &format!("{TWO_FILES} {INPUTS}"), "3m");
+        assert_eq!(
+            project.read("consumer.properties").contains("session.timeout.ms"),
+            is_written,
+            "{output}"
+        );
+        assert_eq!(output.contains("if group.protocol is classic"), !is_written, "{output}");
+    }
+}
+
+#[test]
 fn a_repeated_limit_is_raised_on_the_line_that_counts() {
     let text = format!("{PRODUCER}max.block.ms=5000\nmax.block.ms=50000\n");
     let project = Project::repository(&[("producer.properties", &text)]);

@@ -20,7 +20,7 @@ use crate::{
         version::{Version, release},
     },
     input::document::{Document, Host},
-    kafka::{Client, KeyId, Role, Type, Validator, java_trim, key},
+    kafka::{Client, KeyId, Role, Type, Validator, event_hubs, java_trim, key},
     model::effective::is_placeholder_of,
 };
 
@@ -111,12 +111,9 @@ fn declared_providers(document: &Document) -> HashSet<&str> {
     declarations.flat_map(|entry| entry.value.split(',')).map(str::trim).collect()
 }
 
-/// How long the load balancer of Azure Event Hubs keeps an idle connection.
-const LOAD_BALANCER_TIMEOUT_MS: i64 = 240_000;
-
 /// Whether a client connects to Azure Event Hubs.
 fn is_azure(cx: &ClientContext<'_>) -> bool {
-    cx.bootstrap_addresses().iter().any(|address| address.to_lowercase().contains(".servicebus.windows.net:"))
+    cx.bootstrap_addresses().iter().any(|address| event_hubs::is_address(address))
 }
 
 /// Reports a `connections.max.idle.ms` below `request.timeout.ms`, which can close a connection while a
@@ -145,7 +142,7 @@ pub(super) fn check_idle_below_poll(cx: &ClientContext<'_>) -> Option<ClientProb
     // With the new group protocol, a background thread uses the connections.
     let is_new =
         cx.string(key::GROUP_PROTOCOL).is_some_and(|protocol| protocol.eq_ignore_ascii_case("consumer"));
-    let may_be_for_azure = cx.number(idle)? <= LOAD_BALANCER_TIMEOUT_MS
+    let may_be_for_azure = cx.number(idle)? <= event_hubs::LOAD_BALANCER_TIMEOUT_MS
         && cx.raw_value(KeyRef::Own(key::BOOTSTRAP_SERVERS)).is_some_and(|text| literal(text).is_none());
     (is_below && !is_new && !is_azure(cx) && !may_be_for_azure).then(|| ClientProblem::new([idle, poll]))
 }
@@ -156,7 +153,8 @@ pub(super) fn check_azure_idle(cx: &ClientContext<'_>) -> Option<ClientProblem> 
         return None;
     }
     let too_long = |key: KeyId| {
-        let time = cx.number(key).filter(|time| !(0..=LOAD_BALANCER_TIMEOUT_MS).contains(time))?;
+        let time =
+            cx.number(key).filter(|time| !(0..=event_hubs::LOAD_BALANCER_TIMEOUT_MS).contains(time))?;
         Some((key, format!("{} {time}", cx.own.effective.setting(key)?.definition.key.name())))
     };
     let explicit = [key::CONNECTIONS_MAX_IDLE_MS, key::METADATA_MAX_AGE_MS].into_iter().filter_map(too_long);

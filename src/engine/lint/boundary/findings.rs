@@ -7,7 +7,7 @@ use crate::{
     analysis::{
         finding::{FileId, Finding, Related},
         rows::{ListedClient, report_uncommitted_reads},
-        rule::Violation,
+        rule::{Clause, Violation},
     },
     engine::lint::{
         load::{inventory::Inventory, loaded::ClientId},
@@ -68,6 +68,10 @@ impl<'a> ReaderFindings<'a> {
             return;
         };
         self.point_to_writer(&mut violation.finding, writer);
+        if writer.is_by_window {
+            let way_out = "if that producer no longer uses transactions, remove its saved window instead";
+            violation.advise(Clause::Note(way_out.into()));
+        }
         self.assumptions.downgrade_if_handled_in_code(&mut violation);
         self.by_client.insert(id, ReaderFinding { violation, is_affected });
         let has_line = reader.cell(ReadCommitted).is_some_and(|cell| cell.as_written().location.is_some());

@@ -1,10 +1,10 @@
-//! Reports the saved windows that a change leaves unchecked. Saving a window asks for proof, so doubt blocks.
+//! Reports the saved windows that a change leaves unchecked or weakens. Saving a window asks for proof, so doubt blocks.
 
 use super::loss_report::LossReport;
 use crate::{
     analysis::rows::ListedClient,
     base::source::Span,
-    engine::lint::window::{Fit, WindowFits},
+    engine::lint::window::{ClientFit, Fit, WindowFits},
     input::client::{EvidenceLevel, Override},
     kafka::{DeliveryGuarantee, Role, key},
     workspace::project::preset::Edition,
@@ -16,8 +16,8 @@ pub(super) struct UncheckedWindow {
     reason: String,
     /// The first preset that reports it.
     edition: Edition,
-    /// Whether the window still fits as written, so that a notice is enough.
-    is_notice: bool,
+    /// The kind of notice, if the window still fits and so a notice is enough.
+    notice: Option<&'static str>,
 }
 
 impl UncheckedWindow {
@@ -25,7 +25,8 @@ impl UncheckedWindow {
         [before, now]: [&ListedClient; 2],
         [old, current]: [&WindowFits; 2],
     ) -> Option<Self> {
-        let (pipeline, was) = old.clients.get(&before.identity)?;
+        let old = old.clients.get(&before.identity)?;
+        let ClientFit { pipeline, fit: was, .. } = old;
         if before.role != Some(Role::Producer) || now.evidence == EvidenceLevel::Test {
             return None;
         }
@@ -35,8 +36,9 @@ impl UncheckedWindow {
         if transactional == [Some(true), Some(false)] {
             return None;
         }
-        let (pipeline, fit) = match current.clients.get(&now.identity) {
-            Some((pipeline, fit)) => (pipeline, fit),
+        let new = current.clients.get(&now.identity);
+        let (pipeline, fit) = match new {
+            Some(ClientFit { pipeline, fit, .. }) => (pipeline, fit),
             None if !current.pipelines.contains(pipeline) || transactional[1] == Some(false) => return None,
             None => (pipeline, &Fit::NotSelected),
         };
@@ -47,13 +49,13 @@ impl UncheckedWindow {
             let added = lines.iter().rfind(|line| count(lines, line.number) > count(known, line.number))?;
             places.insert(0, (added.at.source.name().into(), Some(added.at.span)));
             let reason = Fit::Overridden(vec![added.clone()]).describe_gap(pipeline)?;
-            return Some(Self { places, reason, edition: Edition::V2026_5, is_notice: false });
+            return Some(Self { places, reason, edition: Edition::V2026_5, notice: None });
         }
         if matches!((was, fit), (Fit::Fits, Fit::FitsAsWritten(_)))
             && now.outside_sources != before.outside_sources
         {
             let reason = format!("the saved window of pipeline {pipeline} now fits only as written");
-            return Some(Self { places, reason, edition: Edition::V2026_6, is_notice: true });
+            return Some(Self { places, reason, edition: Edition::V2026_6, notice: Some("outside-source") });
         }
         if let Some(line) =
             now.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).filter(|line| !line.is_known)
@@ -63,9 +65,13 @@ impl UncheckedWindow {
         let edition = match (was, fit) {
             (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
             (Fit::Fits | Fit::FitsAsWritten(_), Fit::UnknownInput(_) | Fit::NotSelected) => Edition::V2026_6,
-            _ => return None,
+            _ => {
+                let (kind, reason) = weakening(old, new?)?;
+                let places = vec![(now.path.clone(), now.span)];
+                return Some(Self { places, reason, edition: Edition::V2026_5, notice: Some(kind) });
+            }
         };
-        Some(Self { places, reason: fit.describe_gap(pipeline)?, edition, is_notice: false })
+        Some(Self { places, reason: fit.describe_gap(pipeline)?, edition, notice: None })
     }
 
     pub(super) fn report(self, report: &mut LossReport<'_>) {
@@ -73,10 +79,33 @@ impl UncheckedWindow {
         else {
             return;
         };
-        if self.is_notice {
-            return report.notice("outside-source", path, self.reason);
+        if let Some(kind) = self.notice {
+            return report.notice(kind, path, self.reason);
         }
         let Some(file) = report.file(path) else { return };
         report.add_gap(file, *span, self.reason);
     }
+}
+
+/// Returns the kind and the text of a notice, if a window that is still checked now protects less.
+fn weakening(old: &ClientFit, new: &ClientFit) -> Option<(&'static str, String)> {
+    let pipeline = &new.pipeline;
+    if (old.has_input, new.has_input) == (Some(true), Some(false)) {
+        let reason = format!(
+            "pipeline {pipeline}: its input consumer is no longer known, so its poll interval is not checked; \
+             name that file as the pipeline's `consumer`"
+        );
+        return Some(("gate-weakened", reason));
+    }
+
+    let (_, was_allowed) = old.pause?;
+    let (pause, allowed) = new.pause?;
+    if allowed >= was_allowed.min(pause) {
+        return None;
+    }
+    let reason = format!(
+        "pipeline {pipeline}: the client's limits now allow a pause of at most {allowed}, not the saved {pause}; \
+         `ackward txn-window` lists them"
+    );
+    Some(("weaker-line", reason))
 }

@@ -9,9 +9,11 @@ use std::{
 use crate::{
     analysis::finding::FileId,
     analysis::rule::{ClientPart, File},
+    base::version::Family,
     engine::lint::request::{applied::ReleaseOrigin, task::Task},
     input::client::LayeredClient,
     input::document::{ClientIdentity, Document, Gap},
+    input::layout::is_properties,
     kafka::Role,
     model::classify::Classification,
     workspace::project::preset::Edition,
@@ -134,6 +136,12 @@ impl LoadedFile {
         classification.kind.role().filter(|_| self.parts()[part].is_whole_file() && self.is_checked())
     }
 
+    /// Like [`Self::plain_role`], but also for the plain properties file of another library than the Java client.
+    pub(crate) fn role_in_any_library(&self, part: usize) -> Option<Role> {
+        let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
+        classification.kind.role().filter(|_| has_plain_files(&self.parts()[part]) && self.is_checked())
+    }
+
     /// Returns the directory part of the display path.
     pub(crate) fn directory(&self) -> &Path {
         Path::new(self.task.input.shown.rfind('/').map_or("", |end| &self.task.input.shown[..=end]))
@@ -159,4 +167,12 @@ pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (Cli
     parts
         .filter_map(|(id, part)| Some((id, part.client()?)))
         .filter(|(_, client)| !client.is_test && !client.is_unused && !client.is_unattached())
+}
+
+/// Whether a client takes all of its settings from plain properties files, whichever library it uses.
+pub(crate) fn has_plain_files(client: &Document) -> bool {
+    let is_of_other_library = client.family() != Family::Java
+        && is_properties(client.source().file_name())
+        && client.client().is_some_and(|own| own.name.is_none());
+    client.is_whole_file() || is_of_other_library
 }

@@ -144,9 +144,10 @@ impl Pass {
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
         let saved = SavedWindows::to_check(request);
-        let partners = [context.pipelines.members(), saved.requested_writers()].concat();
+        let writers = saved.requested_writers();
+        let partners = [context.pipelines.members(), writers.clone()].concat();
         let mut inventory = Inventory::load(request, &partners, notices, |inventory, notices| {
-            load_siblings(inventory, request, notices)
+            load_siblings(inventory, request, &writers, notices)
         })?;
         for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
             if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {

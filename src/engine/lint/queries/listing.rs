@@ -107,11 +107,12 @@ fn read(
     notices: &mut dyn Notices,
 ) -> Result<Inventory, Error> {
     let members: HashSet<PathBuf> = context.pipelines.members().into_iter().collect();
-    let mut partners = saved.requested_writers();
+    let writers = saved.requested_writers();
+    let mut partners = writers.clone();
     partners.extend(saved.files().into_iter().filter(|path| members.contains(path)));
 
     Inventory::load(request, &sorted_unique(partners), notices, |inventory, notices| {
-        load_siblings(inventory, request, notices)
+        load_siblings(inventory, request, &writers, notices)
     })
 }
 

@@ -12,6 +12,7 @@ use super::{
     gate::list_every_client,
     groups::ClientGroup,
     offset_pairs::{Pairing, ServiceClients},
+    siblings::Siblings,
 };
 use crate::{
     analysis::rows::ListedClient,
@@ -55,6 +56,8 @@ pub(crate) struct DeployedClient {
     /// The consumers whose offsets the producer may commit.
     pub(crate) consumers: Vec<(Arc<Task>, Arc<Document>)>,
     pub(crate) pairing: Pairing,
+    /// Whether a requested file affects one of those consumers.
+    pub(crate) has_affected_consumer: bool,
     /// Whether code is seen to send in transactions with this producer. Only known if it reads a pipeline's file.
     pub(crate) is_seen_in_transactions: bool,
     /// The absolute path of the file that the client is listed under.
@@ -122,7 +125,11 @@ impl DeployedClients {
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
         let mut nearby = HashMap::<ClientId, Vec<&Document>>::new();
         let with_role = |members: &[ClientId], role| -> Vec<ClientId> {
-            members.iter().copied().filter(|id| files[id.file].plain_role(id.part) == Some(role)).collect()
+            members
+                .iter()
+                .copied()
+                .filter(|id| files[id.file].role_in_any_library(id.part) == Some(role))
+                .collect()
         };
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
         let broker = with_role(named, Role::Broker).first().map(|id| document(*id));
@@ -132,7 +139,10 @@ impl DeployedClients {
         let named_input =
             (named_consumers.len() == 1).then(|| loaders.with_consumers_in_code(&named_consumers));
         let mut neighbours = HashMap::new();
-        for group in ClientGroup::all(files, links, context) {
+        let of_any_library = Siblings::of_any_library(files).flat_map(|siblings| siblings.pairs());
+        let pairs =
+            of_any_library.map(|pair| ClientGroup::Files(pair.iter().map(|member| member.id).collect()));
+        for group in pairs.chain(ClientGroup::all(files, links, context)) {
             match group {
                 ClientGroup::Cluster([producer, broker]) => {
                     nearby.entry(producer).or_default().push(document(broker));
@@ -189,6 +199,7 @@ impl DeployedClients {
                         .any(|id| files[id.file].affected[id.part]),
                     consumers: consumers.iter().copied().map(with_task).collect(),
                     pairing,
+                    has_affected_consumer: consumers.iter().any(|id| files[id.file].affected[id.part]),
                     listed,
                     merged: Vec::new(),
                     variants: Vec::new(),
@@ -327,6 +338,7 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
         known.merged.extend(document.declared().map(|_| client.id));
         known.variants.push(client.config);
         known.is_affected |= client.is_affected;
+        known.has_affected_consumer |= client.has_affected_consumer;
         known.listed.environments =
             sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));
         known.files = sorted_unique(known.files.drain(..).chain(client.files));

@@ -16,6 +16,7 @@ use crate::{
 pub(super) struct Member<'a> {
     pub(super) id: ClientId,
     pub(super) file: &'a LoadedFile,
+    role: Option<Role>,
 }
 
 impl Deref for Member<'_> {
@@ -32,7 +33,7 @@ impl<'a> Member<'a> {
         let mut all = Vec::new();
         for (index, file) in files.iter().enumerate().filter(|(_, file)| file.is_checked()) {
             for part in 0..if file.is_declared { file.parts().len() } else { 1 } {
-                let member = Self { id: ClientId { file: index, part }, file };
+                let member = Self { id: ClientId { file: index, part }, file, role: file.plain_role(part) };
                 match member.declared() {
                     Some(declared) => all.extend(declared.own_files().map(|own| (own.name(), member))),
                     None => all.push((&*file.task.input.shown, member)),
@@ -66,8 +67,17 @@ impl<'a> Member<'a> {
         self.file.parts()[self.id.part].declared()
     }
 
-    pub(super) fn role(self) -> Option<Role> {
-        self.plain_role(self.id.part)
+    pub(super) const fn role(self) -> Option<Role> {
+        self.role
+    }
+
+    /// Returns the member with its role even if it is not for the Java client, whose files alone the rules compare.
+    pub(super) fn in_any_library(self) -> Self {
+        Self { role: self.file.role_in_any_library(self.id.part), ..self }
+    }
+
+    pub(super) fn with_part(self, part: usize) -> Self {
+        Self { id: ClientId { part, ..self.id }, file: self.file, role: self.file.plain_role(part) }
     }
 
     /// Returns the name of the file, or of a declared client's first own file.

@@ -1,7 +1,10 @@
 //! Groups standalone configuration files in the same directory for cross-file checks: producers with their
 //! consumers and brokers, and Streams applications with each other.
 
-use std::{path::Path, sync::LazyLock};
+use std::{
+    path::{Path, PathBuf},
+    sync::LazyLock,
+};
 
 use aho_corasick::AhoCorasick;
 use foldhash::HashSet;
@@ -40,6 +43,12 @@ impl<'a> Siblings<'a> {
         directories.into_iter().flat_map(|(directory, members)| {
             Member::by_environment(members).into_iter().map(move |members| Self { directory, members })
         })
+    }
+
+    /// Like [`Self::all`], for windows, which also take values from the files of other libraries.
+    pub(super) fn of_any_library(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
+        Self::all(files)
+            .map(|own| Self { members: own.members.into_iter().map(Member::in_any_library).collect(), ..own })
     }
 
     /// Whether the preset also pairs files by name and reads plain broker files.
@@ -82,11 +91,13 @@ impl<'a> Siblings<'a> {
     }
 
     fn brokers(&self) -> Vec<(ClientId, &'a Document)> {
-        let parts = self.members.iter().flat_map(|&Member { id, file }| {
-            file.parts()
+        let parts = self.members.iter().flat_map(|&member| {
+            member
+                .file
+                .parts()
                 .iter()
                 .enumerate()
-                .map(move |(part, document)| (Member { id: ClientId { part, ..id }, file }, document))
+                .map(move |(part, document)| (member.with_part(part), document))
         });
         let is_broker = |(member, document): &(Member<'_>, &Document)| {
             let is_controller =
@@ -159,14 +170,18 @@ pub(crate) fn note_producers_without_broker(files: &[LoadedFile], context: &Cont
     ))
 }
 
-/// Loads the files that were not requested, but may be related to one that was.
+/// Loads the files that were not requested, but may be related to one that was. `saved_writers` are the absolute paths of
+/// the writers whose saved window is checked, which may take its poll interval from a file beside theirs.
 pub(crate) fn load_siblings(
     inventory: &mut Inventory,
     request: &FileRequest,
+    saved_writers: &[PathBuf],
     notices: &mut dyn Notices,
 ) -> Result<(), Error> {
-    let searches: Vec<SiblingSearch> =
-        Siblings::all(&inventory.files).filter_map(|siblings| SiblingSearch::new(&siblings)).collect();
+    let saved_writers: HashSet<_> = saved_writers.iter().map(|path| inventory.cache.name(path)).collect();
+    let searches: Vec<SiblingSearch> = Siblings::of_any_library(&inventory.files)
+        .filter_map(|siblings| SiblingSearch::new(&siblings, &saved_writers))
+        .collect();
     for mut search in searches {
         let entries = inventory.cache.list(&normalize_path(request.lookup.here.join(&search.directory)));
         for entry in
@@ -178,7 +193,7 @@ pub(crate) fn load_siblings(
                 search.roles.extend(
                     inventory
                         .load_sibling(&entry.path, request, notices)?
-                        .and_then(LoadedFile::standalone_role),
+                        .and_then(|file| file.role_in_any_library(0)),
                 );
             }
         }
@@ -199,14 +214,15 @@ struct SiblingSearch {
 }
 
 impl SiblingSearch {
-    fn new(siblings: &Siblings<'_>) -> Option<Self> {
+    fn new(siblings: &Siblings<'_>, saved_writers: &HashSet<String>) -> Option<Self> {
         let members = siblings.members.iter().copied();
         // Standard input without a file name is not in any directory.
         let requested = members.clone().filter(|file| {
             (file.interest == Interest::Requested || file.is_declared && file.affected[file.id.part])
                 && reader::is_candidate(file.document.source().file_name())
         });
-        let with_partner = requested.clone().filter(|file| may_have_partner(*file));
+        let with_window = members.clone().filter(|file| saved_writers.contains(&file.task.input.shown));
+        let with_partner = requested.clone().filter(|file| may_have_partner(*file)).chain(with_window);
         let search = Self {
             directory: Path::new(siblings.directory).into(),
             roles: members.filter_map(Member::role).collect(),

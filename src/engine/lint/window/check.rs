@@ -9,7 +9,7 @@ use std::{
 use super::{
     broker_maximum,
     error::SizingError,
-    fit::{Fit, WindowFits},
+    fit::{ClientFit, Fit, WindowFits},
     plan::Planner,
     rejection::{SavedClient, WindowViolation},
     saved::SavedWindows,
@@ -164,16 +164,17 @@ impl SavedWindows {
                     Fit::UnknownInput(format!("[pipeline.transaction] lacks {keys}"))
                 }
             };
-            checked.push(saved);
 
             results.gaps.extend(
                 fit.describe_gap(&located.name)
                     .map(|reason| (in_writer, Gap::new("saved-window", "saved windows", reason))),
             );
+            let fit = ClientFit::new(&located.name, fit, &saved.window);
             let merged = client.merged.iter().map(|id| inventory.files[id.file].parts()[id.part].identity());
             for identity in merged.chain([&client.listed.identity]) {
-                results.fits.clients.insert(Arc::clone(identity), (located.name.clone(), fit.clone()));
+                results.fits.clients.insert(Arc::clone(identity), fit.clone());
             }
+            checked.push(saved);
         }
         // The profiles of one client share their gaps.
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));

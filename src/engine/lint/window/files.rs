@@ -2,6 +2,7 @@
 
 use std::{
     path::{Path, PathBuf},
+    slice,
     sync::Arc,
 };
 
@@ -131,6 +132,7 @@ impl Sizer<'_> {
         if !has_named_consumer && self.is_consumer_downstream(located, &participants) {
             participants.retain(|part| part.role != Role::Consumer);
         }
+        self.drop_loaders_of_other_applications(&mut participants);
         Ok(participants)
     }
 
@@ -159,6 +161,21 @@ impl Sizer<'_> {
             return false;
         }
 
+        self.run_apart(writer, consumer)
+    }
+
+    /// Keeps the values of another application out of the writer's input, although it loads the same consumer's file.
+    fn drop_loaders_of_other_applications(&self, participants: &mut [Participant]) {
+        let Some(writer) = timeout_owner(participants).cloned() else { return };
+        let writers = if writer.loaders.is_empty() { slice::from_ref(&writer) } else { &writer.loaders };
+
+        for consumer in participants.iter_mut().filter(|one| one.role == Role::Consumer) {
+            consumer.loaders.retain(|loader| !writers.iter().all(|writer| self.run_apart(writer, loader)));
+        }
+    }
+
+    /// Whether two clients are each seen to start as an application of its own.
+    fn run_apart(&self, writer: &Participant, consumer: &Participant) -> bool {
         let [own, other] = [writer, consumer].map(|part| part.document.identity());
         if (own.service_name().short, &own.location) == (other.service_name().short, &other.location) {
             return false;

@@ -12,7 +12,7 @@ use crate::{
         document::ClientIdentity,
     },
     kafka::key,
-    txn_window::{advice::Solution, inputs::InputName, millis::Millis, sources::Origin},
+    txn_window::{advice::Solution, driver::Driver, inputs::InputName, millis::Millis, sources::Origin},
     workspace::project::preset::Edition,
 };
 
@@ -20,8 +20,32 @@ use crate::{
 pub(crate) struct WindowFits {
     /// The names of the pipelines that were checked.
     pub(crate) pipelines: HashSet<String>,
-    /// The pipeline and the result of each producer.
-    pub(crate) clients: HashMap<Arc<ClientIdentity>, (String, Fit)>,
+    pub(crate) clients: HashMap<Arc<ClientIdentity>, ClientFit>,
+}
+
+/// The result of one producer's saved window.
+#[derive(Clone)]
+pub(crate) struct ClientFit {
+    pub(crate) pipeline: String,
+    pub(crate) fit: Fit,
+    /// The saved pause, and the part of it that the client's own limits allow.
+    pub(crate) pause: Option<(Millis, Millis)>,
+    /// For a loop or a listener, whether its input consumer is known.
+    pub(crate) has_input: Option<bool>,
+}
+
+impl ClientFit {
+    pub(super) fn new(pipeline: &str, fit: Fit, window: &CheckedWindow<'_>) -> Self {
+        let pauses = window.solutions.iter().map(|solution| {
+            let saved = solution.answer().inputs.restart;
+            (saved, solution.pause_limits.as_ref().map_or(saved, |reached| reached.longest_pause))
+        });
+
+        let query = window.newest();
+        let needs_input = matches!(query.request.driver, Some(Driver::Loop | Driver::Spring));
+        let has_input = needs_input.then(|| query.consumers().next().is_some());
+        Self { pipeline: pipeline.into(), fit, pause: pauses.min(), has_input }
+    }
 }
 
 #[derive(Clone)]

@@ -43,9 +43,17 @@ impl Sizer<'_> {
         if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
             facts.clone_from(&client.brokers);
         }
-        if self.flags.broker.is_none() {
-            self.project_brokers.fill_missing_limits(&mut facts, &participants, located, &self.lookup);
+        let mut settings = BrokerFacts::default().settings;
+        if self.flags.broker.is_none()
+            && let Some(broker) =
+                self.project_brokers.fill_missing_limits(&mut facts, &participants, located, &self.lookup)
+        {
+            settings.clone_from(&broker.settings);
         }
+        // The project's broker also bounds a session. The rules do not get those settings, as in `check`.
+        settings.extend(facts.settings.clone());
+        let with_sessions = BrokerFacts { settings, ..facts.clone() };
+
         let measured = self.read_latency_file(located)?;
         let inputs: Vec<Input> = participants.iter().map(|one| one.input.clone()).collect();
         for participant in &mut participants {
@@ -85,7 +93,7 @@ impl Sizer<'_> {
                 other_consumers: other_consumers.clone(),
                 writer_variants: writer_variants.clone(),
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
-                brokers: facts.clone(),
+                brokers: with_sessions.clone(),
                 ..request.into()
             };
             flink::add_inputs(&mut query, &participants);

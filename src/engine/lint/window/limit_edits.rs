@@ -33,7 +33,7 @@ pub(crate) struct LimitEdit<'a> {
 impl LimitEdit<'_> {
     /// Whether this edit gives `client` and its loaders a value that is enough for `limit`.
     fn raises(&self, limit: &PauseLimit, client: &Participant) -> bool {
-        self.after.name() == client.document.source().name()
+        self.after.name() == file_for_limits(client).name()
             && limit.required.is_some()
             && self.limits.iter().any(|own| own.id == limit.id && own.required >= limit.required)
     }
@@ -50,7 +50,7 @@ pub(crate) fn find<'a>(
     // The lines for librdkafka can include the timeout, which has its own edit.
     for limit in limits.iter().filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
         let clients = all_clients(query).filter(|client| has_limit(client, limit, query));
-        uses.extend(clients.map(|client| (client.document.source().name(), (client, limit))));
+        uses.extend(clients.map(|client| (file_for_limits(client).name(), (client, limit))));
     }
 
     let mut edits = Vec::new();
@@ -62,15 +62,17 @@ pub(crate) fn find<'a>(
         let (client, _) = uses[0];
         let mut limits: Vec<_> = uses.iter().map(|(_, limit)| *limit).collect();
         limits.dedup();
-        let before = timeout_edits.get(name).map_or(client.document.source(), |[_, new]| new).clone();
+        let before = timeout_edits.get(name).map_or(file_for_limits(client), |[_, new]| new).clone();
         let Some(after) =
             limits.iter().copied().try_fold(before.clone(), |text, limit| with_limit(&text, limit))
         else {
             continue;
         };
 
-        let old = reload(sizer, client, &client.input, timeout_edits, None)?;
-        let new = reload(sizer, client, &client.input, timeout_edits, Some(&after))?;
+        // A loaded file leads to all code that loads it.
+        let input = if client.is_in_main_code() { sizer.input(name.as_ref()) } else { client.input.clone() };
+        let old = reload(sizer, client, &input, timeout_edits, None)?;
+        let new = reload(sizer, client, &input, timeout_edits, Some(&after))?;
         if uses.iter().all(|(client, limit)| only_raises(limit, client, query, [&old, &new])) {
             edits.push(LimitEdit {
                 before,
@@ -105,6 +107,11 @@ pub(crate) fn raised_limits(
     raised
 }
 
+/// Returns the file that takes a client's new limits.
+fn file_for_limits(client: &Participant) -> &Source {
+    client.last_loaded_file().unwrap_or(client.document.source())
+}
+
 fn all_clients(query: &Query) -> impl Iterator<Item = &Participant> {
     query.participants.iter().chain(&query.other_consumers).chain(&query.writer_variants)
 }
@@ -129,9 +136,10 @@ fn is_editable(client: &Participant, sizer: &Sizer<'_>) -> bool {
         return sizer.lookup.profiles.is_none() || !declared.shares_last_file;
     }
 
-    client.has_plain_files()
-        && reader::read(document.source().clone()).syntax() == Syntax::Properties
-        && !is_application_file(document.source().file_name())
+    let file = file_for_limits(client);
+    (client.has_plain_files() || client.last_loaded_file().is_some())
+        && reader::read(file.clone()).syntax() == Syntax::Properties
+        && !is_application_file(file.file_name())
 }
 
 /// Whether the report used the files' value of a limit. A poll interval may also be given, or saved.
@@ -142,6 +150,10 @@ fn is_from_files(limit: &PauseLimit, query: &Query) -> bool {
 
 /// Returns a file with the required value of a limit, if there is one and no other setting changes with it.
 fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
+    if limit.condition.is_some() {
+        return None;
+    }
+
     let value = limit.required?.get().to_string();
     let document = reader::read(source.clone());
 

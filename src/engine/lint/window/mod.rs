@@ -45,7 +45,7 @@ pub use query::answer;
 pub(crate) use {
     check::WindowResults,
     covered_clients::writers_left_out,
-    fit::{Fit, WindowFits},
+    fit::{ClientFit, Fit, WindowFits},
     pipeline::LocatedPipeline,
     query::Query,
     rejection::WindowViolation,

@@ -7,11 +7,11 @@ use crate::{
     analysis::rule::rejects_override,
     base::{
         source::Source,
-        version::{Family, Version, VersionSet},
+        version::{Version, VersionSet},
     },
     engine::lint::{
-        FileSettings, Lookup, Notices, Task, load_clients, request::files::Input,
-        rules::deployed::Configuration,
+        FileSettings, Lookup, Notices, Task, load::loaded::has_plain_files, load_clients,
+        request::files::Input, rules::deployed::Configuration,
     },
     input::{
         client::LayeredClient,
@@ -123,13 +123,8 @@ impl Participant {
         self.document.declared().is_some() && matches!(self.role, Role::Producer | Role::Streams)
     }
 
-    /// Whether the client takes all of its settings from plain properties files, whichever library it uses.
     pub(crate) fn has_plain_files(&self) -> bool {
-        let document = &self.document;
-        let is_of_other_library = document.family() != Family::Java
-            && is_properties(document.source().file_name())
-            && document.client().is_some_and(|client| client.name.is_none());
-        document.is_whole_file() || is_of_other_library
+        has_plain_files(&self.document)
     }
 
     /// Whether code outside tests creates the client.

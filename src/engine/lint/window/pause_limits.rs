@@ -17,7 +17,7 @@ use crate::{
         document::{Document, Entry, Syntax},
         reader::is_source_code,
     },
-    kafka::{KeyId, Role, key},
+    kafka::{KeyId, Role, Value, event_hubs, key},
     txn_window::{
         answer::Answer,
         driver::Driver,
@@ -286,15 +286,21 @@ impl<'a> LimitSearch<'a> {
                 current,
                 longest_pause: None,
                 required: None,
+                condition: None,
                 template,
             };
             return Some((session, remark.into()));
         }
         let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
-        let maximum = self.broker_setting(MAX_SESSION_KEY).unwrap_or(KEY_LIMIT);
+        session.condition = self.is_protocol_unknown().then_some("group.protocol is classic");
+        let (maximum, name) = if self.is_on_event_hubs() {
+            (Millis::new(event_hubs::MAX_SESSION_MS), "longest session of Event Hubs".to_owned())
+        } else {
+            (self.broker_setting(MAX_SESSION_KEY).unwrap_or(KEY_LIMIT), format!("broker's {MAX_SESSION_KEY}"))
+        };
         if maximum < self.needed {
             let template = "no accepted session.timeout.ms is enough".into();
-            let remark = format!("The broker's {MAX_SESSION_KEY} is {maximum}.");
+            let remark = format!("The {name} is {maximum}.");
             return Some((PauseLimit { required: None, template, ..session }, remark));
         }
         // Rounding must not take the session beyond a poll interval that stays.
@@ -326,6 +332,28 @@ impl<'a> LimitSearch<'a> {
         consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
             let protocol = client.effective.value(key::GROUP_PROTOCOL)?.as_text()?;
             protocol.eq_ignore_ascii_case("consumer").then_some("consumer")
+        })
+    }
+
+    /// Whether `group.protocol` is written with an unknown value. Under the new protocols, a session stops the consumer.
+    fn is_protocol_unknown(&self) -> bool {
+        let Some(consumer) = self.consumer.map(RunningClient::with_all_settings) else { return false };
+        let is_unknown =
+            consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
+                client.entry(key::GROUP_PROTOCOL)?;
+                Some(client.effective.value(key::GROUP_PROTOCOL) == Some(&Value::Unknown))
+            });
+        is_unknown == Some(true)
+    }
+
+    fn is_on_event_hubs(&self) -> bool {
+        let mut clients =
+            self.consumer.into_iter().chain(self.producer).map(RunningClient::with_all_settings);
+        clients.any(|client| {
+            client
+                .document
+                .last(key::BOOTSTRAP_SERVERS.name())
+                .is_some_and(|entry| event_hubs::is_address(entry.value))
         })
     }
 
@@ -365,9 +393,13 @@ impl<'a> LimitSearch<'a> {
             return None;
         }
         let idle = self.setting(Role::Consumer, key::CONNECTIONS_MAX_IDLE_MS)?;
+        let required = rounded(poll.wide() + 1);
+        if self.is_on_event_hubs() && required.get() >= event_hubs::LOAD_BALANCER_TIMEOUT_MS {
+            return None;
+        }
         (Millis::ZERO..poll)
             .contains(&idle.current)
-            .then(|| PauseLimit { required: Some(rounded(poll.wide() + 1)), ..idle })
+            .then_some(PauseLimit { required: Some(required), ..idle })
     }
 
     /// Returns the file or the code in which the client of `role` must change `key`.
@@ -416,6 +448,7 @@ impl<'a> LimitSearch<'a> {
             template,
             current,
             longest_pause: None,
+            condition: None,
             required: Some(rounded(self.needed.wide())),
         }
     }

@@ -16,17 +16,18 @@ use crate::{
 pub(super) struct ProjectBrokers(HashMap<Vec<PathBuf>, Option<BrokerFacts>>);
 
 impl ProjectBrokers {
+    /// Adds the limits on transactions that `facts` lacks. Returns all settings of the broker that they are from.
     pub(super) fn fill_missing_limits(
         &mut self,
         facts: &mut BrokerFacts,
         participants: &[Participant],
         located: &LocatedPipeline,
         lookup: &Lookup,
-    ) {
+    ) -> Option<&BrokerFacts> {
         let is_specified = facts.whole_file
             || facts.settings.contains_key(BROKER_MAX_KEY)
             || participants.iter().any(|one| one.role == Role::Broker);
-        let Some(client) = participants.first().filter(|_| !is_specified) else { return };
+        let client = participants.first().filter(|_| !is_specified)?;
         let broker = self
             .0
             .entry(search_roots(client, located, lookup))
@@ -36,6 +37,7 @@ impl ProjectBrokers {
                 facts.settings.entry(key.into()).or_insert_with(|| fact.clone());
             }
         }
+        broker.as_ref()
     }
 }
 

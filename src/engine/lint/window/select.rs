@@ -23,6 +23,7 @@ use crate::{
     },
     input::client::EvidenceLevel,
     kafka::Role,
+    txn_window::driver::Driver,
     workspace::git::display_path_in,
 };
 
@@ -179,7 +180,12 @@ impl SelectedWindow {
 impl SavedWindow {
     /// Whether the run includes a file that this window takes a value of `client` from.
     fn is_concerned(&self, client: &DeployedClient) -> bool {
-        self.is_requested || client.is_affected
+        let pipeline = &self.located.pipeline;
+        let driver = pipeline.transaction.as_ref().and_then(|saved| saved.driver);
+        let finds_consumer =
+            pipeline.consumer.is_none() && matches!(driver, Some(Driver::Loop | Driver::Spring));
+
+        self.is_requested || client.is_affected || finds_consumer && client.has_affected_consumer
     }
 
     fn size(
