@@ -14,6 +14,7 @@ use crate::{
         check::BrokerArgs,
         reading::{ProjectArgs, ReleaseArgs},
     },
+    engine::sizing::PlanOptions,
     txn_window::{
         driver::Driver,
         headroom::{Headroom, parse_headroom},
@@ -261,6 +262,14 @@ impl From<&InputArgs> for Transaction {
 }
 
 impl WindowArgs {
+    pub(super) fn plan_options(&self) -> PlanOptions<'_> {
+        PlanOptions {
+            profiles: &self.files.profile,
+            accepts_risk: self.unsafe_fixes,
+            replaces_saved_inputs: false,
+        }
+    }
+
     /// Whether the dialogue asks which lines to write. With `--fix` or `--diff`, the flag decides.
     pub(super) const fn asks_before_editing(&self) -> bool {
         !self.fix && !self.diff

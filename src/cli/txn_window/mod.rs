@@ -296,7 +296,7 @@ fn write_files(
     let mut status = Status::Clean;
     if args.fix || args.diff {
         terminal.flush()?;
-        let plan = sizing.plan_timeouts(&args.files.profile, windows, args.unsafe_fixes)?;
+        let plan = sizing.plan_timeouts(windows, args.plan_options())?;
         status = output::apply_plan(args, sizing, windows, &plan, &mut Vec::new(), terminal)?;
     } else {
         save::suggest_fix(args, sizing, windows, terminal)?;

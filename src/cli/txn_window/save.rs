@@ -142,7 +142,7 @@ pub(super) fn suggest_fix(
 
     if may_fit
         && !windows.iter().any(is_unconfirmed)
-        && !sizing.plan_timeouts(&args.files.profile, windows, false)?.files.is_empty()
+        && !sizing.plan_timeouts(windows, args.plan_options())?.files.is_empty()
     {
         terminal.note("`ackward txn-window --fix` writes the recommended timeout");
     }

@@ -16,7 +16,7 @@ use crate::{
     engine::lint::NoNotices,
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, EditPlan, Query, Sizing},
+        sizing::{CheckedWindow, EditPlan, PlanOptions, Query, Sizing},
     },
     kafka::{Role, key},
     render::{escaped, join_and, txn_window::command::command},
@@ -101,7 +101,10 @@ impl Session<'_> {
         let accepts_risk =
             args.unsafe_fixes || args.asks_before_editing() && query.lowering_warning(solution).is_some();
         let window = CheckedWindow::judge(slice::from_ref(query));
-        let plan = sizing.plan_timeouts(&args.files.profile, &[window], accepts_risk)?;
+        let plan = sizing.plan_timeouts(
+            &[window],
+            PlanOptions { accepts_risk, replaces_saved_inputs: true, ..args.plan_options() },
+        )?;
         let edits_timeout = match self.offer_edit(query, solution, &plan)? {
             Decision::ChangeInputs => return Ok(None),
             decision => decision == Decision::Yes,

@@ -18,25 +18,34 @@ use crate::{
     workspace::project::Pipeline,
 };
 
+#[derive(Clone, Copy)]
+pub(crate) struct PlanOptions<'a> {
+    pub(crate) profiles: &'a [String],
+    pub(crate) accepts_risk: bool,
+    /// Whether the inputs of the windows to fix count instead of their saved ones, because the user may still save them.
+    pub(crate) replaces_saved_inputs: bool,
+}
+
 impl Sizing {
     /// Plans the edits that give each window its advised timeout, and that break no saved window.
     pub(crate) fn plan_timeouts(
         &self,
-        profiles: &[String],
         to_fix: &[CheckedWindow<'_>],
-        accepts_risk: bool,
+        options: PlanOptions<'_>,
     ) -> Result<EditPlan, SizingError> {
+        let PlanOptions { profiles, accepts_risk, replaces_saved_inputs } = options;
         let queries: Vec<_> =
             to_fix.iter().filter(|one| one.new_timeout().is_some()).map(CheckedWindow::newest).collect();
         if queries.is_empty() {
             return Ok(EditPlan::default());
         }
 
-        // Flags and answers replace the saved inputs of the windows that were sized.
-        let name_of = |query: &Query| Some((query.pipeline.as_ref()?.name.clone(), query.owner()?.key()));
-        let sized: HashSet<_> = to_fix.iter().map(|window| name_of(window.newest())).collect();
         let mut saved = self.saved_windows_of(&queries)?;
-        saved.retain(|client| !sized.contains(&name_of(client.newest())));
+        if replaces_saved_inputs {
+            let name_of = |query: &Query| Some((query.pipeline.as_ref()?.name.clone(), query.owner()?.key()));
+            let sized: HashSet<_> = queries.iter().map(|query| name_of(query)).collect();
+            saved.retain(|client| !sized.contains(&name_of(client.newest())));
+        }
         let saved: Vec<_> = saved.iter().map(SizedClient::judge).collect();
 
         let sizer = self.sizer(profiles)?;

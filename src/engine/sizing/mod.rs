@@ -37,6 +37,7 @@ pub(crate) use {
         limit_edits::{LimitEdit, raised_limits},
         takes_precedence,
     },
+    fix::PlanOptions,
     outcome::Failure,
     save::ToSave,
     survey::Survey,

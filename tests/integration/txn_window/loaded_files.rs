@@ -336,3 +336,36 @@ fn the_timeout_and_the_limits_of_code_go_in_the_file_that_it_loads() {
     assert_eq!(project.read("src/main/java/Till.java"), code);
     assert!(!output.contains("survives a pause of at most"), "{output}");
 }
+
+#[test]
+fn a_file_that_is_not_always_loaded_does_not_get_the_timeout() {
+    let project = loop_with_loaders("", &[]);
+    add_loader(
+        &project,
+        "Till",
+        "Producer",
+        "p.put(\"transactional.id\", \"till\");",
+        "client.send(record);",
+    );
+    let path = "src/main/java/Till.java";
+    project.write(path, project.read(path).replace("p.load(", "if (Platform.isLocal()) p.load("));
+
+    project.run_line(&format!("txn-window {path} {INPUTS} --pause 3m --fix")).assert_status(0);
+    assert_eq!(project.read(PRODUCER_FILE), PRODUCER);
+    assert!(project.read(path).contains("450000"));
+}
+
+#[test]
+fn a_new_line_is_unsafe_if_another_writer_outside_tests_loads_the_file() {
+    for (directory, status) in [("main", 1), ("test", 0)] {
+        let project = loop_with_loaders("", &[]);
+        add_loader(&project, "Till", "Producer", "", "client.send(record);");
+        let other = project.read("src/main/java/Till.java").replace("Till", "Audit");
+        project.write(&format!("src/{directory}/java/Audit.java"), other);
+
+        project
+            .run_line(&format!("txn-window src/main/java/Till.java {INPUTS} --pause 3m --fix"))
+            .assert_status(status);
+        assert_eq!(project.read(PRODUCER_FILE).contains("450000"), status == 0, "{directory}");
+    }
+}

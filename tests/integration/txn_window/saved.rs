@@ -144,3 +144,15 @@ fn a_saved_value_counts_if_it_is_stricter_or_the_files_do_not_know() {
     project.write("ackward.toml", format!("{LEDGER_PIPELINE}timeout = '450s'\n"));
     run_in(&project, "--check").assert_status(0);
 }
+
+#[test]
+fn flags_break_a_saved_window_only_if_they_are_saved_too() {
+    let project = ledger(450_000);
+    let flags = "producer.properties --pause 5m --visibility 15m --fix";
+
+    run_in(&project, flags).assert_status(1);
+    assert_eq!(project.read("producer.properties"), ledger_producer(450_000));
+
+    run_in(&project, &format!("{flags} --save")).assert_status(0);
+    assert_eq!(project.read("producer.properties"), ledger_producer(690_000));
+}

@@ -12,6 +12,7 @@ use crate::{
     analysis::report::NotChecked,
     base::version::VersionSet,
     base::vfs::{Disk, FileSystem},
+    engine::lint::NoNotices,
     engine::lint::{
         Error, Notices, parallel,
         request::{
@@ -101,7 +102,16 @@ pub(crate) fn load_clients(
     load_requested(&FileRequest::for_inputs(lookup, inputs), notices)
 }
 
+/// Like [`load_clients`], with all other clients of their files, such as a branch in code that does not load `input`.
+pub(crate) fn load_with_other_branches(lookup: Lookup, input: Input) -> Result<Loaded, Error> {
+    load(&FileRequest::for_inputs(lookup, vec![input]), true, &mut NoNotices)
+}
+
 pub(crate) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -> Result<Loaded, Error> {
+    load(request, false, notices)
+}
+
+fn load(request: &FileRequest, keeps_all_parts: bool, notices: &mut dyn Notices) -> Result<Loaded, Error> {
     let inventory = Inventory::load(request, &[], notices, |_, _| Ok(()))?;
     let dependents = inventory.dependents();
     let documents = inventory.files.into_iter().enumerate().filter_map(|(index, file)| match file.interest {
@@ -112,6 +122,9 @@ pub(crate) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -
                 && file.document.gaps().is_empty()
                 && !file.task.input.named;
             (!(is_layer_only || file.is_claimed && is_unrelated)).then_some((file.task, file.document))
+        }
+        Interest::Related if keeps_all_parts && file.affected.contains(&true) => {
+            Some((file.task, file.document))
         }
         Interest::Related if file.affected.contains(&true) => {
             Some((file.task, Arc::new(file.document.copy().retain_parts(&file.affected))))

@@ -133,10 +133,14 @@ impl<'a> TimeoutWriter<'a> {
         }
 
         let mut reached = Vec::new();
-        for (key, branches) in &*before {
+        // A test has no window, and its timeout does no harm.
+        let is_test = |client: &Participant| client.document.client().is_some_and(|own| own.is_test);
+        for (key, branches) in
+            before.iter().filter(|(other, branches)| **other == key || !is_test(&branches[0].0))
+        {
             let now = |index: usize| after.get(key)?.get(index)?.1;
-            let mut changed = branches.iter().enumerate().filter(|(index, (_, was))| now(*index) != *was);
-            reached.extend(changed.next().map(|(_, branch)| branch.clone()));
+            let changed = branches.iter().enumerate().find(|(index, (_, was))| now(*index) != *was);
+            reached.extend(changed.map(|(_, branch)| branch.clone()));
         }
         Ok(Ok(TriedEdit { source, change, changed, timeout, reached }))
     }

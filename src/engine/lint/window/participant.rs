@@ -89,6 +89,15 @@ impl Participant {
     ) -> Result<Vec<Self>, SizingError> {
         let (files, _) =
             load_clients(lookup.with_overlay([source].into_iter()), vec![input.clone()], notices)?;
+        Ok(Self::of_files(files, input, source))
+    }
+
+    /// Returns the participants of the `files` that were loaded for `input`.
+    pub(super) fn of_files(
+        files: Vec<(Arc<Task>, Arc<Document>)>,
+        input: &Input,
+        source: &Source,
+    ) -> Vec<Self> {
         let mut participants = Vec::new();
         for (task, file) in files {
             let is_same_file = file.source().name() == source.name();
@@ -103,7 +112,7 @@ impl Participant {
                 participants.extend(roles.map(|role| Self::new(role, &task, input, client.shared_copy())));
             }
         }
-        Ok(participants)
+        participants
     }
 
     /// Sets the client releases to check. If `has_one_role` is true, also assigns this participant's role to

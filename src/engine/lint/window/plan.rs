@@ -122,14 +122,17 @@ impl<'a> Planner<'a> {
             to_fix.iter().enumerate().filter(|(_, one)| one.new_timeout().is_some()).collect();
         pending.sort_by_key(|(_, window)| window.new_timeout());
 
-        // A client that gets a line of its own no longer stands in the way of the others, so those are tried again.
+        // A later edit may serve a window that got none, or take another client off its line, so those are tried again.
         loop {
             let count = pending.len();
             self.plan.refusals.clear();
+            self.plan.withheld.clear();
             let mut refused = Vec::new();
             for (index, window) in pending {
                 if let Some(refusal) = self.add(index, window, accepts_risk)? {
                     self.plan.refusals.push(describe_refusal(window, &refusal));
+                    refused.push((index, window));
+                } else if self.plan.withheld.contains_key(&index) {
                     refused.push((index, window));
                 }
             }
@@ -213,7 +216,11 @@ impl<'a> Planner<'a> {
         let mut result = Err(Refusal::Other(NO_EDIT.into()));
         for place in 0..writer.possible_edits(advised).len() {
             match self.edit_at(&writer, query, place, advised)? {
-                Ok(edit) if edit.risk != Some(Risk::ReachesUnsizedCode) => return Ok(Ok(Some(edit))),
+                Ok(edit)
+                    if !matches!(edit.risk, Some(Risk::ReachesUnsizedCode | Risk::ReachesUnsizedClient)) =>
+                {
+                    return Ok(Ok(Some(edit)));
+                }
                 Ok(edit) if result.is_err() => result = Ok(Some(edit)),
                 Err(Some(refusal)) if result.is_err() => result = Err(refusal),
                 _ => {}

@@ -9,7 +9,7 @@ use crate::{
         fix::{SideEffect, apply_edits, verify},
     },
     base::source::Source,
-    engine::lint::{NoNotices, files::Input},
+    engine::lint::{files::Input, load::reading::load_with_other_branches},
     input::{document::Change, reader},
 };
 
@@ -30,7 +30,9 @@ pub(super) fn reload(
         None => sizer.read(input)?,
     };
 
-    let mut clients = Participant::load(input, &source, &sizer.lookup.with_overlay(texts()), &mut NoNotices)?;
+    let (files, _) =
+        load_with_other_branches(sizer.lookup.with_overlay(texts().chain([&source])), input.clone())?;
+    let mut clients = Participant::of_files(files, input, &source);
     // A flag may have given the file a role that its content does not show.
     if !client.document.is_part()
         && *input == client.input
