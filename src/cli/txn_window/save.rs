@@ -191,7 +191,11 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], ter
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
     let mut text = match sizing.first_failure(poll_interval) {
-        Ok(None) => match step_for_unreported_limit(sizing, sized).or_else(|| step_for_pause(sized)) {
+        Ok(None) => match step_for_pause(sized)
+            .into_iter()
+            .chain(step_for_unreported_limit(sizing, sized))
+            .reduce(|shown, other| format!("{shown}; also {other}"))
+        {
             Some(step) => {
                 format!(
                     "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {step}"

@@ -36,19 +36,22 @@ impl Sizing {
                 .incomplete
                 .then(|| Failure { step: "some files cannot be read".into(), others: 0 }));
         };
-        let line =
-            run.report.position(first).map(|position| format!(":{}", position.line)).unwrap_or_default();
-        // The report has just described the window. Any other help needs its message, which may name another line.
-        let advice = match &first.help {
-            Some(help) if is_about_window(first) => help.to_string(),
-            Some(help) => format!("{}; {help}", first.message),
-            None => first.message.to_string(),
-        };
+        // If the help is to remove a line, the step names that line, which may not be the finding's.
+        let removal = first.fix.as_ref().and_then(|fix| match &fix.edits[..] {
+            [edit] if edit.text.is_empty() && edit.file == first.file => Some(edit.span.start),
+            _ => None,
+        });
+        let source = run.report.file(first.file).source();
+        let line = removal
+            .map(|start| source.line_at(start))
+            .or(run.report.position(first).map(|position| position.line));
+        let line = line.map(|line| format!(":{line}")).unwrap_or_default();
+        let advice = first.help.as_deref().unwrap_or(&first.message);
         let advice = match poll_interval.filter(|_| first.rule == rule_id::POLL_INTERVAL_BELOW_SESSION) {
             Some(interval) => format!("set max.poll.interval.ms={}", interval.get()),
-            None => SecretsCache::new(&run.report).file(first.file).scrub(&advice).into_owned(),
+            None => SecretsCache::new(&run.report).file(first.file).scrub(advice).into_owned(),
         };
-        let step = format!("{}{line}: {advice}", run.report.file(first.file).source().name());
+        let step = format!("{}{line}: {advice}", source.name());
         Ok(Some(Failure { step, others: failing.len() - 1 }))
     }
 }

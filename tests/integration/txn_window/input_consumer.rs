@@ -141,3 +141,16 @@ fn a_reader_that_only_a_window_blocks_is_told_to_remove_a_leftover_one() {
         );
     }
 }
+
+#[test]
+fn a_hook_that_names_only_the_consumers_file_notices_a_shorter_session() {
+    let before = [
+        ("ackward.toml", &*config("3.9.1", "loop", "20s")),
+        ("producer.properties", &producer("")),
+        ("consumer.properties", &consumer("")),
+    ];
+    let project = staged(&before, &[("consumer.properties", &consumer("session.timeout.ms=30000\n"))]);
+
+    let report = project.json(&format!("{HOOK} consumer.properties"));
+    assert_eq!(report["notices"][0]["kind"], "weaker-line", "{report}");
+}

@@ -91,22 +91,13 @@ fn the_last_line_names_a_profile_whose_limit_the_report_did_not_show() {
 }
 
 #[test]
-fn the_last_line_gives_another_finding_with_its_message() {
+fn the_last_line_names_the_line_to_remove() {
     let text = format!("{PRODUCER}transaction.timeout.ms=30000\ntransaction.timeout.ms=60000\n");
     let project = Project::repository(&[("producer.properties", &text)]);
     let run = project.run_line(&format!("txn-window producer.properties {FITTING} --save --fix"));
 
-    let report = project.json("check");
-    let message = report["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|one| one["rule"] == "duplicate-key")
-        .unwrap()["message"]
-        .as_str()
-        .unwrap();
     assert!(
-        all_text(&run).contains(&format!("still to do: producer.properties:4: {message}; ")),
+        all_text(&run).contains("still to do: producer.properties:3: remove the overridden line"),
         "{}",
         run.err
     );

@@ -6,6 +6,7 @@ use super::{
     prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER, TIMEOUT, reply},
 };
 use crate::{
+    hook::HOOK,
     poms::pom,
     project::{Project, unwrapped},
 };
@@ -367,5 +368,29 @@ fn a_new_line_is_unsafe_if_another_writer_outside_tests_loads_the_file() {
             .run_line(&format!("txn-window src/main/java/Till.java {INPUTS} --pause 3m --fix"))
             .assert_status(status);
         assert_eq!(project.read(PRODUCER_FILE).contains("450000"), status == 0, "{directory}");
+    }
+}
+
+#[test]
+fn the_timeout_may_move_between_a_file_and_its_only_loader() {
+    let in_code = "p.put(\"transaction.timeout.ms\", \"450000\");";
+
+    for [before, after] in [["", in_code], [in_code, ""]] {
+        let (project, _) = size_menu_entry("2");
+        add_loader(&project, "Till", "Producer", before, "client.send(record);");
+        project.run_line("txn-window --check --fail-on-unchecked").assert_status(0);
+        project.commit();
+
+        add_loader(&project, "Till", "Producer", after, "client.send(record);");
+        project.git(&["add", "."]);
+        project.run_line(HOOK).assert_status(0);
+
+        add_loader(&project, "Audit", "Producer", "", "client.send(record);");
+        project.git(&["add", "."]);
+        let report = project.json(HOOK).to_string();
+        assert!(
+            report.contains("no longer covers this code") && !report.contains("\"not-checked\""),
+            "{report}"
+        );
     }
 }

@@ -90,7 +90,11 @@ impl Changes {
             clients,
             newly_listed,
             compared_lines: compared_lines(&pairing.pairs),
-            windows: binding.iter().filter_map(|pair| UncheckedWindow::between(*pair, fits)).collect(),
+            windows: binding
+                .iter()
+                .filter_map(|pair| UncheckedWindow::between(*pair, fits))
+                .chain(UncheckedWindow::weakened(fits))
+                .collect(),
             resets: binding.iter().filter_map(|pair| OffsetReset::between(*pair, lines)).collect(),
             weaker_lines: weaker_since_all(bases, lines.bases, request, pass),
             exits: exits.unwrap_or_default(),

@@ -10,6 +10,8 @@ use crate::{
     workspace::project::preset::Edition,
 };
 
+const OUTSIDE_SOURCE: &str = "outside-source";
+
 pub(super) struct UncheckedWindow {
     /// The override or the unknown timeout, if there is one, and then the client.
     places: Vec<(String, Option<Span>)>,
@@ -36,10 +38,15 @@ impl UncheckedWindow {
         if transactional == [Some(true), Some(false)] {
             return None;
         }
-        let new = current.clients.get(&now.identity);
-        let (pipeline, fit) = match new {
+        let (pipeline, fit) = match current.clients.get(&now.identity) {
             Some(ClientFit { pipeline, fit, .. }) => (pipeline, fit),
             None if !current.pipelines.contains(pipeline) || transactional[1] == Some(false) => return None,
+            None if old.is_only_loader => {
+                let reason = format!(
+                    "pipeline {pipeline}: its `id` no longer covers this code, which is not its file's only loader any more"
+                );
+                return Some(Self::notice("gate-weakened", &now.path, reason));
+            }
             None => (pipeline, &Fit::NotSelected),
         };
         let mut places = vec![(now.path.clone(), now.span)];
@@ -55,7 +62,7 @@ impl UncheckedWindow {
             && now.outside_sources != before.outside_sources
         {
             let reason = format!("the saved window of pipeline {pipeline} now fits only as written");
-            return Some(Self { places, reason, edition: Edition::V2026_6, notice: Some("outside-source") });
+            return Some(Self { places, reason, edition: Edition::V2026_6, notice: Some(OUTSIDE_SOURCE) });
         }
         if let Some(line) =
             now.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).filter(|line| !line.is_known)
@@ -65,23 +72,42 @@ impl UncheckedWindow {
         let edition = match (was, fit) {
             (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
             (Fit::Fits | Fit::FitsAsWritten(_), Fit::UnknownInput(_) | Fit::NotSelected) => Edition::V2026_6,
-            _ => {
-                let (kind, reason) = weakening(old, new?)?;
-                let places = vec![(now.path.clone(), now.span)];
-                return Some(Self { places, reason, edition: Edition::V2026_5, notice: Some(kind) });
-            }
+            _ => return None,
         };
         Some(Self { places, reason: fit.describe_gap(pipeline)?, edition, notice: None })
     }
 
-    pub(super) fn report(self, report: &mut LossReport<'_>) {
-        let Some((path, span)) = self.places.iter().find(|(path, _)| report.includes(path, self.edition))
-        else {
-            return;
-        };
-        if let Some(kind) = self.notice {
-            return report.notice(kind, path, self.reason);
+    /// Returns the notices for the windows that are still checked, but protect less. The run need not list their writers.
+    pub(super) fn weakened([old, current]: [&WindowFits; 2]) -> Vec<Self> {
+        let mut notices = Vec::new();
+        for (identity, new) in &current.clients {
+            if let Some((kind, reason)) = old.clients.get(identity).and_then(|old| weakening(old, new)) {
+                notices.push((&new.path, kind, reason));
+            }
         }
+
+        notices.sort();
+        notices.into_iter().map(|(path, kind, reason)| Self::notice(kind, path, reason)).collect()
+    }
+
+    fn notice(kind: &'static str, path: &str, reason: String) -> Self {
+        Self { places: vec![(path.into(), None)], reason, edition: Edition::V2026_5, notice: Some(kind) }
+    }
+
+    pub(super) fn report(self, report: &mut LossReport<'_>) {
+        let place = self.places.iter().find(|(path, _)| report.includes(path, self.edition));
+        if let Some(kind) = self.notice {
+            // A run may name only the consumer's file. A file and its loader, or several profiles, may have one window.
+            let place = place.or(self.places.first().filter(|_| kind != OUTSIDE_SOURCE));
+            if let Some((path, _)) = place
+                && report.notices.iter().all(|known| known.message != self.reason)
+            {
+                report.notice(kind, path, self.reason);
+            }
+            return;
+        }
+
+        let Some((path, span)) = place else { return };
         let Some(file) = report.file(path) else { return };
         report.add_gap(file, *span, self.reason);
     }

@@ -8,6 +8,7 @@ use std::{
 
 use super::{
     broker_maximum,
+    covered_clients::file_and_only_loader,
     error::SizingError,
     fit::{ClientFit, Fit, WindowFits},
     plan::Planner,
@@ -28,7 +29,7 @@ use crate::{
             files::{Input, named_input},
             lookup::Purpose,
         },
-        rules::deployed::DeployedClients,
+        rules::deployed::{DeployedClient, DeployedClients},
     },
     input::document::{Document, Gap},
     txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
@@ -173,6 +174,14 @@ impl SavedWindows {
             let merged = client.merged.iter().map(|id| inventory.files[id.file].parts()[id.part].identity());
             for identity in merged.chain([&client.listed.identity]) {
                 results.fits.clients.insert(Arc::clone(identity), fit.clone());
+            }
+            for DeployedClient { listed, .. } in file_and_only_loader(located, &producers) {
+                let is_only_loader = listed.call.is_some();
+                results.sized.insert(listed.id());
+                results
+                    .fits
+                    .clients
+                    .insert(Arc::clone(&listed.identity), ClientFit { is_only_loader, ..fit.clone() });
             }
             checked.push(saved);
         }

@@ -52,6 +52,21 @@ pub(super) fn covered_clients<'a>(
     if covered.is_empty() { own.into_iter().take(1).collect() } else { covered }
 }
 
+/// Returns the file that the pipeline's `id` names and its only loader, if it has one. The window sizes one of them for both.
+pub(super) fn file_and_only_loader<'a>(
+    located: &LocatedPipeline,
+    producers: &'a DeployedClients,
+) -> Vec<&'a DeployedClient> {
+    let Some(id) = &located.client_id else { return Vec::new() };
+    let candidates = candidates(located, producers);
+
+    let mut both = only_loader(located, &candidates);
+    if !both.is_empty() {
+        both.extend(candidates.into_iter().filter(|client| has_id(client, id)));
+    }
+    both
+}
+
 /// Returns the branches of the only writer in code that loads the file which the pipeline's `id` names. It is empty if there
 /// are several, or if another saved window names that writer.
 fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient]) -> Vec<&'a DeployedClient> {
@@ -87,15 +102,9 @@ pub(crate) fn writers_left_out(parts: &[&LocatedPipeline], producers: &DeployedC
     let mut all = Vec::new();
     let mut covered = HashSet::new();
     for part in parts {
-        let candidates = candidates(part, producers);
-        let named = candidates
-            .iter()
-            .copied()
-            .filter(|client| part.client_id.as_ref().is_some_and(|id| has_id(client, id)));
-        let own =
-            covered_clients(part, producers).into_iter().chain(only_loader(part, &candidates)).chain(named);
+        let own = covered_clients(part, producers).into_iter().chain(file_and_only_loader(part, producers));
         covered.extend(own.map(|client| client.listed.id()));
-        all.extend(candidates);
+        all.extend(candidates(part, producers));
     }
 
     all.retain(|client| {

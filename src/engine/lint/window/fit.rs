@@ -12,7 +12,7 @@ use crate::{
         document::ClientIdentity,
     },
     kafka::key,
-    txn_window::{advice::Solution, driver::Driver, inputs::InputName, millis::Millis, sources::Origin},
+    txn_window::{advice::Solution, inputs::InputName, millis::Millis, sources::Origin},
     workspace::project::preset::Edition,
 };
 
@@ -27,11 +27,15 @@ pub(crate) struct WindowFits {
 #[derive(Clone)]
 pub(crate) struct ClientFit {
     pub(crate) pipeline: String,
+    /// The display path of the writer's file.
+    pub(crate) path: String,
     pub(crate) fit: Fit,
     /// The saved pause, and the part of it that the client's own limits allow.
     pub(crate) pause: Option<(Millis, Millis)>,
-    /// For a loop or a listener, whether its input consumer is known.
+    /// For a saved loop or listener that names no consumer, whether its input consumer is known.
     pub(crate) has_input: Option<bool>,
+    /// Whether the window covers this code only because nothing else loads the file that its `id` names.
+    pub(crate) is_only_loader: bool,
 }
 
 impl ClientFit {
@@ -42,9 +46,10 @@ impl ClientFit {
         });
 
         let query = window.newest();
-        let needs_input = matches!(query.request.driver, Some(Driver::Loop | Driver::Spring));
+        let needs_input = query.pipeline.as_ref().is_some_and(|located| located.must_find_consumer());
         let has_input = needs_input.then(|| query.consumers().next().is_some());
-        Self { pipeline: pipeline.into(), fit, pause: pauses.min(), has_input }
+        let path = query.writer().map(|writer| writer.document.source().name().into()).unwrap_or_default();
+        Self { pipeline: pipeline.into(), path, fit, pause: pauses.min(), has_input, is_only_loader: false }
     }
 }
 

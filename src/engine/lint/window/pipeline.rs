@@ -9,6 +9,7 @@ use std::{
 use crate::{
     base::source::{normalize_path, slash_path},
     kafka::Role,
+    txn_window::driver::Driver,
     workspace::project::{Layer, Pipeline, ProjectError},
 };
 
@@ -90,6 +91,12 @@ impl LocatedPipeline {
     /// Returns the role and the absolute path of the first file whose clients write in transactions.
     pub(crate) fn writer(&self) -> Option<(Role, PathBuf)> {
         self.pipeline.writers().next().map(|(role, path)| (role, self.absolute(path)))
+    }
+
+    /// Whether the saved type of application has an input consumer, which the pipeline does not name.
+    pub(super) fn must_find_consumer(&self) -> bool {
+        let driver = self.pipeline.transaction.as_ref().and_then(|saved| saved.driver);
+        self.pipeline.consumer.is_none() && matches!(driver, Some(Driver::Loop | Driver::Spring))
     }
 
     pub(crate) fn error(&self, cause: &str) -> ProjectError {

@@ -3,7 +3,7 @@
 use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
 use super::{
-    covered_clients::{candidates, covered_clients, has_id, stable_id},
+    covered_clients::{candidates, covered_clients, file_and_only_loader, has_id, stable_id},
     error::SizingError,
     participant::timeout_owner,
     pipeline::LocatedPipeline,
@@ -23,7 +23,6 @@ use crate::{
     },
     input::client::EvidenceLevel,
     kafka::Role,
-    txn_window::driver::Driver,
     workspace::git::display_path_in,
 };
 
@@ -129,8 +128,11 @@ impl Selected {
 
     fn add_unsaved(&mut self, producers: &DeployedClients, sizer: &mut Sizer<'_>) -> Result<(), SizingError> {
         let mut covered: HashSet<_> = self.saved_clients().filter_map(|client| client.id).collect();
-        for window in self.windows.iter().filter(|window| window.clients.is_err()) {
-            covered.extend(window.readers(producers).map(|client| client.id));
+        for window in &self.windows {
+            covered.extend(file_and_only_loader(&window.located, producers).iter().map(|client| client.id));
+            if window.clients.is_err() {
+                covered.extend(window.readers(producers).map(|client| client.id));
+            }
         }
         // As with a linked worker, the tasks of a pipeline's worker are listed under its connector.
         let in_pipelines = self.saved_clients().flat_map(|client| &client.newest().participants);
@@ -180,12 +182,9 @@ impl SelectedWindow {
 impl SavedWindow {
     /// Whether the run includes a file that this window takes a value of `client` from.
     fn is_concerned(&self, client: &DeployedClient) -> bool {
-        let pipeline = &self.located.pipeline;
-        let driver = pipeline.transaction.as_ref().and_then(|saved| saved.driver);
-        let finds_consumer =
-            pipeline.consumer.is_none() && matches!(driver, Some(Driver::Loop | Driver::Spring));
-
-        self.is_requested || client.is_affected || finds_consumer && client.has_affected_consumer
+        self.is_requested
+            || client.is_affected
+            || client.has_affected_consumer && self.located.must_find_consumer()
     }
 
     fn size(
