@@ -179,6 +179,41 @@ def pipelines(n: int) -> Files:
         'ackward.toml': TOML + ''.join(block % (i, path(i), path((i + 1) % n)) for i in range(n))}
 
 
+WRITER = 'bootstrap.servers=k:9092\ntransactional.id=t\n'
+READER = 'bootstrap.servers=k:9092\ngroup.id=g\nisolation.level=read_committed\nenable.auto.commit=false\n'
+
+
+def saved_loop(name: str, directory: str) -> str:
+    """A window that the default timeout does not fit, and whose pause reaches the limits of both clients."""
+    return (f"[[pipeline]]\nname = '{name}'\nproducer = '{directory}/producer.properties'\nconsumer = '{directory}/consumer.properties'\n"
+            "[pipeline.transaction]\nfor = 'loop'\ncommit-interval = '30s'\ncommit-latency = '12s'\nrestart = '3m'\n")
+
+
+def window_loaders(n: int) -> Files:
+    """Each class loads both files of one saved window."""
+    code = ('import java.util.Properties;\nimport org.apache.kafka.clients.consumer.*;\nimport org.apache.kafka.clients.producer.*;\n'
+            'class Job{0} {{ void run() throws Exception {{\n'
+            'var out = new Properties(); out.load(Job{0}.class.getResourceAsStream("/producer.properties")); new KafkaProducer<>(out, k, v);\n'
+            'var in = new Properties(); in.load(Job{0}.class.getResourceAsStream("/consumer.properties")); new KafkaConsumer<>(in, k, v);\n}} }}\n')
+    directory = 'src/main/resources'
+    return {f'src/main/java/Job{i}.java': code.format(i) for i in range(n)} | {
+        'pom.xml': POM % 'o', f'{directory}/producer.properties': WRITER, f'{directory}/consumer.properties': READER,
+        'ackward.toml': TOML + saved_loop('a', directory)}
+
+
+def window_environments(n: int) -> Files:
+    """The timeout fits here. Otherwise each environment's fix is verified by loading all of them, which is quadratic."""
+    block = "[[properties]]\nfiles = ['base/{name}.properties', 'envs/{env}/{name}.properties']\n"
+    own = {f'envs/e{i}/{role}.properties': f'client.id=e{i}\n' for i in range(n) for role in ('producer', 'consumer')}
+    return own | {'base/producer.properties': WRITER + 'transaction.timeout.ms=450000\n', 'base/consumer.properties': READER,
+                  'ackward.toml': TOML + block + saved_loop('a', 'base')}
+
+
+def windows(n: int) -> Files:
+    files = {f's{i}/{role}.properties': text for i in range(n) for role, text in (('producer', WRITER), ('consumer', READER))}
+    return files | {'ackward.toml': TOML + ''.join(saved_loop(f's{i}', f's{i}') for i in range(n))}
+
+
 def unread_logins(n: int) -> Files:
     login = '    properties:\n      security.protocol: PLAINTEXT\n      sasl.mechanism: PLAIN\n'
     return {name: text + login if name.endswith('.yml') else text for name, text in modules(n).items()}
@@ -227,6 +262,9 @@ SHAPES = {
     'connectors': Shape(200, connectors, CHECK),
     'pipelines': Shape(50, pipelines, CHECK),
     'pipelines-hook': Shape(50, pipelines, HOOK, lambda n: {'s0/src/main/java/com/acme/Pub.java': PUB + '// edited\n'}),
+    'window-loaders': Shape(10, window_loaders, CHECK),
+    'window-environments': Shape(10, window_environments, CHECK),
+    'windows-diff': Shape(20, windows, ['txn-window', '--diff']),
 }
 
 

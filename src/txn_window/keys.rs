@@ -50,6 +50,21 @@ pub(crate) fn may_affect_window(key: &str) -> bool {
     KEYS.iter().map(|(name, _)| name).chain(&LIMITING_KEYS).any(|name| key.ends_with(name))
 }
 
+/// Whether a consumer's key can change the report on a window whose input it is.
+pub(crate) fn may_affect_input(key: &str) -> bool {
+    const NAMES: [&str; 8] = [
+        "auto.offset.reset",
+        "bootstrap.servers",
+        "connections.max.idle.ms",
+        "group.instance.id",
+        "group.protocol",
+        "heartbeat.interval.ms",
+        "max.poll.interval.ms",
+        "session.timeout.ms",
+    ];
+    NAMES.contains(&java_name(key))
+}
+
 fn java_name(key: &str) -> &str {
     KeyId::named_in_any_family(key).next().map_or(key, |key| key.java_or_self().name())
 }

@@ -9,7 +9,7 @@ use crate::{
     engine::lint::{
         Listing, NoNotices, check_with_overlay, new_findings,
         window::{
-            CheckedWindow, EditPlan, Planner, Query, Selection, SizedClient, SizingError,
+            CheckedWindow, EditPlan, Participant, Planner, Query, Selection, SizedClient, SizingError,
             limit_edits::{self, LimitEdit},
             select,
         },
@@ -74,7 +74,7 @@ impl Sizing {
 
     /// Sizes the saved windows of all clients that share a file with these writers, as `check` would.
     pub(crate) fn saved_windows_of(&self, queries: &[&Query]) -> Result<Vec<SizedClient>, SizingError> {
-        let sources = queries.iter().filter_map(|query| query.owner()).flat_map(|owner| owner.sources());
+        let sources = queries.iter().filter_map(|query| query.owner()).flat_map(Participant::sources);
         let paths = sorted_unique(sources.map(|source| PathBuf::from(source.name())));
         let said = Pipeline { client: self.said.client.clone(), ..Pipeline::default() };
         let without_flags = Self { said, given: None, ..self.with_paths(Vec::new()) };
@@ -103,7 +103,7 @@ impl Sizing {
         for file in all {
             match self.first_new_finding(queries, &kept, &[file], Severity::Error)? {
                 Some(rule) => {
-                    plan.refuse_file(file.name(), &format!("the edit would cause the error {rule}"))
+                    plan.refuse_file(file.name(), &format!("the edit would cause the error {rule}"));
                 }
                 None => kept.push(file),
             }

@@ -87,7 +87,7 @@ fn sized(client: &Overview) -> [Cell; 3] {
             messages::headline(solution.answer()),
         ),
         None => Verdict(
-            if !client.status.fails() { Tone::Doubt } else { Tone::Bad },
+            if client.status.fails() { Tone::Bad } else { Tone::Doubt },
             overview::verdict(client).into(),
         ),
     };

@@ -22,7 +22,7 @@ use crate::{
         Context, Lookup, Task,
         load::{
             inventory::Inventory,
-            loaded::{ClientId, Interest},
+            loaded::{ClientId, Interest, LoadedFile},
             loader_index::LoaderIndex,
             pipeline_members::ClientIndex,
         },
@@ -123,38 +123,14 @@ impl DeployedClients {
             sorted_unique(sources.chain([document(id).source()]).map(|source| cache.path(source)))
         };
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
-        let mut nearby = HashMap::<ClientId, Vec<&Document>>::new();
-        let with_role = |members: &[ClientId], role| -> Vec<ClientId> {
-            members
-                .iter()
-                .copied()
-                .filter(|id| files[id.file].role_in_any_library(id.part) == Some(role))
-                .collect()
-        };
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
-        let broker = with_role(named, Role::Broker).first().map(|id| document(*id));
+        let broker = with_role(files, named, Role::Broker).first().map(|id| document(*id));
         let services = ServiceClients::of(files);
         let loaders = LoaderIndex::new(files);
-        let named_consumers = with_role(named, Role::Consumer);
+        let named_consumers = with_role(files, named, Role::Consumer);
         let named_input =
             (named_consumers.len() == 1).then(|| loaders.with_consumers_in_code(&named_consumers));
-        let mut neighbours = HashMap::new();
-        let of_any_library = Siblings::of_any_library(files).flat_map(|siblings| siblings.pairs());
-        let pairs =
-            of_any_library.map(|pair| ClientGroup::Files(pair.iter().map(|member| member.id).collect()));
-        for group in pairs.chain(ClientGroup::all(files, links, context)) {
-            match group {
-                ClientGroup::Cluster([producer, broker]) => {
-                    nearby.entry(producer).or_default().push(document(broker));
-                }
-                ClientGroup::Files(members) | ClientGroup::Pipeline(members, _) => {
-                    for producer in with_role(&members, Role::Producer) {
-                        neighbours.insert(producer, with_role(&members, Role::Consumer));
-                    }
-                }
-                _ => {}
-            }
-        }
+        let Neighbours { brokers: nearby, consumers: mut neighbours } = Neighbours::of(inventory, context);
 
         let clients = LazyCell::new(|| ClientIndex::new(inventory));
         let selected =
@@ -246,6 +222,41 @@ impl DeployedClients {
     pub(crate) fn standing_for(&self, path: &Path) -> impl Iterator<Item = &DeployedClient> + use<'_> {
         self.by_member.get(path).into_iter().flatten().map(|index| &self.all[*index])
     }
+}
+
+/// The clients that each producer of a plain file is grouped with.
+#[derive(Default)]
+struct Neighbours<'a> {
+    brokers: HashMap<ClientId, Vec<&'a Document>>,
+    consumers: HashMap<ClientId, Vec<ClientId>>,
+}
+
+impl<'a> Neighbours<'a> {
+    fn of(Inventory { files, links, .. }: &'a Inventory, context: &Context) -> Self {
+        let of_any_library = Siblings::of_any_library(files).flat_map(|siblings| siblings.pairs());
+        let pairs =
+            of_any_library.map(|pair| ClientGroup::Files(pair.iter().map(|member| member.id).collect()));
+
+        let mut found = Self::default();
+        for group in pairs.chain(ClientGroup::all(files, links, context)) {
+            match group {
+                ClientGroup::Cluster([producer, broker]) => {
+                    found.brokers.entry(producer).or_default().push(&files[broker.file].parts()[broker.part]);
+                }
+                ClientGroup::Files(members) | ClientGroup::Pipeline(members, _) => {
+                    for producer in with_role(files, &members, Role::Producer) {
+                        found.consumers.insert(producer, with_role(files, &members, Role::Consumer));
+                    }
+                }
+                _ => {}
+            }
+        }
+        found
+    }
+}
+
+fn with_role(files: &[LoadedFile], clients: &[ClientId], role: Role) -> Vec<ClientId> {
+    clients.iter().copied().filter(|id| files[id.file].role_in_any_library(id.part) == Some(role)).collect()
 }
 
 fn index_by_file(clients: &[DeployedClient]) -> HashMap<PathBuf, Vec<usize>> {

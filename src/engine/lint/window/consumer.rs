@@ -65,7 +65,7 @@ pub(super) fn add_paired(
 /// Returns the other consumers of those environments.
 pub(super) fn match_environments(
     participants: &mut [Participant],
-    sizer: &Sizer<'_>,
+    sizer: &mut Sizer<'_>,
 ) -> Result<Vec<Participant>, SizingError> {
     let environments = |one: &Participant| Some(one.document.declared()?.environment_names());
     let wanted = timeout_owner(participants).and_then(environments).unwrap_or_default();
@@ -74,12 +74,20 @@ pub(super) fn match_environments(
     let Some(named) = participants.iter_mut().find(|one| is_declared_consumer(one)) else {
         return Ok(Vec::new());
     };
-    let all = Participant::load(&named.input, &sizer.read(&named.input)?, &sizer.lookup, &mut NoNotices)?;
-    let (matching, others): (Vec<_>, Vec<_>) = all
-        .into_iter()
-        .filter(is_declared_consumer)
-        .partition(|one| environments(one).iter().flatten().any(|name| wanted.contains(name)));
-    let mut consumers = if matching.is_empty() { others } else { matching };
+    if !sizer.declared_consumers.contains_key(&named.input.shown) {
+        let mut all =
+            Participant::load(&named.input, &sizer.read(&named.input)?, &sizer.lookup, &mut NoNotices)?;
+        all.retain(is_declared_consumer);
+        sizer.declared_consumers.insert(named.input.shown.clone(), all);
+    }
+
+    let all = &sizer.declared_consumers[&named.input.shown];
+    let matching =
+        all.iter().filter(|one| environments(one).iter().flatten().any(|name| wanted.contains(name)));
+    let mut consumers: Vec<_> = matching.cloned().collect();
+    if consumers.is_empty() {
+        consumers.clone_from(all);
+    }
     // An unknown interval comes last, so that it cannot hide one that is too short.
     consumers.sort_by_cached_key(|one| {
         let interval = one.applied.clients.newest().and_then(|release| one.poll_interval(release));

@@ -78,6 +78,12 @@ impl Sizer<'_> {
             {
                 return Ok(());
             }
+            let is_shared = loaded.is_some() && role == Some(Role::Consumer) && is_missing(Role::Consumer);
+            if is_shared && let Some(consumer) = self.consumers.borrow().get(&absolute) {
+                participants.push(consumer.clone());
+                return Ok(());
+            }
+
             let input = self.input(path);
             let file = Arc::new(reader::read(self.read(&input)?));
             let is_partner = matches!(role, Some(Role::Consumer | Role::Broker));
@@ -110,6 +116,9 @@ impl Sizer<'_> {
                     let document = Arc::clone(&file);
                     Participant { role, applied, input: input.clone(), document, loaders: Vec::new() }
                 });
+            }
+            if is_shared && let Some(consumer) = participants.last() {
+                self.consumers.borrow_mut().insert(absolute, consumer.clone());
             }
             Ok(())
         };

@@ -2,11 +2,14 @@
 //!
 //! The file stays the participant, because that is where a new line goes. A loader only owns the keys that it sets itself.
 
+use std::collections::HashSet;
+
 use super::participant::Participant;
 use crate::{
     base::version::Version,
     input::client::LayeredClient,
     kafka::{KeyId, Role, key},
+    txn_window::keys::may_affect_input,
 };
 
 /// A participant as one of its loaders runs it, or by itself.
@@ -51,6 +54,9 @@ impl Participant {
         }
         if loaders.iter().any(Self::is_known_input) {
             loaders.retain(Self::is_known_input);
+        }
+        if self.role == Role::Consumer {
+            loaders = without_equal_inputs(&loaders);
         }
         Self { loaders, ..self.clone() }
     }
@@ -108,6 +114,25 @@ impl Participant {
     pub(super) fn poll_interval_owner(&self, release: Version) -> &Self {
         self.loader_with_shortest_poll_interval(release).unwrap_or(self)
     }
+}
+
+/// Keeps one of the consumers that run with the same lines. Each writer is judged with each of them, which would take
+/// quadratic time.
+fn without_equal_inputs(consumers: &[Participant]) -> Vec<Participant> {
+    let mut seen = HashSet::new();
+    let mut distinct = Vec::new();
+    for consumer in consumers {
+        let document = &consumer.document;
+        let entries = document.entries().filter(|entry| may_affect_input(entry.key));
+        let lines: Vec<_> =
+            entries.map(|entry| (entry.key, entry.value, entry.source().name(), entry.line)).collect();
+
+        let is_partly_unknown = document.client().is_some_and(LayeredClient::is_open);
+        if is_partly_unknown || seen.insert((lines, &document.identity().service, document.family())) {
+            distinct.push(consumer.clone());
+        }
+    }
+    distinct
 }
 
 /// Moves each of the `clients` that loads the file of another into the loaders of that file.

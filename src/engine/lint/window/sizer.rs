@@ -1,8 +1,13 @@
 //! The flags, files and caches from which one run builds the queries of all its clients.
 
-use std::{cell::OnceCell, path::Path, sync::Arc};
+use std::{
+    cell::{OnceCell, RefCell},
+    collections::HashMap,
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
-use super::project_brokers::ProjectBrokers;
+use super::{participant::Participant, project_brokers::ProjectBrokers};
 use crate::{
     analysis::rule::BrokerFacts,
     base::source::Source,
@@ -28,6 +33,10 @@ pub(crate) struct Sizer<'a> {
     /// The broker flags of `check`, which override every pipeline.
     pub(super) brokers: Option<&'a BrokerFacts>,
     pub(super) project_brokers: ProjectBrokers,
+    /// The consumer of each pipeline's file, by its absolute path. All writers of a window share it.
+    pub(super) consumers: RefCell<HashMap<PathBuf, Participant>>,
+    /// The declared consumers that load each file.
+    pub(super) declared_consumers: HashMap<String, Vec<Participant>>,
     files: OnceCell<Files>,
 }
 
@@ -39,6 +48,8 @@ impl<'a> Sizer<'a> {
             stdin,
             brokers: None,
             project_brokers: ProjectBrokers::default(),
+            consumers: RefCell::default(),
+            declared_consumers: HashMap::new(),
             files: OnceCell::new(),
         }
     }
