@@ -366,6 +366,7 @@ fn the_commands_agree_on_windows_that_share_a_line_and_no_fix_breaks_one() {
             timeout: Some(450),
             windows: vec![(Named::File, SLOW)],
         },
+        SharedLine { writers: Writers::Profiles(None), timeout: None, windows: vec![(Named::All, SLOW)] },
     ];
     cases.extend(generated_cases(12, sample_size(3, 120), &shared_line()));
 

@@ -15,7 +15,7 @@ use super::{
     verdict::CheckedWindow,
 };
 use crate::{
-    base::{sort::sorted_unique, text::join_and},
+    base::{sort::sorted_unique, source::Source, text::join_and},
     txn_window::millis::Millis,
 };
 
@@ -120,7 +120,12 @@ impl<'a> Planner<'a> {
     ) -> Result<EditPlan, SizingError> {
         let mut pending: Vec<_> =
             to_fix.iter().enumerate().filter(|(_, one)| one.new_timeout().is_some()).collect();
-        pending.sort_by_key(|(_, window)| window.new_timeout());
+        // A base file comes before its profiles, which then need no line of their own.
+        pending.sort_by_key(|(_, window)| {
+            let files =
+                window.newest().owner().map(|owner| sorted_unique(owner.sources().map(Source::name)).len());
+            (window.new_timeout(), files)
+        });
 
         // A later edit may serve a window that got none, or take another client off its line, so those are tried again.
         loop {
