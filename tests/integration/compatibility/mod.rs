@@ -99,9 +99,9 @@ fn assert_finds_recorded_clients(release: &Release, preset: &str) {
         unlink_containers(&project);
     }
     let context = format!("{commit} under {preset}");
-    // The first preset reads only the Java client, does not check Spring's conversion of values, and does not
-    // link a Compose service to its module.
-    let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml"];
+    // The first preset reads only the Java client and no source code, does not check Spring's conversion of values, and
+    // does not link a Compose service to its module.
+    let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml", "/Till.java"];
     let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
     // From version 0.4.0, two containers are environments of their module, which older presets do not link.
     let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
