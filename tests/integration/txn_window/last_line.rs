@@ -102,3 +102,22 @@ fn the_last_line_names_the_line_to_remove() {
         run.err
     );
 }
+
+#[test]
+fn two_new_lines_have_their_own_numbers_with_and_without_a_final_line_break() {
+    let channel = |name: &str| {
+        let prefix = format!("mp.messaging.outgoing.{name}");
+        format!("{prefix}.connector=smallrye-kafka\n{prefix}.transactional.id={name}")
+    };
+
+    for end in ["", "\n"] {
+        let text = format!("{}\n{}{end}", channel("a"), channel("b"));
+        let project = Project::repository(&[("application.properties", &text)]);
+        let notes = all_text(&project.run_line(&format!("txn-window . {FITTING} --fix")));
+
+        let written = project.read("application.properties");
+        let timeouts = written.lines().zip(1..).filter(|(line, _)| line.ends_with("450000"));
+        let named = timeouts.filter(|(line, number)| notes.contains(&format!(":{number}: set {line}")));
+        assert_eq!(named.count(), 2, "{notes}\n{written}");
+    }
+}

@@ -183,7 +183,10 @@ impl<'a> Planner<'a> {
         let line_breaks = |text: &str| text.matches('\n').count();
 
         let removed = line_breaks(&source.text(change.span));
-        for later in self.plan.written.iter_mut().filter(|one| one.file == file && one.line >= first_line) {
+        // An edit that appends to a line, as at the end of a file without a final line break, does not move that line.
+        let starts_line = source.whole_line(change.span.start).start == change.span.start;
+        let first_moved = first_line + usize::from(!starts_line);
+        for later in self.plan.written.iter_mut().filter(|one| one.file == file && one.line >= first_moved) {
             later.line = later.line + line_breaks(&change.text) - removed;
         }
         self.plan.written.push(WrittenSetting {
