@@ -1,4 +1,4 @@
-//! Warns that a loop's new group starts at the end of its input.
+//! Notes that a loop's new group starts at the end of its input.
 //!
 //! If that loop stops before its first commit, it starts at the new end, and skips the records in between.
 
@@ -9,7 +9,7 @@ use crate::{
     txn_window::{driver::Driver, note::Note},
 };
 
-/// Returns a warning if an input consumer of a loop leaves `auto.offset.reset` at a default that skips records. A written
+/// Returns a note if an input consumer of a loop leaves `auto.offset.reset` at a default that skips records. A written
 /// value states an intent.
 pub(super) fn warn_of_default(query: &Query) -> Option<Note> {
     if query.request.driver != Some(Driver::Loop) {
@@ -27,7 +27,7 @@ pub(super) fn warn_of_default(query: &Query) -> Option<Note> {
         consumer.input.shown
     );
     let help = format!("set {name}=earliest; a new group then reads the whole topic");
-    Some(Note { help: Some(help), ..Note::warning(message) })
+    Some(Note { help: Some(help), ..Note::info(message) })
 }
 
 /// Code that loads the consumer's file has all of its lines, so it decides.
