@@ -202,10 +202,9 @@ def window_loaders(n: int) -> Files:
 
 
 def window_environments(n: int) -> Files:
-    """The timeout fits here. Otherwise each environment's fix is verified by loading all of them, which is quadratic."""
     block = "[[properties]]\nfiles = ['base/{name}.properties', 'envs/{env}/{name}.properties']\n"
     own = {f'envs/e{i}/{role}.properties': f'client.id=e{i}\n' for i in range(n) for role in ('producer', 'consumer')}
-    return own | {'base/producer.properties': WRITER + 'transaction.timeout.ms=450000\n', 'base/consumer.properties': READER,
+    return own | {'base/producer.properties': WRITER, 'base/consumer.properties': READER,
                   'ackward.toml': TOML + block + saved_loop('a', 'base')}
 
 

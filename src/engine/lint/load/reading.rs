@@ -103,7 +103,9 @@ pub(crate) fn load_clients(
 }
 
 /// Like [`load_clients`], with all other clients of their files, such as a branch in code that does not load `input`.
-pub(crate) fn load_with_other_branches(lookup: Lookup, input: Input) -> Result<Loaded, Error> {
+pub(crate) fn load_with_other_branches(mut lookup: Lookup, input: Input) -> Result<Loaded, Error> {
+    // Each environment's edit is tried in turn, so assembling them all for each would take quadratic time.
+    lookup.gate.skips_other_environments = true;
     load(&FileRequest::for_inputs(lookup, vec![input]), true, &mut NoNotices)
 }
 

@@ -87,6 +87,8 @@ pub(crate) struct GateOptions {
     pub(crate) finds_deciding_lines: bool,
     /// Whether it does so for a `yes` too.
     pub(crate) finds_lines_of_yes: bool,
+    /// Whether to leave out the environments of a declared client that load none of the requested files.
+    pub(crate) skips_other_environments: bool,
 }
 
 /// The results that a run has to produce.

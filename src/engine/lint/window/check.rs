@@ -188,6 +188,7 @@ impl SavedWindows {
         // The profiles of one client share their gaps.
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));
 
+        checked.sort_by_cached_key(|saved| Planner::order_of(&saved.window));
         let planner = Planner::new(sizer, checked.iter().map(|saved| &saved.window));
         results.violations.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));
         results

@@ -2,7 +2,7 @@
 //!
 //! A line gets a value only if that value suits every window that uses the line, including those that pass.
 
-use std::collections::HashMap;
+use std::{cell::RefCell, collections::HashMap, rc::Rc};
 
 use super::{
     edit::{ReloadCache, TimeoutWriter, TriedEdit},
@@ -62,6 +62,9 @@ pub(super) struct PlannedEdit {
     pub(super) risk: Option<Risk>,
 }
 
+/// A window's edit, or `None` if it needs none.
+pub(super) type FoundEdit = Result<Option<Rc<PlannedEdit>>, Refusal>;
+
 /// The reason why a window gets no edit.
 pub(super) enum Refusal {
     /// These pipelines use the line, and no advised value suits them all.
@@ -90,8 +93,8 @@ pub(crate) struct Planner<'a> {
     windows: HashMap<ParticipantKey, Vec<&'a CheckedWindow<'a>>>,
     cache: ReloadCache,
     plan: EditPlan,
-    /// The timeouts that the plan gives so far.
-    new_timeouts: HashMap<ParticipantKey, Millis>,
+    /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
+    served: RefCell<HashMap<ParticipantKey, Rc<PlannedEdit>>>,
 }
 
 impl<'a> Planner<'a> {
@@ -108,8 +111,16 @@ impl<'a> Planner<'a> {
             windows,
             cache: ReloadCache::default(),
             plan: EditPlan::default(),
-            new_timeouts: HashMap::new(),
+            served: RefCell::default(),
         }
+    }
+
+    /// Returns the key that orders windows for their edits. A base file comes before its profiles, which then need no line
+    /// of their own.
+    pub(super) fn order_of(window: &CheckedWindow<'_>) -> (Option<Millis>, Option<usize>) {
+        let files =
+            window.newest().owner().map(|owner| sorted_unique(owner.sources().map(Source::name)).len());
+        (window.new_timeout(), files)
     }
 
     /// Plans the edits of several windows, each on top of the earlier ones.
@@ -120,12 +131,7 @@ impl<'a> Planner<'a> {
     ) -> Result<EditPlan, SizingError> {
         let mut pending: Vec<_> =
             to_fix.iter().enumerate().filter(|(_, one)| one.new_timeout().is_some()).collect();
-        // A base file comes before its profiles, which then need no line of their own.
-        pending.sort_by_key(|(_, window)| {
-            let files =
-                window.newest().owner().map(|owner| sorted_unique(owner.sources().map(Source::name)).len());
-            (window.new_timeout(), files)
-        });
+        pending.sort_by_cached_key(|(_, window)| Self::order_of(window));
 
         // A later edit may serve a window that got none, or take another client off its line, so those are tried again.
         loop {
@@ -156,9 +162,7 @@ impl<'a> Planner<'a> {
         window: &CheckedWindow<'_>,
         accepts_risk: bool,
     ) -> Result<Option<Refusal>, SizingError> {
-        let owner = window.newest().owner();
-        let planned = owner.and_then(|owner| self.new_timeouts.get(&owner.key()));
-        if planned.is_some_and(|timeout| window.accepts(*timeout)) {
+        if self.serving_edit(window).is_some() {
             return Ok(None);
         }
 
@@ -169,15 +173,15 @@ impl<'a> Planner<'a> {
         }
 
         match found {
-            Ok(Some(PlannedEdit { edit, .. })) => self.accept(window, edit),
+            Ok(Some(planned)) => self.accept(window, &planned),
             Ok(None) => {}
             Err(refusal) => return Ok(Some(refusal)),
         }
         Ok(None)
     }
 
-    fn accept(&mut self, window: &CheckedWindow<'_>, edit: TriedEdit) {
-        let TriedEdit { source, change, changed, timeout, reached } = edit;
+    fn accept(&mut self, window: &CheckedWindow<'_>, planned: &Rc<PlannedEdit>) {
+        let TriedEdit { ref source, ref change, ref changed, timeout, .. } = planned.edit;
         let file = source.name().to_owned();
         let first_line = source.line_at(change.span.start);
         let line_breaks = |text: &str| text.matches('\n').count();
@@ -197,16 +201,39 @@ impl<'a> Planner<'a> {
             assignment: assignment(window, timeout),
         });
 
-        self.new_timeouts.extend(reached.iter().map(|(client, _)| (client.key(), timeout)));
-        self.plan.files.entry(file).or_insert_with(|| [source.clone(), source])[1] = changed;
+        self.record(planned);
+        self.plan.files.entry(file).or_insert_with(|| [source.clone(), source.clone()])[1] = changed.clone();
         self.cache = ReloadCache::default();
     }
 
-    /// Returns the first safe edit that suits all windows, or else the first unsafe one. `None` if none is needed.
-    pub(super) fn edit_for(
-        &self,
-        window: &CheckedWindow<'_>,
-    ) -> Result<Result<Option<PlannedEdit>, Refusal>, SizingError> {
+    fn record(&self, planned: &Rc<PlannedEdit>) {
+        let reached = planned.edit.reached.iter();
+        self.served.borrow_mut().extend(reached.map(|(client, _)| (client.key(), Rc::clone(planned))));
+    }
+
+    /// Returns the edit of an earlier window that also makes this one fit.
+    fn serving_edit(&self, window: &CheckedWindow<'_>) -> Option<Rc<PlannedEdit>> {
+        let planned = self.served.borrow().get(&window.newest().owner()?.key()).cloned()?;
+        (window.new_timeout().is_some() && window.accepts(planned.edit.timeout)).then_some(planned)
+    }
+
+    /// Returns a window's edit of the unchanged files, for `check` to offer as a fix.
+    pub(super) fn fix_for(&self, window: &CheckedWindow<'_>) -> Result<FoundEdit, SizingError> {
+        if let Some(planned) = self.serving_edit(window) {
+            return Ok(Ok(Some(planned)));
+        }
+
+        let found = self.edit_for(window)?;
+        if let Ok(Some(planned)) = &found
+            && planned.risk.is_none()
+        {
+            self.record(planned);
+        }
+        Ok(found)
+    }
+
+    /// Returns the first safe edit that suits all windows, or else the first unsafe one.
+    fn edit_for(&self, window: &CheckedWindow<'_>) -> Result<FoundEdit, SizingError> {
         let Some(((query, _), advised)) = window.deciding().zip(window.new_timeout()) else {
             return Ok(Ok(None));
         };
@@ -227,9 +254,9 @@ impl<'a> Planner<'a> {
                 Ok(edit)
                     if !matches!(edit.risk, Some(Risk::ReachesUnsizedCode | Risk::ReachesUnsizedClient)) =>
                 {
-                    return Ok(Ok(Some(edit)));
+                    return Ok(Ok(Some(Rc::new(edit))));
                 }
-                Ok(edit) if result.is_err() => result = Ok(Some(edit)),
+                Ok(edit) if result.is_err() => result = Ok(Some(Rc::new(edit))),
                 Err(Some(refusal)) if result.is_err() => result = Err(refusal),
                 _ => {}
             }
@@ -294,10 +321,7 @@ impl<'a> Planner<'a> {
 }
 
 /// Returns the risk of a window's edit. Without an edit, it is the risk of following the advice by hand.
-pub(super) fn risk_of(
-    window: &CheckedWindow<'_>,
-    found: &Result<Option<PlannedEdit>, Refusal>,
-) -> Option<Risk> {
+pub(super) fn risk_of(window: &CheckedWindow<'_>, found: &FoundEdit) -> Option<Risk> {
     match found {
         Ok(Some(edit)) => edit.risk,
         Err(Refusal::Conflict(_)) => None,

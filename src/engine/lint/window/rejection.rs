@@ -61,7 +61,7 @@ impl SavedClient<'_> {
             && listed.identity.rendered.is_none()
             && answer.unread.is_empty()
             && !solution.has_given_timeout();
-        let found = if is_editable { planner.edit_for(&self.window).ok() } else { None };
+        let found = if is_editable { planner.fix_for(&self.window).ok() } else { None };
         let edit = found.iter().flatten().flatten().map(|planned| &planned.edit).next();
         let advised = edit.map(|edit| edit.timeout).or(self.window.new_timeout());
         let remedy = match &found {

@@ -92,7 +92,7 @@ pub(crate) fn assemble_declared<'a>(
                 lookup.notify_once(&warning, |text| notices.warning(text));
             }
         }
-        let builder = ClientBuilder { block, lookup, files };
+        let builder = ClientBuilder { block, lookup, files, requested: &paths };
         for (assembly, client) in parallel::map(clients, |client| (builder.assemble(&client), client)) {
             let assembly = assembly?;
             if assembly.claimed.is_empty()

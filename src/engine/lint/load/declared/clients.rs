@@ -44,6 +44,7 @@ pub(super) struct ClientBuilder<'a> {
     pub(super) block: &'a DeclaredBlock,
     pub(super) lookup: &'a Lookup,
     pub(super) files: &'a Files,
+    pub(super) requested: &'a HashSet<&'a Path>,
 }
 
 impl ClientBuilder<'_> {
@@ -75,7 +76,10 @@ impl ClientBuilder<'_> {
             return Ok(assembly);
         }
         for order in &client.orders {
-            self.add_load_order(client, order, role, &documents, &mut assembly)?;
+            let is_requested = order.paths().any(|path| self.requested.contains(path));
+            if is_requested || !self.lookup.gate.skips_other_environments {
+                self.add_load_order(client, order, role, &documents, &mut assembly)?;
+            }
         }
         Ok(assembly)
     }
