@@ -36,7 +36,7 @@ pub(crate) struct PauseLimit {
     pub(crate) longest_pause: Option<Millis>,
     /// A value that is enough, or `None` if the client can set none.
     pub(crate) required: Option<Millis>,
-    /// What must hold for the line to be valid, if the files leave that open. Only the user may then write it.
+    /// The condition under which the line is valid, if the files leave that open. Only the user may then write it.
     pub(crate) condition: Option<&'static str>,
     /// The line to paste, with [`Self::VALUE`] in place of the required value, or else the reason why there is none.
     pub(crate) template: String,

@@ -270,9 +270,19 @@ impl WindowArgs {
         }
     }
 
-    /// Whether the dialogue asks which lines to write. With `--fix` or `--diff`, the flag decides.
-    pub(super) const fn asks_before_editing(&self) -> bool {
-        !self.fix && !self.diff
+    /// Whether a flag asks for the timeout's edit, written or as a diff.
+    pub(super) const fn edits_timeout(&self) -> bool {
+        self.fix || self.diff
+    }
+
+    /// Whether a flag asks to change a file, or to show that change.
+    pub(super) const fn edits_files(&self) -> bool {
+        self.save || self.edits_timeout()
+    }
+
+    /// Whether the flags ask for something that a list of missing inputs cannot give.
+    pub(super) fn needs_window(&self) -> bool {
+        self.edits_files() || self.format == WindowFormat::Svg
     }
 
     pub(super) fn prints_text(&self) -> bool {

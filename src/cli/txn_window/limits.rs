@@ -63,7 +63,7 @@ pub(super) fn offer(
     timeouts: &EditPlan,
     prompter: &mut Prompter<'_>,
 ) -> Result<Option<AcceptedLimits>, CliError> {
-    let may_edit = args.asks_before_editing() && sizing.given.is_none() && !solution.has_given_timeout();
+    let may_edit = !args.edits_timeout() && sizing.given.is_none() && !solution.has_given_timeout();
     let Some(reached) =
         solution.pause_limits.as_ref().filter(|_| may_edit && solution.fits_with(timeouts.first_timeout()))
     else {

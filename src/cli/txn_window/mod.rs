@@ -141,7 +141,7 @@ fn solve_discovered_clients(
     let asks = should_offer_prompt(args) && (!args.fix || complete.is_empty());
     let is_only = clients.len() == 1
         && is_interactive(args)
-        && (args.diff || args.fix || args.format == WindowFormat::Svg);
+        && (args.edits_timeout() || args.format == WindowFormat::Svg);
     if !incomplete.is_empty() && (asks || is_only) {
         let status = prompt_for_client(args, sizing, &clients, &undecided, terminal)?;
         return Ok(if is_complete { status } else { Status::Failed });
@@ -150,8 +150,7 @@ fn solve_discovered_clients(
         save::require_one_client(args, sizing, &clients)?;
     }
     // A search lists the clients that lack inputs, while a run without a path or with `--pipeline` exits with 2 for them.
-    let needs_window = args.save || args.fix || args.diff || args.format == WindowFormat::Svg;
-    let status = if !clients.is_empty() && (needs_window || incomplete.is_empty()) {
+    let status = if !clients.is_empty() && (args.needs_window() || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };
         let status =
             solve_all(args, sizing, queries.iter().map(|client| client.queries.clone()).collect(), terminal)?;
@@ -273,7 +272,7 @@ fn solve_all(
         output::print_solutions(args, &solutions, &partial, terminal)?;
     }
 
-    if args.save || args.fix || args.diff {
+    if args.edits_files() {
         return write_files(args, sizing, &windows, terminal);
     }
     gate::exit_status(args, &windows.iter().map(|window| &window.status).collect::<Vec<_>>())
@@ -294,7 +293,7 @@ fn write_files(
     }
 
     let mut status = Status::Clean;
-    if args.fix || args.diff {
+    if args.edits_timeout() {
         terminal.flush()?;
         let plan = sizing.plan_timeouts(windows, args.plan_options())?;
         status = output::apply_plan(args, sizing, windows, &plan, &mut Vec::new(), terminal)?;

@@ -87,7 +87,7 @@ pub(super) fn print_overviews(
 
 /// Fails if an edit is requested, but the advice is not about the timeout in the client's files.
 pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) -> Result<(), CliError> {
-    if (args.fix || args.diff)
+    if args.edits_timeout()
         && solutions.iter().any(|one| one.has_given_timeout() && !matches!(one.advice, Advice::Keep(_)))
     {
         return Err(CliError::Unread(

@@ -136,7 +136,7 @@ fn show_solution(
     // The price of a lower timeout comes with the question about that edit.
     let mut shown = solution.clone();
     if let Some(price) =
-        query.lowering_warning(solution).filter(|_| args.asks_before_editing() && query.owner().is_some())
+        query.lowering_warning(solution).filter(|_| !args.edits_timeout() && query.owner().is_some())
     {
         shown.answers_mut().for_each(|answer| answer.notes.retain(|note| *note != price));
     }

@@ -191,18 +191,18 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], ter
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
     let mut text = match sizing.first_failure(poll_interval) {
-        Ok(None) => match step_for_pause(sized)
-            .into_iter()
-            .chain(step_for_unreported_limit(sizing, sized))
-            .reduce(|shown, other| format!("{shown}; also {other}"))
-        {
-            Some(step) => {
+        Ok(None) => {
+            let steps: Vec<_> =
+                step_for_pause(sized).into_iter().chain(step_for_unreported_limit(sizing, sized)).collect();
+            if steps.is_empty() {
+                "`ackward` now passes".into()
+            } else {
+                let steps = steps.join("; also ");
                 format!(
-                    "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {step}"
+                    "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {steps}"
                 )
             }
-            None => "`ackward` now passes".into(),
-        },
+        }
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; still to do: {step}"),
         Ok(Some(Failure { step, others })) => {
             format!(

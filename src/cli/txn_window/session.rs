@@ -46,8 +46,7 @@ impl Session<'_> {
         let args = self.args;
         let sizing = &self.ask_questions(&mut query)?;
         let Some(mut solution) = prompt::show_result(&mut query, args, &mut self.prompter)? else {
-            let needs_result =
-                args.save || args.fix || args.diff || !args.prints_text() || !args.vary.is_empty();
+            let needs_result = args.edits_files() || !args.prints_text() || !args.vary.is_empty();
             return Ok(if needs_result { Status::Failed } else { Status::Clean });
         };
         // Without a client's file there is nothing to offer, so the session ends with the menu.
@@ -99,7 +98,7 @@ impl Session<'_> {
         let args = self.args;
         // The dialogue states the price of lowering Flink's timeout before it asks.
         let accepts_risk =
-            args.unsafe_fixes || args.asks_before_editing() && query.lowering_warning(solution).is_some();
+            args.unsafe_fixes || !args.edits_timeout() && query.lowering_warning(solution).is_some();
         let window = CheckedWindow::judge(slice::from_ref(query));
         let plan = sizing.plan_timeouts(
             &[window],
@@ -241,7 +240,7 @@ impl Session<'_> {
         solution: &Solution,
         plan: &EditPlan,
     ) -> Result<Decision, CliError> {
-        if !self.args.asks_before_editing() {
+        if self.args.edits_timeout() {
             return Ok(Decision::Yes);
         }
         let price = query.lowering_warning(solution).filter(|_| query.owner().is_some());

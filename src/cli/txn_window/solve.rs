@@ -17,12 +17,8 @@ pub(super) fn solve_without_interval(
     args: &WindowArgs,
     window: &CheckedWindow<'_>,
 ) -> Result<Vec<Answer>, CliError> {
-    let needs_interval = args.check
-        || args.save
-        || args.fix
-        || args.diff
-        || !args.vary.is_empty()
-        || matches!(args.format, WindowFormat::Json | WindowFormat::Svg);
+    let needs_interval =
+        args.check || args.needs_window() || !args.vary.is_empty() || args.format == WindowFormat::Json;
     let lacks_only_interval = matches!(window.error(), Some(SolveError::Missing(inputs, _)) if *inputs == [InputName::CommitInterval]);
     if needs_interval || !lacks_only_interval {
         return Ok(Vec::new());

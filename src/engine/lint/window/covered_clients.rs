@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::{
     pipeline::LocatedPipeline,
-    transactional::{TransactionUse, is_writer, participants},
+    transactional::{TransactionUse, may_write, writes},
 };
 use crate::{
     analysis::rows::ListedClient,
@@ -74,9 +74,7 @@ fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient])
     let Some(file) = candidates.iter().find(|client| has_id(client, id)) else { return Vec::new() };
 
     let mut loaders = candidates.to_vec();
-    loaders.retain(|one| {
-        file.config.1.is_loaded_by(&one.config.1) && TransactionUse::of(one) != TransactionUse::RuledOut
-    });
+    loaders.retain(|one| file.config.1.is_loaded_by(&one.config.1) && TransactionUse::of(one).is_possible());
     let Some(first) = loaders.first() else { return Vec::new() };
 
     let first_id = stable_id(&first.listed);
@@ -132,17 +130,4 @@ pub(super) fn candidates<'a>(
 /// Returns a client's id as a pipeline's `id` names it.
 pub(super) fn stable_id(client: &ListedClient) -> String {
     client.identity.without_location(&client.id())
-}
-
-fn writes(client: &DeployedClient) -> bool {
-    let (_, document) = &client.config;
-    TransactionUse::of(client) == TransactionUse::Configured
-        || is_writer(&client.listed, document, || participants(client))
-}
-
-/// Whether anything suggests that a producer without a known transactional id uses transactions.
-fn may_write(client: &DeployedClient) -> bool {
-    matches!(TransactionUse::of(client), TransactionUse::Mentioned | TransactionUse::Possible)
-        || client.is_seen_in_transactions
-        || client.listed.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).is_some()
 }

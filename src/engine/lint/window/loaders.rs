@@ -4,7 +4,7 @@
 
 use std::collections::HashSet;
 
-use super::participant::Participant;
+use super::{participant::Participant, transactional::TransactionUse};
 use crate::{
     base::version::Version,
     input::client::LayeredClient,
@@ -50,7 +50,8 @@ impl Participant {
         let mut loaders: Vec<_> = all.iter().filter(is_loader).cloned().collect();
 
         if self.role != Role::Consumer {
-            loaders.retain(Self::may_be_writer);
+            loaders
+                .retain(|one| TransactionUse::of_settings(one, one.applied.clients.newest()).is_possible());
         }
         if loaders.iter().any(Self::is_known_input) {
             loaders.retain(Self::is_known_input);
@@ -59,11 +60,6 @@ impl Participant {
             loaders = without_equal_inputs(&loaders);
         }
         Self { loaders, ..self.clone() }
-    }
-
-    fn may_be_writer(&self) -> bool {
-        self.has_transactional_id()
-            || self.applied.clients.newest().is_none_or(|release| self.may_use_transactions(release))
     }
 
     /// Whether this is a consumer whose offsets code is seen to send in a transaction.

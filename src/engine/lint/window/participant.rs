@@ -156,11 +156,6 @@ impl Participant {
         self.document.has_transactional_id()
     }
 
-    /// Whether the client may be transactional. False only if it certainly has no transactional id.
-    pub(crate) fn may_use_transactions(&self, release: Version) -> bool {
-        self.resolve(release, |_, client| client.effective.guarantees.transactional).flatten() != Some(false)
-    }
-
     /// Whether a saved window may be right that Flink or code gives this producer a transactional id.
     pub(crate) fn may_get_transactional_id(&self) -> bool {
         if self.role != Role::Producer

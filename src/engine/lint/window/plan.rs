@@ -12,6 +12,7 @@ use super::{
     reload::EditedFiles,
     risk::Risk,
     sizer::Sizer,
+    transactional::TransactionUse,
     verdict::CheckedWindow,
 };
 use crate::{
@@ -295,7 +296,7 @@ impl<'a> Planner<'a> {
             // A file is no client of its own if it only supplies the settings of this one.
             if !self.windows_of(client).is_empty()
                 || client.document.is_loaded_by(&writer.owner.document)
-                || !client.may_use_transactions(query.request.client)
+                || !TransactionUse::of_settings(client, Some(query.request.client)).is_possible()
             {
                 continue;
             }

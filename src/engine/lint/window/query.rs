@@ -8,6 +8,7 @@ use super::{
     pause_limits::{PausedClients, check_pause},
     pipeline::LocatedPipeline,
     requirements,
+    transactional::TransactionUse,
 };
 use crate::txn_window::{
     advice::{Advice, Solution},
@@ -135,9 +136,9 @@ impl Query {
     /// Whether the producer may be transactional. Always true for a plain client file, because code often
     /// adds the transactional id.
     pub(crate) fn may_have_transactions(&self) -> bool {
-        self.owner().is_some_and(|owner| {
-            Host::of(&owner.document).is_none() || owner.may_use_transactions(self.request.client)
-        })
+        let Some(owner) = self.owner() else { return false };
+        Host::of(&owner.document).is_none()
+            || TransactionUse::of_settings(owner, Some(self.request.client)).is_possible()
     }
 
     /// Returns the missing inputs that are required to compute the minimum timeout.

@@ -26,7 +26,7 @@ use crate::{
     workspace::git::display_path_in,
 };
 
-/// What the user asked for. By default, that is every saved window that the requested files affect.
+/// The windows that the user asked for. By default, that is every saved window that the requested files affect.
 #[derive(Default)]
 pub(crate) struct Selection<'a> {
     /// The files of the command line, which take part in each window.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::participant::Participant;
 use crate::{
     analysis::rows::ListedClient,
+    base::version::Version,
     engine::lint::{Task, rules::deployed::DeployedClient},
     input::{document::Document, evidence::has_outside_comments},
     kafka::{DeliveryGuarantee, Role, Value, key},
@@ -38,7 +39,7 @@ pub(crate) fn participants_of(
         .collect()
 }
 
-/// What is known about a client's use of transactions.
+/// The evidence that a client uses transactions.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TransactionUse {
     /// Its settings have a transactional id or turn exactly-once on.
@@ -53,6 +54,24 @@ pub(crate) enum TransactionUse {
 impl TransactionUse {
     pub(crate) fn of(client: &DeployedClient) -> Self {
         Self::of_row(&client.listed, &participants_of(&client.roles, &client.config, client.worker.as_ref()))
+    }
+
+    /// Judges one configuration by its settings alone, without the text around them.
+    pub(super) fn of_settings(client: &Participant, release: Option<Version>) -> Self {
+        if client.has_transactional_id() {
+            return Self::Configured;
+        }
+
+        let Some(release) = release else { return Self::Possible };
+        match client.resolve(release, |_, own| own.effective.guarantees.transactional).flatten() {
+            Some(true) => Self::Configured,
+            Some(false) => Self::RuledOut,
+            None => Self::Possible,
+        }
+    }
+
+    pub(super) fn is_possible(self) -> bool {
+        self != Self::RuledOut
     }
 
     fn of_row(row: &ListedClient, participants: &[Participant]) -> Self {
@@ -86,6 +105,20 @@ pub(crate) fn is_writer(
         TransactionUse::of_row(row, &participants()),
         TransactionUse::Configured | TransactionUse::Mentioned
     )
+}
+
+/// Like [`is_writer`], and also true for a framework that is configured for transactions.
+pub(super) fn writes(client: &DeployedClient) -> bool {
+    let (_, document) = &client.config;
+    TransactionUse::of(client) == TransactionUse::Configured
+        || is_writer(&client.listed, document, || participants(client))
+}
+
+/// Whether anything suggests that a producer without a known transactional id uses transactions.
+pub(super) fn may_write(client: &DeployedClient) -> bool {
+    matches!(TransactionUse::of(client), TransactionUse::Mentioned | TransactionUse::Possible)
+        || client.is_seen_in_transactions
+        || client.listed.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).is_some()
 }
 
 fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool {
