@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use strum::EnumMessage as _;
 
 use super::{
-    inputs::{DEFAULT_TIMEOUT, InputName},
+    inputs::{DEFAULT_TIMEOUT, InputName, PAUSE_ALIAS},
     millis::Millis,
 };
 #[cfg_attr(not(ackward_semver), doc(hidden))]
@@ -214,6 +214,12 @@ impl Driver {
     pub(crate) fn word_for(driver: Option<Self>, input: InputName) -> &'static str {
         let is_pause = input == InputName::Restart && driver.is_some_and(|driver| driver != Self::Flink);
         if is_pause { "pause" } else { input.description() }
+    }
+
+    /// Returns the flag that advice names for an input. R is `--restart` only for Flink.
+    pub(crate) fn flag_for(driver: Option<Self>, input: InputName) -> String {
+        let is_pause = input == InputName::Restart && driver != Some(Self::Flink);
+        format!("--{}", if is_pause { PAUSE_ALIAS } else { input.name() })
     }
 
     /// Returns the first kafka-clients release that supports transactions for this type of application

@@ -25,6 +25,9 @@ pub const DEFAULT_SWEEP: Millis = Millis::seconds(10);
 /// The producer's default `transaction.timeout.ms` in every release (0.11.0.0 to 4.4.0).
 pub const DEFAULT_TIMEOUT: Millis = Millis::seconds(60);
 
+/// The second name of [`InputName::Restart`], in flags and in `ackward.toml`.
+pub(crate) const PAUSE_ALIAS: &str = "pause";
+
 /// An input, in prompt order. Its name is the flag without dashes, and the key in `ackward.toml`.
 #[derive(
     Debug,

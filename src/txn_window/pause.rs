@@ -1,6 +1,6 @@
 //! The client's own limits on a pause, which can end a transaction although the broker would keep it open.
 
-use super::{driver::Driver, millis::Millis, note::Note};
+use super::{driver::Driver, inputs::InputName, millis::Millis, note::Note};
 use crate::{
     base::{
         sort::{group_by_key, unique_in_order},
@@ -57,6 +57,14 @@ impl PauseLimit {
         };
         let value = if self.required.is_some() { current.get().to_string() } else { current.to_string() };
         format!("{:<22} {}", format!("{client} (now {value}{place}){}:", self.condition()), self.setting())
+    }
+
+    /// Says where the line goes: in its file, or else for its client.
+    fn place(&self) -> String {
+        match &self.path {
+            Some(path) => format!("in {path}"),
+            None => format!("for the {}", self.client),
+        }
     }
 
     fn condition(&self) -> String {
@@ -125,11 +133,11 @@ impl PauseLimits {
         if !self.can_raise() {
             return "run `ackward txn-window` to see the limits, because a higher value cannot be set for each".into();
         }
-        let by_client = group_by_key(unique_in_order(
-            self.limits.iter().map(|one| (one.client, one.setting() + &one.condition())),
+        let by_place = group_by_key(unique_in_order(
+            self.limits.iter().map(|one| (one.place(), one.setting() + &one.condition())),
         ));
         let steps: Vec<_> =
-            by_client.iter().map(|(client, lines)| format!("{} for the {client}", join_and(lines))).collect();
+            by_place.iter().map(|(place, lines)| format!("{} {place}", join_and(lines))).collect();
         format!("set {}", steps.join(", and "))
     }
 
@@ -149,10 +157,8 @@ impl PauseLimits {
         let message =
             self.describe(pause) + restart + if self.can_raise() { "; set these lines yourself" } else { "" };
         let shorter = (self.longest_pause > Millis::ZERO).then(|| {
-            format!(
-                "If your pauses are in fact shorter, size for --restart {}.",
-                self.longest_pause.as_flag()
-            )
+            let flag = Driver::flag_for(driver, InputName::Restart);
+            format!("If your pauses are in fact shorter, size for {flag} {}.", self.longest_pause.as_flag())
         });
         let lines = self
             .limits

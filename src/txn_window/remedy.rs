@@ -32,7 +32,7 @@ pub enum Remedy {
 impl Remedy {
     /// Describes the change, and ends with the flags that make it.
     pub(crate) fn describe(self, inputs: &Inputs, driver: Option<Driver>) -> String {
-        format!("{} ({})", self.change(inputs, driver), self.flags())
+        format!("{} ({})", self.change(inputs, driver), self.flags(driver))
     }
 
     pub(crate) fn change(self, inputs: &Inputs, driver: Option<Driver>) -> String {
@@ -62,8 +62,10 @@ impl Remedy {
         }
     }
 
-    pub(crate) fn flags(self) -> String {
-        let flag = |input: InputName, value: Millis| format!("--{input} {}", value.as_flag());
+    pub(crate) fn flags(self, driver: Option<Driver>) -> String {
+        let flag = |input: InputName, value: Millis| {
+            format!("{} {}", Driver::flag_for(driver, input), value.as_flag())
+        };
         match self {
             Self::CommitInterval(to) => flag(InputName::CommitInterval, to),
             Self::Restart(to) => flag(InputName::Restart, to),
@@ -162,7 +164,7 @@ mod tests {
                 let words: Vec<_> = text.rsplit_once('(').unwrap().1.trim_end_matches(')').split(' ').collect();
                 let mut pasted = inputs;
                 for flag in words.chunks(2) {
-                    let input = *InputName::VARIANTS.iter().find(|input| flag[0] == format!("--{input}")).unwrap();
+                    let input = *InputName::VARIANTS.iter().find(|input| flag[0] == Driver::flag_for(None, **input)).unwrap();
                     match (input, Quantity::read(input, flag[1]).unwrap()) {
                         (InputName::CommitInterval, (Quantity::Time(to), None)) => pasted.commit_interval = to,
                         (InputName::Restart, (Quantity::Time(to), None)) => pasted.restart = to,

@@ -6,7 +6,7 @@ use strum::VariantArray as _;
 use super::{
     decimal::Decimal,
     headroom::Headroom,
-    inputs::{InputName, Inputs},
+    inputs::{InputName, Inputs, PAUSE_ALIAS},
     inverse::Extremes,
     millis::Millis,
     quantity::Quantity,
@@ -51,8 +51,9 @@ pub fn parse_range(text: &str) -> Result<Range, RangeError> {
         RangeError("invalid range: use INPUT=FROM..TO/STEP, as in restart=60s..720s/60s, or a list, as in restart=180s,360s".to_owned())
     };
     let (name, values) = text.split_once('=').ok_or_else(syntax_error)?;
+    let name = if name.trim() == PAUSE_ALIAS { InputName::Restart.name() } else { name.trim() };
     let variable = InputName::VARIANTS.iter().copied().filter(|input| !is_fixed(*input));
-    let input = variable.clone().find(|input| input.name() == name.trim()).ok_or_else(|| {
+    let input = variable.clone().find(|input| input.name() == name).ok_or_else(|| {
         let known: Vec<&str> = variable.map(InputName::name).collect();
         RangeError(format!("unknown input: use one of {}", known.join(", ")))
     })?;

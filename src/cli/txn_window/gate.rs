@@ -11,6 +11,7 @@ use crate::{
         sizing::{Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
+    txn_window::driver::Driver,
     workspace::project::preset::Edition,
 };
 
@@ -40,8 +41,11 @@ impl Unchecked<'_> {
         for sized in self.incomplete {
             let client = &sized.listed;
             let query = sized.newest();
-            let flags: Vec<String> =
-                query.missing_inputs().iter().map(|input| format!("--{input}")).collect();
+            let flags: Vec<String> = query
+                .missing_inputs()
+                .iter()
+                .map(|input| Driver::flag_for(query.request.driver, *input))
+                .collect();
             let title = overview::title(client);
             terminal.warning(&format!(
                 "{}: the window was not checked; give {}",

@@ -166,6 +166,10 @@ fn solve_discovered_clients(
     } else {
         list_clients(args, &clients, &undecided, terminal)?
     };
+    if clients.is_empty() && sizing.has_measured_inputs()? {
+        terminal.note("to size a timeout from the flags alone, leave out the path");
+    }
+
     let unchecked =
         gate::Unchecked { incomplete: &incomplete, undecided: &undecided, has_clients: !clients.is_empty() };
     let status = if args.check { unchecked.report(status, args, sizing, terminal)? } else { status };

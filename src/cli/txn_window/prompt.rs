@@ -100,8 +100,9 @@ fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), 
         text::write_without_interval(solution.answer(), style, terminal.out())?;
     }
     writeln!(terminal.out(), "No timeout can be recommended until these inputs are known:")?;
+    let driver = query.request.driver;
     for input in missing {
-        let hint = format!("--{input}: {}", input_hint(input, query.request.driver));
+        let hint = format!("{}: {}", Driver::flag_for(driver, input), input_hint(input, driver));
         writeln!(terminal.out(), "{}", style.fill_prose(&hint, "  ", "    "))?;
     }
     Ok(())
@@ -334,7 +335,7 @@ mod tests {
         request.sources.replace(InputName::Sweep, Quantity::Time(Millis::new(1_500)), Origin::Prompt);
         assert_eq!(
             command(&Answer::of(request).unwrap(), &[]),
-            "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --restart 180s \
+            "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause 180s \
              --visibility 480s --sweep 1500ms --headroom 1.5"
         );
     }

@@ -1,6 +1,6 @@
 //! Builds the command line that reproduces a `txn-window` result.
 
-use crate::txn_window::{answer::Answer, inputs::InputName, sources::Origin};
+use crate::txn_window::{answer::Answer, driver::Driver, inputs::InputName, sources::Origin};
 
 /// Returns the command line that reproduces `answer`. `selection` has the arguments that name its files and its client.
 pub(crate) fn command(answer: &Answer, selection: &[String]) -> String {
@@ -16,7 +16,9 @@ pub(crate) fn command(answer: &Answer, selection: &[String]) -> String {
             }
             _ => true,
         };
-        words.extend(is_needed.then(|| format!("--{input} {}", candidate.value.as_flag())));
+        if is_needed {
+            words.push(format!("{} {}", Driver::flag_for(answer.driver, *input), candidate.value.as_flag()));
+        }
     }
     words.join(" ")
 }

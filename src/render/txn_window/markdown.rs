@@ -321,7 +321,7 @@ mod tests {
         let page = render_markdown(&[(InputName::Restart, 720)]);
         assert!(page.contains("**no valid timeout**"));
         assert!(page.contains(
-            "1. shorten the pause or restart from 720 s to 193 s (--restart 193s)\n2. raise the visibility limit to 1,534 s"
+            "1. shorten the pause or restart from 720 s to 193 s (--pause 193s)\n2. raise the visibility limit to 1,534 s"
         ));
         assert!(page.contains("no commit interval would make it fit"));
     }

@@ -226,6 +226,7 @@ fn longest_pause_statement(overview: &Overview) -> Statement {
 }
 
 fn missing_inputs_hint(overview: &Overview) -> Option<String> {
-    let flags: Vec<String> = overview.missing.iter().map(|input| format!("--{input}")).collect();
+    let flags: Vec<String> =
+        overview.missing.iter().map(|input| Driver::flag_for(overview.driver, *input)).collect();
     (!flags.is_empty()).then(|| format!("to complete the window, give {}", join_and(&flags)))
 }

@@ -41,8 +41,9 @@ impl WindowView {
     pub(crate) fn of(answer: &Answer) -> Self {
         let row = |Statement(name, figure, text)| [name.to_owned(), figure, text];
         let advice = Advice::of(answer);
-        let summary = summary::timeout_rows(&Solution::new(answer.clone(), None));
-        let details = detail_rows(answer, advice, false).into_iter().map(row);
+        let solution = Solution::new(answer.clone(), None);
+        let summary = summary::timeout_rows(&solution);
+        let details = detail_rows(&solution, false).into_iter().map(row);
         let poll_fix =
             messages::poll_interval_problem(answer).map(|[_, _, setting]| format!("set {setting}"));
         Self {

@@ -45,7 +45,7 @@ pub(crate) fn write(
     let mut page = Page::new(style, out);
     page.write_header(answer, &summary::rows(solution))?;
     page.write_number_line(answer, advice)?;
-    page.write_statements(&detail_rows(answer, advice, verbose))?;
+    page.write_statements(&detail_rows(solution, verbose))?;
     page.write_constraints_and_remedies(answer, verbose)?;
     if verbose {
         page.write_origins(answer)?;
@@ -90,14 +90,17 @@ pub(super) struct Statement(pub &'static str, pub String, pub String);
 
 /// Returns rows that describe the effects of the advised timeout, or of the current one if there is no
 /// advice. Includes the derivation if `verbose` is set.
-pub(super) fn detail_rows(answer: &Answer, advice: Advice, verbose: bool) -> Vec<Statement> {
+pub(super) fn detail_rows(solution: &Solution, verbose: bool) -> Vec<Statement> {
+    let answer = solution.answer();
+    let advice = solution.advice;
     let window = &answer.window;
     let present = answer.judgement.as_ref();
     let mut rows = Vec::new();
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let is_new = present.is_some_and(|present| present.timeout != assessment.timeout);
         let which = if is_new { " with the new timeout" } else { "" };
-        if present.is_some() || answer.abort_loses_records() {
+        // If the client's limits cut the pause short, their warning has the figure that counts.
+        if (present.is_some() || answer.abort_loses_records()) && solution.pause_limits.is_none() {
             let pause = assessment.survives.map_or_else(|| "none".to_owned(), |pause| pause.to_string());
             let text = match assessment.survives {
                 Some(_) if answer.abort_loses_records() => {

@@ -59,3 +59,11 @@ fn a_directory_finds_a_producer_that_may_be_transactional() {
     let text = all_text(&Project::with(&[("A.java", code)]).run_line(&format!("txn-window . {FITTING}")));
     assert!(text.contains("window: 222 s") && text.contains("may be transactional"), "{text}");
 }
+
+#[test]
+fn a_search_without_a_client_says_that_the_flags_work_without_a_path() {
+    for (flags, has_note) in [(super::LEDGER, true), ("", false)] {
+        let output = super::all_text(&super::run_in(&Project::repository(&[]), &format!(". {flags}")));
+        assert_eq!(output.contains("leave out the path"), has_note, "{output}");
+    }
+}

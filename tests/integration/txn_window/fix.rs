@@ -124,3 +124,16 @@ fn a_timeout_that_cannot_be_inserted_safely_is_only_printed() {
     assert!(run.status == 1 && run.err.contains("transaction.timeout.ms=240000"), "{}", run.err);
     assert_eq!(project.read("App.java"), source);
 }
+
+#[test]
+fn a_utf16_file_gets_the_key_and_the_cause() {
+    let project = Project::new();
+    let text = format!("\u{feff}{}", super::PRODUCER);
+    project.write("producer.properties", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
+
+    let output = super::all_text(&super::run_in(
+        &project,
+        &format!("--producer producer.properties {} --fix", super::LEDGER),
+    ));
+    assert!(output.contains("transaction.timeout.ms=450000 was not written: the file is UTF-16"), "{output}");
+}

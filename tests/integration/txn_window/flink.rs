@@ -20,12 +20,12 @@ fn unwrapped_output(project: &Project, flags: &str) -> String {
 #[test]
 fn lowering_the_timeout_is_an_unsafe_fix_and_warns_of_data_loss() {
     let unset = flink_job("", 0).replace(",\n  'properties.transaction.timeout.ms' = '0'", "");
-    for (source, before) in [(flink_job("", 900_000), "885 s"), (unset, "3,585 s")] {
+    for (source, comparison) in [(flink_job("", 900_000), " instead of 885 s"), (unset, "")] {
         let project = Project::repository(&[("job.sql", &source)]);
         let flags = format!(". {INPUTS} --visibility 3m");
         assert!(
             unwrapped_output(&project, &flags)
-                .contains(&format!("155 s instead of {before}; a longer one loses records"))
+                .contains(&format!("155 s{comparison}; a longer one loses records"))
         );
         for edit in ["--fix", "--diff", "--fix --for plain"] {
             assert_eq!(run_in(&project, &format!("{flags} {edit}")).status, 1, "{edit}");
@@ -202,7 +202,7 @@ fn the_interval_of_a_batch_job_must_be_given() {
 fn a_job_that_its_broker_rejects_survives_no_outage_today() {
     let project = Project::with(&[("job.sql", &super::flink_job("", 3_600_000))]);
     for (broker, comparison) in
-        [("--broker-max 15m", ""), ("--broker-max 1h", " instead of 3,576 s"), ("", " instead of 3,576 s")]
+        [("--broker-max 15m", ""), ("--broker-max 1h", " instead of 3,576 s"), ("", "")]
     {
         let out = unwrapped_output(
             &project,

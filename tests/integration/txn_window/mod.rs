@@ -23,6 +23,7 @@ mod measurements;
 mod overview;
 mod pairing;
 mod pause_limits;
+mod pause_name;
 #[cfg(unix)]
 mod prompt;
 #[cfg(unix)]

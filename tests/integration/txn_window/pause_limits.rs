@@ -206,7 +206,7 @@ fn the_longest_note_has_ten_lines() {
         let run = Project::new()
             .run_line(&format!("{COMMAND} --client 4.4.0 --for {application} --restart 10m --broker-max 1h"));
         let note = &run.out[run.out.find("warning: the client's limits").unwrap()..];
-        assert_eq!(note.lines().position(|line| line.contains("size for --restart")), Some(last), "{note}");
+        assert_eq!(note.lines().position(|line| line.contains("size for --pause")), Some(last), "{note}");
         assert!(note.lines().all(|line| line.chars().count() <= 80), "{note}");
     }
 }

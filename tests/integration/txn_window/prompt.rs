@@ -81,7 +81,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     send_line(&mut session, "");
     session
         .exp_string(
-            "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --restart \
+            "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause \
             360s --visibility 480s",
         )
         .unwrap();
@@ -117,7 +117,7 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     session.flush().unwrap();
     session
         .exp_string(
-            "ackward txn-window --commit-interval 30s --commit-latency 0s --restart 0s --visibility 480s",
+            "ackward txn-window --commit-interval 30s --commit-latency 0s --pause 0s --visibility 480s",
         )
         .unwrap();
     session.exp_eof().unwrap();
@@ -142,7 +142,7 @@ fn an_answer_is_edited_as_in_a_shell() {
     }
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "");
-    session.exp_string("--restart 720s").unwrap();
+    session.exp_string("--pause 720s").unwrap();
 }
 
 #[test]
@@ -462,7 +462,7 @@ fn a_large_number_means_milliseconds_where_the_question_asks_for_a_setting() {
 
     assert_eq!(output.matches("add a unit").count(), 2, "{output}");
     assert_eq!(unwrapped(&output).matches("or type \"unknown\"").count(), 3, "{output}");
-    assert!(output.contains("--restart 20s") && output.contains("--broker-max 600s"), "{output}");
+    assert!(output.contains("--pause 20s") && output.contains("--broker-max 600s"), "{output}");
 }
 
 #[test]

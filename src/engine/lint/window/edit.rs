@@ -86,6 +86,10 @@ impl<'a> TimeoutWriter<'a> {
 
     /// Returns the reason why no edit may give the client this timeout.
     pub(super) fn obstacle(&self, timeout: Millis) -> Option<String> {
+        if self.owner.document.decoded_as_utf16().is_some() {
+            return Some("the file is UTF-16, so the client reads none of its keys; save it as UTF-8".into());
+        }
+
         let is_for_connector = self.owner.role == Role::ConnectWorker
             && self.query.participants.iter().any(|one| one.role == Role::Connector);
         if is_for_connector && self.owner.timeout(self.release) > Some(timeout) {

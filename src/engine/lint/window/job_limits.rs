@@ -66,20 +66,19 @@ fn price_of_lowering(solution: &Solution) -> Option<String> {
     let new = solution.advice.timeout()?;
     let current = solution.current_timeout()?;
 
-    // A job whose timeout the broker rejects does not start, so it survives nothing today.
     let answer = solution.answer();
-    let is_broker_known = answer.origin(InputName::BrokerMax).is_some_and(Origin::is_explicit);
-    let is_rejected = is_broker_known && current > answer.inputs.broker_max;
-    let comparison = if is_rejected {
-        String::new()
-    } else {
-        format!(" instead of {}", survivable_outage(solution, current))
-    };
+    let today = survivable_outage(solution, current);
+    let after = format!("with {new}, the job survives an outage of {}", survivable_outage(solution, new));
+    if current <= answer.inputs.broker_max {
+        return Some(format!("{after} instead of {today}; a longer one loses records"));
+    }
 
-    let outage = survivable_outage(solution, new);
-    Some(format!(
-        "with {new}, the job survives an outage of {outage}{comparison}; a longer one loses records"
-    ))
+    // A job whose timeout the broker rejects does not start, so it survives nothing today.
+    let price = format!("{after}; a longer one loses records");
+    if answer.origin(InputName::BrokerMax).is_some_and(Origin::is_explicit) {
+        return Some(price);
+    }
+    Some(format!("{price}; if your broker allows the current {current}, it survives {today} today"))
 }
 
 /// Returns a warning with the price of lowering the timeout.

@@ -100,7 +100,7 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
             "{}, because {}; then run `ackward txn-window --pipeline {name} {} --save --fix`",
             remedy.change(&answer.inputs, answer.driver),
             answer.describe_shortage(),
-            remedy.flags()
+            remedy.flags(answer.driver)
         );
     }
     if !answer.has_transactions {

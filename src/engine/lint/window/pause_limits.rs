@@ -318,8 +318,11 @@ impl<'a> LimitSearch<'a> {
             return Some((session, STREAMS_SESSION_COST.into()));
         }
         let is_assumed = self.consumer.is_none() && timeout_owner(self.clients.participants).is_some();
-        let doubt = if is_assumed { "No consumer's file was read. " } else { "" };
-        Some((session, format!("{doubt}A longer session delays recovery from a crash.")))
+        let doubt = if is_assumed { "No consumer's file was read.\n" } else { "" };
+        Some((
+            session,
+            format!("{doubt}A longer session delays recovery from a crash, or any stop without close()."),
+        ))
     }
 
     /// Returns the group protocol, if it lets the broker set the session.

@@ -355,6 +355,10 @@ fn describe_refusal(window: &CheckedWindow<'_>, refusal: &Refusal) -> String {
         Some(entry) => format!("{}:{}", entry.source().name(), entry.line),
         None => owner.document.source().name().into(),
     };
-    let key = owner.document.name_of(&owner.new_timeout_key(release).unwrap_or_default());
-    format!("{place}: {} was not written: {}", timeout.format_assignment(&key), refusal.reason())
+    // A client that cannot read its file has no key for the timeout.
+    let setting = match owner.new_timeout_key(release) {
+        Some(key) => timeout.format_assignment(&owner.document.name_of(&key)),
+        None => assignment(window, timeout),
+    };
+    format!("{place}: {setting} was not written: {}", refusal.reason())
 }

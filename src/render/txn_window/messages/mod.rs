@@ -283,7 +283,7 @@ mod tests {
         );
         assert_eq!(
             describe_remedy(&none.mends[0], &none),
-            "shorten the pause or restart from 720 s to 193 s (--restart 193s)"
+            "shorten the pause or restart from 720 s to 193 s (--pause 193s)"
         );
         assert!(
             describe_remedy(&none.mends[1], &none).contains("to 1524000, which requires a rolling restart")

@@ -2,6 +2,8 @@
 
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, RawString, Table, TableLike, Value};
 
+use crate::txn_window::inputs::{InputName, PAUSE_ALIAS};
+
 /// New values for some keys of one pipeline.
 #[derive(Default)]
 pub(crate) struct PipelineEdit {
@@ -61,6 +63,10 @@ impl PipelineEdit {
         let is_on_lines = pipeline.get("transaction").is_some_and(Item::is_table);
         let Some(inputs) = pipeline.entry("transaction").or_insert(empty).as_table_like_mut() else { return };
         for (key, value) in &self.inputs {
+            // A table with both names of this input would be invalid.
+            if *key == InputName::Restart.name() {
+                remove(inputs, PAUSE_ALIAS, is_on_lines);
+            }
             match value {
                 // A factor is a number in TOML.
                 Some(value) if *key == "headroom" => {

@@ -21,7 +21,7 @@ use crate::{
     kafka::Role,
     txn_window::{
         driver::Driver,
-        inputs::{InputName, times},
+        inputs::{InputName, PAUSE_ALIAS, times},
         latencies::{Percentile, Unit},
         note::Note,
         quantity::Quantity,
@@ -68,6 +68,7 @@ pub struct Pipeline {
 /// The inputs of `ackward txn-window`, under the names of its flags.
 #[derive(Debug, Clone, Default, PartialEq, Eq, serde::Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
+#[schemars(transform = add_pause_alias)]
 pub struct Transaction {
     /// The application type
     #[serde(rename = "for")]
@@ -77,6 +78,7 @@ pub struct Transaction {
     /// The slowest commit
     pub commit_latency: Option<Duration>,
     /// The longest pause or restart that an open transaction has to outlast
+    #[serde(alias = "pause")]
     pub restart: Option<Duration>,
     /// Longest acceptable delay before consumers see a committed record
     pub visibility: Option<Duration>,
@@ -98,6 +100,15 @@ pub struct Transaction {
     pub latency_percentile: Option<Percentile>,
     /// The unit for latencies that do not specify one
     pub latency_unit: Option<Unit>,
+}
+
+/// Adds `pause` to the schema, which does not list aliases by itself.
+fn add_pause_alias(schema: &mut schemars::Schema) {
+    if let Some(serde_json::Value::Object(properties)) = schema.get_mut("properties")
+        && let Some(restart) = properties.get(InputName::Restart.name()).cloned()
+    {
+        properties.insert(PAUSE_ALIAS.into(), restart);
+    }
 }
 
 impl Pipeline {
