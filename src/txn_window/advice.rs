@@ -114,6 +114,11 @@ impl Solution {
         self.answers_mut().for_each(|answer| answer.add_notes([note.clone()]));
     }
 
+    #[cfg(feature = "system")]
+    pub(crate) fn remove_note(&mut self, note: &Note) {
+        self.answers_mut().for_each(|answer| answer.notes.retain(|own| own != note));
+    }
+
     pub(crate) fn answers_mut(&mut self) -> impl Iterator<Item = &mut Answer> {
         self.raised.iter_mut().chain([&mut self.requested])
     }

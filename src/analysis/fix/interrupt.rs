@@ -1,8 +1,11 @@
 //! Delays termination signals while temporary files exist, so that an interrupted run always removes them.
 
-use std::sync::{
-    Arc, LazyLock, Mutex, PoisonError,
-    atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst},
+use std::{
+    cell::Cell,
+    sync::{
+        Arc, LazyLock, Mutex, PoisonError,
+        atomic::{AtomicBool, AtomicUsize, Ordering::SeqCst},
+    },
 };
 
 use signal_hook::{consts::TERM_SIGNALS, flag, low_level::emulate_default_handler};
@@ -12,6 +15,11 @@ static IDLE: LazyLock<Arc<AtomicBool>> = LazyLock::new(|| Arc::new(true.into()))
 /// The signal that arrived during a write, or 0.
 static PENDING: LazyLock<Arc<AtomicUsize>> = LazyLock::new(Arc::default);
 static WRITERS: Mutex<usize> = Mutex::new(0);
+
+thread_local! {
+    /// The number of guards that this thread holds.
+    static HELD: Cell<usize> = const { Cell::new(0) };
+}
 
 /// Installs the signal handlers. They are process-wide, so only the command line calls this.
 pub(crate) fn finish_writes_on_signal() {
@@ -38,9 +46,10 @@ pub(crate) struct WriteGuard(());
 
 impl WriteGuard {
     /// Registers a write in progress. Never returns if a signal is pending, because the last running write
-    /// then ends the process.
+    /// then ends the process. A thread that holds a guard goes on, so one guard can cover several writes.
     pub(crate) fn acquire() -> Self {
-        while PENDING.load(SeqCst) != 0 && !IDLE.load(SeqCst) {
+        let is_nested = HELD.replace(HELD.get() + 1) > 0;
+        while !is_nested && PENDING.load(SeqCst) != 0 && !IDLE.load(SeqCst) {
             std::thread::park();
         }
         let mut writers = WRITERS.lock().unwrap_or_else(PoisonError::into_inner);
@@ -52,6 +61,7 @@ impl WriteGuard {
 
 impl Drop for WriteGuard {
     fn drop(&mut self) {
+        HELD.set(HELD.get() - 1);
         let mut writers = WRITERS.lock().unwrap_or_else(PoisonError::into_inner);
         *writers -= 1;
         if *writers == 0 {

@@ -1,6 +1,33 @@
-//! Hints for the interactive prompt on where to find each input.
+//! The dialogue's question for each input, and a hint on where to find its value.
 
 use crate::txn_window::{driver::Driver, inputs::InputName};
+
+pub(super) fn question(input: InputName, driver: Option<Driver>) -> String {
+    let (name, meaning) = match (input, driver) {
+        (InputName::CommitInterval, Some(Driver::Plain | Driver::Loop)) => {
+            (input.description(), "from the first send to the start of the commit")
+        }
+        (InputName::CommitInterval, Some(Driver::Spring)) => {
+            (input.description(), "the longest run of the listener")
+        }
+        (InputName::CommitInterval, Some(Driver::Flink)) => (input.description(), "the checkpoint interval"),
+        (InputName::CommitInterval, _) => (input.description(), "the longest time between two commits"),
+        (InputName::CommitLatency, Some(Driver::Plain | Driver::Loop | Driver::Spring)) => {
+            (input.description(), "the slowest commitTransaction()")
+        }
+        (InputName::CommitLatency, Some(Driver::Flink)) => (input.description(), "the longest checkpoint"),
+        (InputName::CommitLatency, _) => (input.description(), "the slowest commit"),
+        (InputName::Restart, Some(Driver::Flink)) => {
+            ("longest restart to survive", "a longer one loses records")
+        }
+        (InputName::Restart, Some(_)) => ("longest pause to survive", "GC or an outage, not a restart"),
+        (InputName::Restart, None) => ("longest pause to survive", "for Flink, the longest restart"),
+        (InputName::Visibility, _) => (input.description(), "the longest delay that consumers accept"),
+        (InputName::Timeout, _) => return "current timeout?".into(),
+        _ => return format!("{}?", input.description()),
+    };
+    format!("{name} ({meaning})?")
+}
 
 pub(super) const fn input_hint(input: InputName, driver: Option<Driver>) -> &'static str {
     match (input, driver) {
@@ -11,7 +38,7 @@ pub(super) const fn input_hint(input: InputName, driver: Option<Driver>) -> &'st
         | (InputName::Timeout | InputName::MaxPollInterval, _) => {
             "see the application's configuration or start-up log"
         }
-        (InputName::CommitInterval, _) => "measure from beginTransaction() to commitTransaction()",
+        (InputName::CommitInterval, _) => "measure from the first send() to commitTransaction()",
         (InputName::CommitLatency, Some(Driver::Flink)) => {
             "see End to End Duration under Checkpoints in Flink's web UI, or pass the JSON of /jobs/ID/checkpoints to --latencies"
         }
@@ -29,7 +56,9 @@ pub(super) const fn input_hint(input: InputName, driver: Option<Driver>) -> &'st
         (InputName::Restart, Some(_)) => {
             "see the GC logs and past network outages; only a pause of the same process counts, because a restart aborts the transaction anyway"
         }
-        (InputName::Visibility, _) => "ask the owners of the read_committed consumers",
+        (InputName::Visibility, _) => {
+            "take the deadline of the read_committed consumers minus their own processing, such as 600 s − 120 s; their owners know both"
+        }
         (InputName::Sweep | InputName::BrokerMax, _) => "see kafka-configs.sh --describe --all for a broker",
         (InputName::Headroom, _) => "use more if the other inputs are estimates",
     }

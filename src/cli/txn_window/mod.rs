@@ -1,35 +1,36 @@
 //! `ackward txn-window`: sizes `transaction.timeout.ms`, or checks the value that a client has.
 
+mod answers;
 mod args;
+mod closing;
+mod confirmation;
 mod gate;
 mod hints;
-mod limits;
 mod mode;
 mod output;
+mod price;
 mod prompt;
+mod proposal;
 mod save;
 mod session;
 mod solve;
 mod terminal_input;
+mod writers;
 
+use answers::Answers;
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
 use mode::{discover_clients, is_interactive, search_working_dir, should_offer_prompt};
-use session::Session;
-use solve::{merge_releases, query_error, require_solved, solve_without_interval};
+use solve::{merge_releases, require_solved, solve_without_interval};
 use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
-    analysis::rows::ListedClient,
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Overview, Query, SizedClient, Sizing, Survey, WindowStatus},
+        sizing::{CheckedWindow, Query, SizedClient, Sizing, Survey, WindowStatus},
     },
-    render::{
-        escaped,
-        txn_window::{exactly_once, overview},
-    },
+    render::txn_window::{exactly_once, overview},
 };
 
 pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
@@ -143,7 +144,7 @@ fn solve_discovered_clients(
         && is_interactive(args)
         && (args.edits_timeout() || args.format == WindowFormat::Svg);
     if !incomplete.is_empty() && (asks || is_only) {
-        let status = prompt_for_client(args, sizing, &clients, &undecided, terminal)?;
+        let status = writers::prompt_for_client(args, sizing, &clients, &undecided, terminal)?;
         return Ok(if is_complete { status } else { Status::Failed });
     }
     if args.save {
@@ -164,7 +165,7 @@ fn solve_discovered_clients(
         }
         status
     } else {
-        list_clients(args, &clients, &undecided, terminal)?
+        output::list_clients(args, &clients, &undecided, terminal)?
     };
     if clients.is_empty() && sizing.has_measured_inputs()? {
         terminal.note("to size a timeout from the flags alone, leave out the path");
@@ -174,60 +175,6 @@ fn solve_discovered_clients(
         gate::Unchecked { incomplete: &incomplete, undecided: &undecided, has_clients: !clients.is_empty() };
     let status = if args.check { unchecked.report(status, args, sizing, terminal)? } else { status };
     Ok(if is_complete { status } else { Status::Failed })
-}
-
-/// Asks for the missing inputs of one client, which the user chooses if there are several.
-fn prompt_for_client(
-    args: &WindowArgs,
-    sizing: &Sizing,
-    clients: &[SizedClient],
-    undecided: &[ListedClient],
-    terminal: &mut Terminal,
-) -> Result<Status, CliError> {
-    let mut prompter = Prompter::new(terminal)?;
-    let choices: Vec<_> = clients.iter().filter(|client| !repeats_base_settings(client, clients)).collect();
-    let titles: Vec<_> =
-        choices.iter().map(|client| overview::title(&client.listed)).chain(["none".into()]).collect();
-    let index = if choices.len() == 1 {
-        writeln!(prompter.terminal.err(), "Sizing the transaction timeout of {}", escaped(&titles[0]))?;
-        Some(0)
-    } else {
-        list_clients(args, clients, undecided, prompter.terminal)?;
-        prompter.choose("size which client's timeout?", &titles)?
-    };
-    let Some(chosen) = index.and_then(|index| choices.get(index)) else { return Ok(Status::Clean) };
-    let shares_file = |other: &SizedClient| {
-        other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
-    };
-    Session { args, sizing, prompter, found: Some(&chosen.listed) }
-        .run(chosen.newest().clone(), clients.iter().any(shares_file))
-}
-
-/// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.
-fn repeats_base_settings(client: &SizedClient, all: &[SizedClient]) -> bool {
-    if client.listed.profile.is_empty() {
-        return false;
-    }
-    let Ok(own) = Overview::of(client) else { return false };
-
-    let bases =
-        all.iter().filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
-    bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &own))
-}
-
-/// Prints each client's window or overview.
-fn list_clients(
-    args: &WindowArgs,
-    clients: &[SizedClient],
-    undecided: &[ListedClient],
-    terminal: &mut Terminal,
-) -> Result<Status, CliError> {
-    let mut overviews = Vec::new();
-    for client in clients {
-        overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
-    }
-    output::print_overviews(args, &overviews, undecided, terminal)?;
-    gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>())
 }
 
 /// Solves the timeout queries of all pipelines. Each pipeline has one query per release.
@@ -253,8 +200,8 @@ fn solve_all(
         if args.prints_text() {
             output::print_solutions(args, &[], &solve_without_interval(args, only)?, terminal)?;
         }
-        return Session { args, sizing, prompter: Prompter::new(terminal)?, found: None }
-            .run(only.newest().clone(), false);
+        let answers = Answers::new(args, sizing, only.newest().clone(), None);
+        return session::run(answers, false, &mut Prompter::new(terminal)?);
     }
 
     let mut windows = Vec::new();
@@ -290,10 +237,7 @@ fn write_files(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     if args.save && !windows.is_empty() {
-        for (_, solution) in windows.iter().filter_map(CheckedWindow::deciding) {
-            save::warn_if_nothing_fits(solution, terminal);
-        }
-        save::write(args, sizing, windows, false, terminal)?;
+        save::write_for_flag(args, sizing, windows, terminal)?;
     }
 
     let mut status = Status::Clean;

@@ -2,13 +2,17 @@
 
 use std::io::{self, Write};
 
-use super::args::{WindowArgs, WindowFormat};
+use super::{
+    args::{WindowArgs, WindowFormat},
+    gate,
+    solve::query_error,
+};
 use crate::{
     analysis::{fix::finish_writes_on_signal, rows::ListedClient},
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Notices, files, replace},
-        sizing::{CheckedWindow, EditPlan, Overview, Sizing},
+        sizing::{CheckedWindow, EditPlan, Overview, SizedClient, Sizing},
     },
     input::reader,
     render::{
@@ -70,7 +74,22 @@ pub(super) fn print_notes(solutions: &[Solution], terminal: &mut Terminal) {
     }
 }
 
-pub(super) fn print_overviews(
+/// Prints each client's window or overview.
+pub(super) fn list_clients(
+    args: &WindowArgs,
+    clients: &[SizedClient],
+    undecided: &[ListedClient],
+    terminal: &mut Terminal,
+) -> Result<Status, CliError> {
+    let mut overviews = Vec::new();
+    for client in clients {
+        overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
+    }
+    print_overviews(args, &overviews, undecided, terminal)?;
+    gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>())
+}
+
+fn print_overviews(
     args: &WindowArgs,
     overviews: &[Overview],
     undecided: &[ListedClient],

@@ -2,9 +2,12 @@
 
 use std::fmt;
 
-use strum::VariantArray as _;
-
-use super::{args::WindowArgs, hints::input_hint, solve::query_error, terminal_input::Prompter};
+use super::{
+    args::WindowArgs,
+    hints::{input_hint, question},
+    solve::query_error,
+    terminal_input::Prompter,
+};
 use crate::{
     cli::{CliError, Terminal},
     engine::sizing::Query,
@@ -51,26 +54,20 @@ pub(super) fn collect_inputs(
     Ok(true)
 }
 
-/// Shows the solution. Returns `None` if an input required for the floor is unknown.
-pub(super) fn show_result(
-    query: &mut Query,
-    args: &WindowArgs,
-    prompter: &mut Prompter<'_>,
-) -> Result<Option<Solution>, CliError> {
+/// Solves the query. Returns `None`, after a partial result, if an input required for the floor is unknown.
+pub(super) fn solve(query: &mut Query, prompter: &mut Prompter<'_>) -> Result<Option<Solution>, CliError> {
     if !query.missing_inputs().is_empty() {
         return show_missing_inputs(query.clone(), prompter.terminal).map(|()| None);
     }
-    let solution = solve_or_reprompt(query, prompter)?.ok_or(CliError::Cancelled)?;
-    show_solution(query, &solution, args, prompter.terminal)?;
-    Ok(Some(solution))
+    solve_or_reprompt(query, prompter)?.ok_or(CliError::Cancelled).map(Some)
 }
 
-/// Lets the user change inputs from a menu, and returns the last solution.
+/// Lets the user change inputs from a menu, and returns the last solution. `show` gets each new one.
 pub(super) fn change_inputs(
     query: &mut Query,
     mut solution: Solution,
-    args: &WindowArgs,
     prompter: &mut Prompter<'_>,
+    show: impl Fn(&Solution, &mut Terminal) -> Result<(), CliError>,
 ) -> Result<Solution, CliError> {
     while let Some(input) = prompt_next_change(solution.answer(), prompter)? {
         let before = query.clone();
@@ -82,7 +79,7 @@ pub(super) fn change_inputs(
             *query = before;
             continue;
         };
-        show_solution(query, &changed, args, prompter.terminal)?;
+        show(&changed, prompter.terminal)?;
         writeln!(prompter.terminal.out(), "\n{}", describe_changes(&solution, &changed))?;
         prompter.terminal.flush()?;
         solution = changed;
@@ -128,22 +125,15 @@ fn solve_or_reprompt(query: &mut Query, prompter: &mut Prompter<'_>) -> Result<O
     }
 }
 
-fn show_solution(
-    query: &Query,
+/// Prints the whole report, as a run with flags does.
+pub(super) fn show_report(
     solution: &Solution,
     args: &WindowArgs,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
-    // The price of a lower timeout comes with the question about that edit.
-    let mut shown = solution.clone();
-    if let Some(price) =
-        query.lowering_warning(solution).filter(|_| !args.edits_timeout() && query.owner().is_some())
-    {
-        shown.answers_mut().for_each(|answer| answer.notes.retain(|note| *note != price));
-    }
     let style = terminal.look;
     writeln!(terminal.out())?;
-    text::write(&shown, args.verbose, style, terminal.out())?;
+    text::write(solution, args.verbose, style, terminal.out())?;
     terminal.flush()
 }
 
@@ -163,15 +153,21 @@ pub(super) fn prompt_driver(
     proposed: Option<Driver>,
     prompter: &mut Prompter<'_>,
 ) -> Result<Option<Driver>, CliError> {
-    prompter.explain("The type of application decides what each input means, and which limits apply.")?;
-    let types =
-        Driver::VARIANTS.iter().map(|driver| format!("{:<8} {}", driver.name(), driver.description()));
-    let choices: Vec<_> = types.chain(["unknown".into()]).collect();
+    const HELP: &str = "The type decides what each input means, and which limits apply. A plain producer commits no consumer's \
+        offsets, and a loop does. A Spring listener is one with a Kafka transaction manager. Type a number or a first word.";
+    const TYPES: [(Option<Driver>, &str); 7] = [
+        (Some(Driver::Plain), "plain producer"),
+        (Some(Driver::Loop), "loop (consume-transform-produce)"),
+        (Some(Driver::Streams), "Streams"),
+        (Some(Driver::Connect), "Connect source"),
+        (Some(Driver::Flink), "Flink sink"),
+        (Some(Driver::Spring), "Spring listener"),
+        (None, "unknown"),
+    ];
+
     let proposed = proposed.map_or("unknown", Driver::name);
-    let index = prompter
-        .choose_or("what type of application is it?", &choices, proposed)?
-        .ok_or(CliError::Cancelled)?;
-    Ok(Driver::VARIANTS.get(index).copied())
+    let index = prompter.choose_in_rows("application?", &TYPES.map(|(_, name)| name), proposed, HELP)?;
+    Ok(TYPES[index.ok_or(CliError::Cancelled)?].0)
 }
 
 /// Prompts for one input and replaces its value in `request`.
@@ -182,23 +178,16 @@ fn prompt_input(
 ) -> Result<Reply, CliError> {
     let meaning = request.driver.and_then(|driver| driver.meaning_of(input)).unwrap_or(input.help_text());
     let otherwise = if is_optional(input) { "or type \"none\"" } else { "or type \"unknown\"" };
-    writeln!(prompter.terminal.err())?;
     let hint = format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver));
-    prompter.explain(&hint)?;
     let proposed = initial_value(request, input).or_else(|| is_optional(input).then(|| "none".into()));
-    let question = match input {
-        InputName::Timeout => "current timeout?".to_owned(),
-        InputName::Restart if request.driver.is_none() => "pause or restart?".to_owned(),
-        _ => format!("{}?", Driver::word_for(request.driver, input)),
-    };
     let parse = |typed: &str| match typed {
-        "?" => Err(hint.clone()),
+        "?" | "" => Err(hint.clone()),
         _ if is_copied_from_setting(input, request.driver, typed) => {
             parse_reply(input, &format!("{typed}ms"))
         }
         _ => parse_reply(input, typed),
     };
-    let Some(parsed) = prompter.ask(&question, proposed.as_deref(), parse)? else {
+    let Some(parsed) = prompter.ask(&question(input, request.driver), proposed.as_deref(), parse)? else {
         return Ok(Reply::Back);
     };
     let is_confirmation = request.unread.iter().any(|(unread, _)| *unread == input);

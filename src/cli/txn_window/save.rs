@@ -10,7 +10,9 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Failure, Query, SizedClient, Sizing, ToSave, takes_precedence},
+        sizing::{
+            CheckedWindow, Failure, Query, SavedPipeline, SizedClient, Sizing, ToSave, takes_precedence,
+        },
     },
     kafka::key,
     render::{escaped, join_and},
@@ -57,29 +59,56 @@ pub(super) fn require_one_client(
     Ok(())
 }
 
-/// Writes the inputs of the windows to `ackward.toml`, and says what was written. Returns the files. `is_one_of_several`
-/// says that the client's file has other transactional clients, which must not get these inputs.
+/// Writes the inputs of the windows for `--save`, and says what was written.
+pub(super) fn write_for_flag(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    for shortage in windows.iter().filter_map(|window| describe_shortage(window.deciding()?.1)) {
+        terminal.warning(&shortage);
+    }
+    require_client(windows)?;
+
+    let saved = write(args, sizing, windows, false)?;
+    for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
+        let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
+        terminal.note(&format!("saved {windows} in {path}"));
+    }
+    warn_of_unsaved_values(sizing, windows, terminal);
+    Ok(())
+}
+
+pub(super) fn require_client(windows: &[CheckedWindow<'_>]) -> Result<(), CliError> {
+    if windows.iter().all(|window| can_save(window.newest())) {
+        return Ok(());
+    }
+    Err(CliError::Unread(NO_CLIENT.into()))
+}
+
+/// Writes the inputs of the windows to `ackward.toml`. `is_one_of_several` says that the client's file has other
+/// transactional clients, which must not get these inputs.
 pub(super) fn write(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
     is_one_of_several: bool,
-    terminal: &mut Terminal,
-) -> Result<Vec<String>, CliError> {
+) -> Result<Vec<SavedPipeline>, CliError> {
     let clients: Vec<_> =
         windows.iter().map(|window| ToSave { query: window.newest(), is_one_of_several }).collect();
-    if !clients.iter().all(|client| can_save(client.query)) {
-        return Err(CliError::Unread(NO_CLIENT.into()));
-    }
+    Ok(sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?)
+}
 
-    let saved = sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?;
-    for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
-        let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
-        terminal.note(&format!("saved {windows} in {path}"));
-    }
+/// Names the values that `check` will not get from the saved inputs.
+pub(super) fn warn_of_unsaved_values(
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+    terminal: &mut Terminal,
+) {
     // A later run would assume the Java client, whose limits differ.
     if sizing.said.client.is_some()
-        && clients.iter().any(|one| one.query.request.client.family() != Family::Java)
+        && windows.iter().any(|one| one.newest().request.client.family() != Family::Java)
     {
         terminal.note(
             "--client is not saved; unless a build file names that library, set `client` in ackward.toml",
@@ -89,7 +118,7 @@ pub(super) fn write(
         terminal.warning("`ackward check` cannot confirm the window, because the files leave a value unknown; set it there, or save it with its flag, such as --timeout");
     }
 
-    for ToSave { query, .. } in &clients {
+    for query in windows.iter().map(CheckedWindow::newest) {
         for (input, own) in &query.supplied {
             let typed = query.request.sources.get(*input).filter(|typed| typed.origin.is_override());
             if let Some(typed) = typed.filter(|typed| takes_precedence(*input, own.value, typed.value)) {
@@ -100,7 +129,7 @@ pub(super) fn write(
                 };
                 // Another writer may need the value, which is then saved.
                 let result =
-                    if clients.len() == 1 { "was not saved" } else { "does not apply to every client" };
+                    if windows.len() == 1 { "was not saved" } else { "does not apply to every client" };
                 terminal.warning(&format!(
                     "the {} of {} {result}, because it is {} from {}{remedy}",
                     input.description(),
@@ -111,7 +140,6 @@ pub(super) fn write(
             }
         }
     }
-    Ok(saved.into_iter().map(|one| one.path).collect())
 }
 
 /// Whether a value of the files may be replaced, and the saved inputs do not settle it.
@@ -220,13 +248,14 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], ter
     terminal.closing_note(&escaped(&text));
 }
 
-pub(super) fn warn_if_nothing_fits(solution: &Solution, terminal: &mut Terminal) {
-    if let Some(change) = solution.answer().input_to_change() {
-        terminal.warning(&format!(
-            "{}, so `ackward check` fails once they are saved; first {change}",
-            solution.answer().describe_shortage()
-        ));
-    }
+/// Returns a warning if no timeout fits the inputs that are to be saved.
+pub(super) fn describe_shortage(solution: &Solution) -> Option<String> {
+    let answer = solution.answer();
+    let change = answer.input_to_change()?;
+    Some(format!(
+        "{}, so `ackward check` fails once they are saved; first {change}",
+        answer.describe_shortage()
+    ))
 }
 
 pub(super) fn can_save(query: &Query) -> bool {

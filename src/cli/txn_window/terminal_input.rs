@@ -82,65 +82,85 @@ impl<'a> Prompter<'a> {
         question: &str,
         items: &[impl Display],
     ) -> Result<Option<usize>, CliError> {
-        self.choose_or(question, items, "1")
-    }
-
-    /// Like [`Self::choose`], but Enter chooses the item with the number or first word `proposed`.
-    pub(super) fn choose_or(
-        &mut self,
-        question: &str,
-        items: &[impl Display],
-        proposed: &str,
-    ) -> Result<Option<usize>, CliError> {
+        let items: Vec<_> = items.iter().map(ToString::to_string).collect();
         for (index, item) in items.iter().enumerate() {
             self.explain(&format!("{}  {item}", index + 1))?;
         }
+
+        self.ask(question, Some("1"), |typed| find_item(&items, typed))
+    }
+
+    /// Like [`Self::choose`], with several short items in a row. Enter chooses the one whose first word is `proposed`.
+    pub(super) fn choose_in_rows(
+        &mut self,
+        question: &str,
+        items: &[&str],
+        proposed: &str,
+        help: &str,
+    ) -> Result<Option<usize>, CliError> {
+        let width = self.terminal.error_style().width;
+        let mut row = String::new();
+        for (index, item) in items.iter().enumerate() {
+            let cell = format!("  {} {item} ", index + 1);
+            if !row.is_empty() && row.len() + cell.len() > width {
+                writeln!(self.terminal.err(), "{}", std::mem::take(&mut row).trim_end())?;
+            }
+            row += &cell;
+        }
+        writeln!(self.terminal.err(), "{}", row.trim_end())?;
+
         self.ask(question, Some(proposed), |typed| {
-            let number = typed.parse::<usize>().ok().filter(|number| (1..=items.len()).contains(number));
-            let is_named =
-                |item: &String| item.split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(typed));
-            let named: Vec<_> = items
-                .iter()
-                .map(ToString::to_string)
-                .enumerate()
-                .filter(|(_, item)| is_named(item))
-                .collect();
-            let only = if let [(index, _)] = named[..] { Some(index) } else { None };
-            number
-                .map(|number| number - 1)
-                .or(only)
-                .ok_or_else(|| format!("type a number from 1 to {}", items.len()))
+            if typed == "?" { Err(help.into()) } else { find_item(items, typed) }
         })
     }
 
-    /// Asks a question, which Enter accepts if it `is_proposed`.
-    pub(super) fn offer(&mut self, question: &str, is_proposed: bool) -> Result<Decision, CliError> {
-        let proposed = if is_proposed { "yes" } else { "no" };
+    /// Asks for yes or no. Enter means yes if it `is_proposed`. Returns `None` on Escape.
+    pub(super) fn ask_yes_or_no(
+        &mut self,
+        question: &str,
+        is_proposed: bool,
+        help: &str,
+    ) -> Result<Option<bool>, CliError> {
         let parse = |typed: &str| match &*typed.to_lowercase() {
-            "y" | "yes" => Ok(Decision::Yes),
-            "n" | "no" => Ok(Decision::No),
-            "c" | "change" => Ok(Decision::ChangeInputs),
-            _ => Err("type \"yes\" or \"no\", or \"change\" to change an input".into()),
+            "y" | "yes" => Ok(true),
+            "n" | "no" => Ok(false),
+            "?" => Err(help.into()),
+            _ => Err("type \"yes\" or \"no\"".into()),
         };
 
-        let decision = self.ask(&format!("{question} (yes, no, change)"), Some(proposed), parse)?;
-        Ok(decision.unwrap_or(Decision::ChangeInputs))
+        self.ask(question, Some(if is_proposed { "yes" } else { "no" }), parse)
+    }
+
+    /// Prints a paragraph that is wrapped between words.
+    pub(super) fn say(&mut self, text: &str) -> Result<(), CliError> {
+        self.terminal.flush()?;
+        let paragraph = self.terminal.error_style().fill_prose(&escaped(text), "", "");
+        Ok(writeln!(self.terminal.err(), "{paragraph}")?)
     }
 
     /// Prints an indented paragraph for the next question, wrapped between words.
-    pub(super) fn explain(&mut self, text: &str) -> Result<(), CliError> {
+    fn explain(&mut self, text: &str) -> Result<(), CliError> {
         self.terminal.flush()?;
         let paragraph = self.terminal.error_style().fill_prose(&escaped(text), "  ", "  ");
         Ok(writeln!(self.terminal.err(), "{paragraph}")?)
     }
 }
 
-/// The reply to an offer.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Decision {
-    Yes,
-    No,
-    ChangeInputs,
+/// Returns the index of the item with this number, or of the only one with this first word.
+fn find_item(items: &[impl AsRef<str>], typed: &str) -> Result<usize, String> {
+    if let Ok(number @ 1..) = typed.parse::<usize>()
+        && number <= items.len()
+    {
+        return Ok(number - 1);
+    }
+
+    let is_named = |index: &usize| {
+        items[*index].as_ref().split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(typed))
+    };
+    match (0..items.len()).filter(is_named).collect::<Vec<_>>()[..] {
+        [index] => Ok(index),
+        _ => Err(format!("type a number from 1 to {}", items.len())),
+    }
 }
 
 fn new_editor(escape: &Escape) -> Result<DefaultEditor, CliError> {

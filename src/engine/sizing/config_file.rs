@@ -35,6 +35,11 @@ impl<'a> EditedConfig<'a> {
         Ok(Self { path, shown, old, new })
     }
 
+    /// Returns the new text, if it differs from the old one.
+    pub(super) fn into_change(self) -> Option<Source> {
+        (self.old.as_ref() != Some(&self.new)).then(|| Source::new(self.shown, self.new.into()))
+    }
+
     /// Writes the file, unless it changed after it was read.
     pub(super) fn write(self) -> Result<(), Error> {
         let written = match self.old {

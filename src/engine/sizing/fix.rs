@@ -2,12 +2,12 @@
 
 use std::{collections::HashSet, path::PathBuf};
 
-use super::options::Sizing;
+use super::{options::Sizing, preview::Preview};
 use crate::{
-    analysis::{finding::Severity, report::Report},
-    base::{sort::sorted_unique, source::Source},
+    analysis::finding::Severity,
+    base::sort::sorted_unique,
     engine::lint::{
-        Listing, NoNotices, check_with_overlay, new_findings,
+        Listing, NoNotices,
         window::{
             CheckedWindow, EditPlan, Participant, Planner, Query, Selection, SizedClient, SizingError,
             limit_edits::{self, LimitEdit},
@@ -65,7 +65,8 @@ impl Sizing {
         let earlier: Vec<_> = timeouts.files.values().map(|[_, new]| new).collect();
         let mut harmless = Vec::new();
         for edit in limit_edits::find(&self.sizer(profiles)?, query, limits, &timeouts.files)? {
-            if self.first_new_finding(&[query], &earlier, &[&edit.after], Severity::Warning)?.is_none() {
+            let preview = Preview::new(self, &[query], &[&edit.after]);
+            if preview.first_new_finding(&earlier, &[&edit.after], Severity::Warning)?.is_none() {
                 harmless.push(edit);
             }
         }
@@ -95,13 +96,14 @@ impl Sizing {
     ) -> Result<(), SizingError> {
         let edited: Vec<_> = plan.files.values().map(|[_, new]| new.clone()).collect();
         let all: Vec<_> = edited.iter().collect();
-        if all.is_empty() || self.first_new_finding(queries, &[], &all, Severity::Error)?.is_none() {
+        let preview = Preview::new(self, queries, &all);
+        if all.is_empty() || preview.first_new_finding(&[], &all, Severity::Error)?.is_none() {
             return Ok(());
         }
 
         let mut kept = Vec::new();
         for file in all {
-            match self.first_new_finding(queries, &kept, &[file], Severity::Error)? {
+            match preview.first_new_finding(&kept, &[file], Severity::Error)? {
                 Some(rule) => {
                     plan.refuse_file(file.name(), &format!("the edit would cause the error {rule}"));
                 }
@@ -109,26 +111,5 @@ impl Sizing {
             }
         }
         Ok(())
-    }
-
-    /// Returns the rule of a finding that the `changed` files would add after the `earlier` ones.
-    fn first_new_finding(
-        &self,
-        queries: &[&Query],
-        earlier: &[&Source],
-        changed: &[&Source],
-        least: Severity,
-    ) -> Result<Option<&'static str>, SizingError> {
-        let inputs = queries.iter().flat_map(|query| &query.participants).map(|one| &*one.input.shown);
-        let paths = sorted_unique(inputs.chain(changed.iter().map(|file| file.name())).map(PathBuf::from));
-
-        let before = self.check_with(&paths, earlier)?;
-        let after = self.check_with(&paths, &[earlier, changed].concat())?;
-        Ok(new_findings(&before, &after, least).into_values().min())
-    }
-
-    fn check_with(&self, paths: &[PathBuf], overlay: &[&Source]) -> Result<Report, SizingError> {
-        let scope = self.scope(paths.to_vec(), &[]);
-        Ok(check_with_overlay(scope, self.given.iter().chain(overlay.iter().copied()))?)
     }
 }

@@ -12,6 +12,8 @@ mod options;
 mod outcome;
 mod pipelines;
 #[cfg(feature = "system")]
+mod preview;
+#[cfg(feature = "system")]
 mod repair;
 mod requests;
 #[cfg(feature = "system")]
@@ -33,13 +35,15 @@ pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
     super::lint::window::{
-        Acceptance, CheckedWindow, EditPlan, Overview, SizedClient, WindowStatus,
+        Acceptance, CheckedWindow, EditPlan, EditedFiles, Overview, SizedClient, WindowStatus,
         limit_edits::{LimitEdit, raised_limits},
+        separate_consumers::SeparateConsumer,
         takes_precedence,
     },
     fix::PlanOptions,
     outcome::Failure,
-    save::ToSave,
+    preview::Preview,
+    save::{SavedPipeline, ToSave},
     survey::Survey,
     windows::{ClientWindow, client_windows},
 };

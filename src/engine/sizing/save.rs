@@ -10,7 +10,7 @@ use strum::VariantArray as _;
 use super::{config_file::EditedConfig, options::Sizing};
 use crate::{
     analysis::fix::lock_directories,
-    base::source::{normalize_path, relative_path, slash_path},
+    base::source::{Source, normalize_path, relative_path, slash_path},
     engine::lint::{
         NoNotices, files, load_clients,
         window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
@@ -70,25 +70,46 @@ impl Sizing {
         name: Option<&str>,
         has_profile: bool,
     ) -> Result<Vec<SavedPipeline>, SizingError> {
-        let configs: BTreeSet<_> =
-            self.targets(clients, name, has_profile)?.into_iter().map(|target| target.config).collect();
+        let configs = configs_of(&self.targets(clients, name, has_profile)?);
         let _locks = lock_directories(&configs);
+
         // Another process may have taken a name while this one waited.
         let targets = self.targets(clients, name, has_profile)?;
-        let edited = configs.iter().map(|config| {
-            EditedConfig::new(config, &self.here, |text| {
-                targets
-                    .iter()
-                    .filter(|target| target.config == *config)
-                    .try_fold(text.to_owned(), |text, target| target.edit.apply(&text))
-            })
-        });
-        edited.collect::<Result<Vec<_>, _>>()?.into_iter().try_for_each(EditedConfig::write)?;
+        self.edit_configs(&configs, &targets)?.into_iter().try_for_each(EditedConfig::write)?;
+
         let saved = |target: Target| SavedPipeline {
             path: display_path(&target.config, &self.here),
             name: target.edit.name,
         };
         Ok(targets.into_iter().map(saved).collect())
+    }
+
+    /// Returns the new text of each `ackward.toml` that [`Self::save`] would change.
+    pub(crate) fn preview_save(
+        &self,
+        clients: &[ToSave<'_>],
+        name: Option<&str>,
+        has_profile: bool,
+    ) -> Result<Vec<Source>, SizingError> {
+        let targets = self.targets(clients, name, has_profile)?;
+        let configs = configs_of(&targets);
+
+        let edited = self.edit_configs(&configs, &targets)?;
+        Ok(edited.into_iter().filter_map(EditedConfig::into_change).collect())
+    }
+
+    fn edit_configs<'a>(
+        &self,
+        configs: &'a BTreeSet<PathBuf>,
+        targets: &[Target],
+    ) -> Result<Vec<EditedConfig<'a>>, SizingError> {
+        let mut edited = Vec::new();
+        for config in configs {
+            let mut own = targets.iter().filter(|target| target.config == *config);
+            let apply = |text: &str| own.try_fold(text.to_owned(), |text, target| target.edit.apply(&text));
+            edited.push(EditedConfig::new(config, &self.here, apply)?);
+        }
+        Ok(edited)
     }
 
     /// Plans one pipeline for each client that no earlier one covers.
@@ -279,6 +300,10 @@ impl Sizing {
         Ok(writer.role == Role::MirrorMaker
             || loaded.iter().any(|(task, document)| task.input.shown == input.shown && changes(document)))
     }
+}
+
+fn configs_of(targets: &[Target]) -> BTreeSet<PathBuf> {
+    targets.iter().map(|target| target.config.clone()).collect()
 }
 
 /// Names a pipeline after its service. A service that is only a path loses its extension.

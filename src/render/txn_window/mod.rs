@@ -14,6 +14,8 @@ pub mod messages;
 pub(crate) mod overview;
 #[cfg(feature = "web")]
 pub(crate) mod page;
+#[cfg(feature = "system")]
+pub(crate) mod plan;
 pub(crate) mod repeats;
 mod summary;
 pub mod svg;

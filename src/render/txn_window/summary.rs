@@ -60,20 +60,33 @@ pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
     let advice = solution.advice;
     let mut advised = advised_timeout_row(answer, advice);
     advised.reason.extend(solution.obstacle.as_deref().map(escaped));
-    let [window, critical] = limit_rows(&answer.inputs, true, answer.driver);
-    let mut rows: Vec<_> =
-        [advised, window].into_iter().chain(fitting_row(solution)).chain([critical]).collect();
-    rows.extend(broker_file_row(answer));
+
+    let mut rows = vec![advised];
+    rows.extend(window_rows(solution));
     if let Some(present) = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_))) {
         rows.push(objection_row(present, answer, advice));
     }
-    if let Some(([setting, verdict, instead], poll)) =
-        messages::poll_interval_problem(answer).zip(answer.poll)
-    {
-        let reason = format!("{}; set {instead}", messages::poll_constraint(&poll).words);
-        rows.push(SummaryRow::new(setting, reason).with_verdict(verdict, AnsiColor::Red));
-    }
+    rows.extend(poll_interval_row(answer));
     rows
+}
+
+/// Returns the rows that do not depend on the current timeout.
+pub(super) fn window_rows(solution: &Solution) -> Vec<SummaryRow> {
+    let answer = solution.answer();
+    let [window, critical] = limit_rows(&answer.inputs, true, answer.driver);
+
+    [Some(window), fitting_row(solution), Some(critical), broker_file_row(answer)]
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+/// Returns a row if the consumer's poll interval is too short.
+pub(super) fn poll_interval_row(answer: &Answer) -> Option<SummaryRow> {
+    let [setting, verdict, instead] = messages::poll_interval_problem(answer)?;
+    let reason = format!("{}; set {instead}", messages::poll_constraint(&answer.poll?).words);
+
+    Some(SummaryRow::new(setting, reason).with_verdict(verdict, AnsiColor::Red))
 }
 
 /// Returns the row that says why the current timeout must change.

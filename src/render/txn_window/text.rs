@@ -200,7 +200,7 @@ impl<'a> Page<'a> {
         Ok(())
     }
 
-    fn write_number_line(&mut self, answer: &Answer, advice: Advice) -> io::Result<()> {
+    pub(super) fn write_number_line(&mut self, answer: &Answer, advice: Advice) -> io::Result<()> {
         let cells = line::draw_with_advice(answer, advice, self.style.width.saturating_sub(2 * MARGIN.len()));
         writeln!(self.out)?;
         for row in &cells {
@@ -236,7 +236,11 @@ impl<'a> Page<'a> {
         Ok(())
     }
 
-    fn write_constraints_and_remedies(&mut self, answer: &Answer, verbose: bool) -> io::Result<()> {
+    pub(super) fn write_constraints_and_remedies(
+        &mut self,
+        answer: &Answer,
+        verbose: bool,
+    ) -> io::Result<()> {
         let plain = Style::new();
         let default = messages::default_value(answer).filter(|_| verbose || answer.judgement.is_none());
         if let Some(message) = default {

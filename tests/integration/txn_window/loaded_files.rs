@@ -2,8 +2,8 @@
 
 use super::{
     hook::misfits,
-    prompt::{LIMITS, SAVE, accept_all, converse},
-    prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER, TIMEOUT, reply},
+    prompt::{LIMITS, SAVE, accept_all, accept_defaults},
+    prompt_limits::{CONSUMER, INPUTS, PRODUCER, reply},
 };
 use crate::{
     hook::HOOK,
@@ -216,22 +216,44 @@ fn a_prefixed_line_for_streams_also_raises_the_limit_in_code() {
     assert!(!project.run_line("txn-window").out.contains("the client's limits"));
 }
 
-/// Sizes and saves one entry of the menu: "1" for the code that lowers `max.block.ms`, or "2" for the file that it loads.
-fn size_menu_entry(entry: &str) -> (Project, String) {
+/// Sizes and saves a file and the code that loads it, with the `path` of either.
+fn size_loaded_file(path: &str) -> (Project, String) {
     let project = loop_with_loaders("", &[]);
     add_loader(&project, "Till", "Producer", "p.put(\"max.block.ms\", \"10000\");", "client.send(record);");
     project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms=150000\n"));
 
-    let replies = [("size which client's timeout?", entry), PAUSE, TIMEOUT, (SAVE, "yes")];
-    let (_, output) = converse(&project, &format!("{PRODUCER_FILE} --for plain {INPUTS}"), &replies);
-    (project, unwrapped(&output))
+    let output = accept_defaults(&project, &format!("{path} --for plain {INPUTS}"), "3m");
+    assert!(output.contains("The window fits.") && !output.contains("which client"), "{output}");
+    (project, output)
+}
+
+#[test]
+fn after_enter_an_application_that_loads_its_files_has_nothing_left_to_do() {
+    for path in [".", PRODUCER_FILE, "src/main/java/Till.java"] {
+        for own_timeout in ["", "p.put(\"transaction.timeout.ms\", \"20000\");"] {
+            let project = loop_with_loaders("", &[""]);
+            add_loader(&project, "Till", "Producer", own_timeout, "client.send(record);");
+
+            let output = accept_defaults(&project, &format!("{path} --for loop {INPUTS}"), "3m");
+            assert!(output.contains("The window fits.") && !output.contains("at most"), "{path}: {output}");
+            assert_eq!(project.read(PRODUCER_FILE).contains("450000"), own_timeout.is_empty(), "{output}");
+            assert!(project.read(CONSUMER_FILE).contains("session.timeout.ms=210000"), "{output}");
+
+            let again = project.json("txn-window");
+            assert!(
+                again["advice"]["action"] == "keep" && again["pause_limits"].is_null(),
+                "{output}\n{again}"
+            );
+            project.run_line("check").assert_status(0);
+        }
+    }
 }
 
 #[test]
 fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
-    for entry in ["1", "2"] {
-        let (project, _) = size_menu_entry(entry);
-        assert!(project.json("txn-window")["floor_ms"].is_number(), "{entry}: JSON has one result");
+    for path in ["src/main/java/Till.java", PRODUCER_FILE] {
+        let (project, _) = size_loaded_file(path);
+        assert!(project.json("txn-window")["floor_ms"].is_number(), "{path}: JSON has one result");
 
         for (in_file, in_code, expected) in
             [(450_000, None, 0), (150_000, None, 1), (150_000, Some(450_000), 0)]
@@ -240,7 +262,7 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
             add_loader(&project, "Till", "Producer", &statement.unwrap_or_default(), "client.send(record);");
             project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms={in_file}\n"));
 
-            assert_eq!(misfits(&project.json("check")).len(), expected, "{entry}: {in_file}, {in_code:?}");
+            assert_eq!(misfits(&project.json("check")).len(), expected, "{path}: {in_file}, {in_code:?}");
             project.run_line("txn-window --check").assert_status(i32::from(expected > 0));
         }
     }
@@ -248,7 +270,7 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
 
 #[test]
 fn code_with_its_own_timeout_is_named_but_not_held_to_the_window_of_its_file() {
-    let (project, _) = size_menu_entry("2");
+    let (project, _) = size_loaded_file(PRODUCER_FILE);
     add_loader(
         &project,
         "Audit",
@@ -265,7 +287,7 @@ fn code_with_its_own_timeout_is_named_but_not_held_to_the_window_of_its_file() {
 
 #[test]
 fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
-    let (project, _) = size_menu_entry("2");
+    let (project, _) = size_loaded_file(PRODUCER_FILE);
     let statements = "p.put(\"transactional.id\", \"till\"); p.put(\"transaction.timeout.ms\", \"450000\");";
     project.write(PRODUCER_FILE, "bootstrap.servers=k:9092\n");
     add_loader(&project, "Till", "Producer", statements, "client.send(record);");
@@ -278,7 +300,7 @@ fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
 
 #[test]
 fn a_new_timeout_for_code_that_was_not_sized_is_an_unsafe_fix() {
-    let (project, _) = size_menu_entry("2");
+    let (project, _) = size_loaded_file(PRODUCER_FILE);
     project.write(PRODUCER_FILE, PRODUCER);
     add_loader(&project, "Audit", "Producer", "", "client.send(record);");
 
@@ -292,8 +314,8 @@ fn a_new_timeout_for_code_that_was_not_sized_is_an_unsafe_fix() {
 
 #[test]
 fn a_file_and_its_loader_survive_the_same_pause() {
-    for entry in ["1", "2"] {
-        let (_, output) = size_menu_entry(entry);
+    for path in ["src/main/java/Till.java", PRODUCER_FILE] {
+        let (_, output) = size_loaded_file(path);
 
         assert!(output.contains("survives a pause of at most 5 s"), "{output}");
         assert!(output.contains("now 10000 at src/main/java/Till.java:5"), "{output}");
@@ -376,7 +398,7 @@ fn the_timeout_may_move_between_a_file_and_its_only_loader() {
     let in_code = "p.put(\"transaction.timeout.ms\", \"450000\");";
 
     for [before, after] in [["", in_code], [in_code, ""]] {
-        let (project, _) = size_menu_entry("2");
+        let (project, _) = size_loaded_file(PRODUCER_FILE);
         add_loader(&project, "Till", "Producer", before, "client.send(record);");
         project.run_line("txn-window --check --fail-on-unchecked").assert_status(0);
         project.commit();

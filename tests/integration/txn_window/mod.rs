@@ -7,6 +7,8 @@ mod answers;
 mod bad_input;
 mod broker_limits;
 mod clients;
+#[cfg(unix)]
+mod dialogue;
 mod directories;
 mod files;
 mod fix;

@@ -10,14 +10,18 @@ use rexpect::{
 use crate::project::{Project, unwrapped};
 
 const TIMEOUT_MS: Option<u64> = Some(20_000);
-const TYPE: &str = "what type of application is it?";
+const TYPE: &str = "application?";
+const INTERVAL: &str = "commit interval (";
+const LATENCY: &str = "commit latency (";
+const PAUSE: &str = " to survive (";
+const VISIBILITY: &str = "visibility limit (";
 const ESCAPE: &str = "\u{1b}";
 const UP: &str = "\u{1b}[A";
 const CTRL_A: &str = "\u{1}";
 const CTRL_U: &str = "\u{15}";
 const CTRL_W: &str = "\u{17}";
 
-fn start_session(project: &Project, flags: &[&str]) -> PtySession {
+pub(super) fn start_session(project: &Project, flags: &[&str]) -> PtySession {
     let mut command = Command::new(env!("CARGO_BIN_EXE_ackward"));
     command
         .arg("txn-window")
@@ -37,7 +41,7 @@ fn start_without_type(project: &Project, flags: &[&str]) -> PtySession {
     session
 }
 
-fn send_line(session: &mut PtySession, text: &str) {
+pub(super) fn send_line(session: &mut PtySession, text: &str) {
     session.send(text).unwrap();
     session.send("\r").unwrap();
     session.flush().unwrap();
@@ -49,20 +53,19 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     let mut session = start_session(&project, &[]);
     session.exp_string(TYPE).unwrap();
     send_line(&mut session, "");
-    session.exp_string("longest time from the first send to the start of the commit").unwrap();
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, "30x");
     session.exp_string("unknown unit").unwrap();
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, "30s");
-    session.exp_string("commit latency?").unwrap();
+    session.exp_string(LATENCY).unwrap();
     send_line(&mut session, "12s");
-    session.exp_string("pause?").unwrap();
+    session.exp_string(PAUSE).unwrap();
     send_line(&mut session, "3m");
-    session.exp_string("visibility limit?").unwrap();
+    session.exp_string(VISIBILITY).unwrap();
     send_line(&mut session, "480000");
     session.exp_string("add a unit").unwrap();
-    session.exp_string("visibility limit?").unwrap();
+    session.exp_string(VISIBILITY).unwrap();
     send_line(&mut session, &format!("{UP}ms"));
     for question in ["headroom?", "current timeout?"] {
         session.exp_string(question).unwrap();
@@ -71,7 +74,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     session.exp_string("transaction.timeout.ms=450000").unwrap();
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "4");
-    session.exp_string("pause?").unwrap();
+    session.exp_string(PAUSE).unwrap();
     send_line(&mut session, "360s");
     // Match around the arrows between the numbers, because the session reads only ASCII.
     for moved in ["changed: floor 222 s ", " 402 s, best available 450 s ", " 470 s, stall 460 s "] {
@@ -92,24 +95,24 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
 fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     let project = Project::repository(&[]);
     let mut session = start_without_type(&project, &["--isolated", "--visibility", "480s"]);
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, "5s");
-    session.exp_string("commit latency?").unwrap();
+    session.exp_string(LATENCY).unwrap();
     session.send(ESCAPE).unwrap();
     session.flush().unwrap();
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, "0");
-    for question in ["commit latency?", "restart?"] {
+    for question in [LATENCY, PAUSE] {
         session.exp_string(question).unwrap();
         send_line(&mut session, "0");
     }
     session.exp_string("at least one must be positive").unwrap();
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, "30s");
     session.exp_string("transaction.timeout.ms=60000").unwrap();
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "2");
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     session.send(ESCAPE).unwrap();
     session.flush().unwrap();
     session.exp_string("what next?").unwrap();
@@ -128,14 +131,14 @@ fn an_answer_is_edited_as_in_a_shell() {
     let project = Project::repository(&[]);
     let flags = ["--isolated", "--commit-interval", "30s", "--commit-latency", "12s", "--visibility", "2h"];
     let mut session = start_without_type(&project, &flags);
-    session.exp_string("restart?").unwrap();
+    session.exp_string(PAUSE).unwrap();
     send_line(&mut session, &format!("oops{CTRL_U}1 h{CTRL_W}{CTRL_W}180s"));
     for (proposed, keys, floor) in
         [("180s", "20s".to_owned(), " 62 s"), ("20s", format!("{UP}{CTRL_A}7"), " 762 s")]
     {
         session.exp_string("what next?").unwrap();
         send_line(&mut session, "4");
-        session.exp_string(&format!("restart? [{proposed}]")).unwrap();
+        session.exp_string(&format!("restart)? [{proposed}]")).unwrap();
         send_line(&mut session, &keys);
         session.exp_string("changed: floor").unwrap();
         session.exp_string(floor).unwrap();
@@ -152,7 +155,9 @@ fn a_hint_is_wrapped_between_words() {
         project.command(&["txn-window", "--isolated", "--for", "flink", "--commit-interval", "1s"]);
     command.stdin(std::process::Stdio::inherit()).env("TERM", "xterm").env("COLUMNS", "40");
     let mut session = spawn_command(command, TIMEOUT_MS).unwrap();
-    let hint = session.exp_string("commit latency?").unwrap();
+    session.exp_string("checkpoint)? ").unwrap();
+    send_line(&mut session, "?");
+    let hint = session.exp_string("checkpoint)? ").unwrap();
     assert!(
         hint.lines().filter(|line| line.starts_with("  ")).all(|line| line.trim_end().len() <= 40),
         "{hint}"
@@ -168,7 +173,7 @@ fn prompts_only_for_missing_inputs() {
         &project,
         &["--isolated", "--commit-interval", "30s", "--restart", "180s", "--visibility", "480s"],
     );
-    session.exp_string("commit latency?").unwrap();
+    session.exp_string(LATENCY).unwrap();
     send_line(&mut session, "12s");
     session.exp_string("transaction.timeout.ms=450000").unwrap();
     session.exp_string("what next?").unwrap();
@@ -200,16 +205,16 @@ fn the_check_flag_disables_the_prompt() {
 fn the_prompt_selects_a_client_and_has_no_defaults_for_measurements() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &["."]);
-    session.exp_string("commit latency?").unwrap();
+    session.exp_string(LATENCY).unwrap();
     send_line(&mut session, "");
-    session.exp_string("commit latency?").unwrap();
+    session.exp_string(LATENCY).unwrap();
     send_line(&mut session, "2s");
-    session.exp_string("restart?").unwrap();
+    session.exp_string(PAUSE).unwrap();
     send_line(&mut session, "1m");
-    session.exp_string("visibility limit?").unwrap();
+    session.exp_string(VISIBILITY).unwrap();
     send_line(&mut session, "");
     session.exp_string("keep properties.transaction.timeout.ms=900000").unwrap();
-    session.exp_string("save these inputs in ackward.toml?").unwrap();
+    session.exp_string(PLAN).unwrap();
     send_line(&mut session, "n");
     session.exp_string("--commit-latency 2s --restart 60s").unwrap();
     session.exp_eof().unwrap();
@@ -223,16 +228,17 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
     let mut session = start_session(&project, &[]);
     for (question, reply) in [
         ("size which client's timeout?", "2"),
-        ("commit latency?", "12s"),
-        ("restart?", "3m"),
-        ("visibility limit?", "8m"),
-        ("to job.sql?", "no"),
-        ("save these inputs in ackward.toml? (yes, no, change) [no]", "yes"),
+        (LATENCY, "12s"),
+        (PAUSE, "3m"),
+        (VISIBILITY, "8m"),
+        (PLAN, "some"),
+        (TIMEOUT, "no"),
+        ("save the inputs? [no]", "yes"),
     ] {
         session.exp_string(question).unwrap();
         send_line(&mut session, reply);
     }
-    session.exp_string("saved the window in ackward.toml").unwrap();
+    session.exp_string("Wrote ackward.toml. The window does not fit yet").unwrap();
     session.exp_eof().unwrap();
     let report = project.json("check");
     let lines: Vec<_> = super::hook::misfits(&report).iter().map(|finding| &finding["line"]).collect();
@@ -243,9 +249,7 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
 fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &[]);
-    for (question, reply) in
-        [("commit latency?", "2s"), ("restart?", "unknown"), ("visibility limit?", "unknown")]
-    {
+    for (question, reply) in [(LATENCY, "2s"), (PAUSE, "unknown"), (VISIBILITY, "unknown")] {
         session.exp_string(question).unwrap();
         send_line(&mut session, reply);
     }
@@ -255,9 +259,10 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
 }
 
 const PASTED: &str = "30s\r12s\r3m\r8m";
-const EDIT: &str = "write transaction.timeout.ms=450000 to producer.properties?";
-pub(super) const LIMITS: &str = "write these limits? (yes, no, change) [no]";
-pub(super) const SAVE: &str = "save these inputs in ackward.toml?";
+pub(super) const PLAN: &str = "write this?";
+pub(super) const TIMEOUT: &str = "write the timeout?";
+pub(super) const LIMITS: &str = "write the limits?";
+pub(super) const SAVE: &str = "save the inputs?";
 
 /// Gives each reply after its question, and returns the exit status and all output.
 pub(super) fn converse(project: &Project, flags: &str, replies: &[(&str, &str)]) -> (i32, String) {
@@ -291,14 +296,14 @@ fn answer_in_any_order(project: &Project, flags: &str, pause: &str, reply: &str)
     let mut output = String::new();
     loop {
         let mut ends = vec![ReadUntil::String("] ".into()), ReadUntil::EOF];
-        ends.extend(pause.map(|_| ReadUntil::String("pause? ".into())));
+        ends.extend(pause.map(|_| ReadUntil::String(")? ".into())));
         let (before, end) = session.exp_any(ends).unwrap();
         output += &(before + &end);
 
         match &*end {
             "] " if output.ends_with("[no] ") => send_line(&mut session, reply),
             "] " => send_line(&mut session, ""),
-            "pause? " => send_line(&mut session, pause.take().unwrap()),
+            ")? " => send_line(&mut session, pause.take().unwrap()),
             _ => return unwrapped(&output),
         }
     }
@@ -311,18 +316,19 @@ fn unsized_producer() -> Project {
 #[test]
 fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
     for (flags, offers, is_edited, is_saved) in [
-        ("producer.properties", &[(EDIT, ""), (LIMITS, ""), (SAVE, "")][..], true, true),
-        (".", &[(EDIT, "no"), (SAVE, "y")], false, true),
-        ("", &[(EDIT, "yes"), (LIMITS, "no"), (SAVE, "no")], true, false),
-        ("producer.properties --fix", &[(SAVE, "no")], true, false),
-        ("--save", &[(EDIT, "no")], false, true),
+        ("producer.properties", &[(PLAN, "")][..], true, true),
+        ("producer.properties", &[(PLAN, "no")], false, false),
+        (".", &[(PLAN, "some"), (TIMEOUT, "no"), (SAVE, "y")], false, true),
+        ("", &[(PLAN, "some"), (TIMEOUT, "yes"), (LIMITS, "no"), (SAVE, "no")], true, false),
+        ("producer.properties --fix", &[(PLAN, "no")], true, false),
+        ("--save", &[(PLAN, "no")], false, true),
         ("--fix --save", &[], true, true),
         ("--producer producer.properties --fix --save", &[], true, true),
         ("producer.properties --diff", &[], false, false),
     ] {
         let project = unsized_producer();
         let (status, output) =
-            converse(&project, flags, &[&[(TYPE, ""), ("commit interval?", PASTED)], offers].concat());
+            converse(&project, flags, &[&[(TYPE, ""), (INTERVAL, PASTED)], offers].concat());
         assert_eq!(status, 0, "{flags}: {output}");
         assert_eq!(
             project.read("producer.properties").contains("transaction.timeout.ms=450000"),
@@ -338,19 +344,19 @@ fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
 fn an_invalid_answer_drops_the_rest_of_a_paste() {
     let project = unsized_producer();
     let mut session = start_without_type(&project, &[]);
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     session.send("30\r1s\r2s\r3s\r").unwrap();
     session.flush().unwrap();
     session.exp_string("add a unit").unwrap();
-    session.exp_string("commit interval?").unwrap();
+    session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, PASTED);
-    session.exp_string(EDIT).unwrap();
+    session.exp_string("450000").unwrap();
 }
 
 #[test]
 fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
-    let (project, too_long) = (unsized_producer(), ("commit interval?", "30s\r12s\r12m\r8m"));
-    let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (SAVE, "")]);
+    let (project, too_long) = (unsized_producer(), (INTERVAL, "30s\r12s\r12m\r8m"));
+    let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (PLAN, "")]);
     assert!(output.contains("\n  - shorten the"), "{output}");
     assert!(
         output.contains("these inputs leave no valid timeout")
@@ -360,13 +366,11 @@ fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
     let replies = [
         (TYPE, "unknown"),
         too_long,
-        (SAVE, "change"),
+        (PLAN, "change"),
         ("what next?", "4"),
-        ("restart?", "3m"),
+        (PAUSE, "3m"),
         ("what next?", ""),
-        (EDIT, ""),
-        (LIMITS, ""),
-        (SAVE, ""),
+        (PLAN, ""),
     ];
     assert_eq!(converse(&project, "", &replies).0, 0);
     assert!(project.read("ackward.toml").contains("restart = \"180s\""));
@@ -375,14 +379,13 @@ fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
 #[test]
 fn the_prompt_lowers_a_flink_timeout_only_if_the_user_accepts_its_price() {
     for (flags, offers, status, is_edited) in [
-        ("--save", &[("to job.sql?", "")][..], 0, false),
-        ("--save", &[("to job.sql?", "yes")], 0, true),
+        ("--save", &[(PLAN, "")][..], 0, false),
+        ("--save", &[(PLAN, "yes")], 0, true),
         ("--save --fix", &[], 1, false),
-        ("--save --unsafe-fixes", &[("to job.sql?", "yes")], 0, true),
+        ("--save --unsafe-fixes", &[(PLAN, "yes")], 0, true),
     ] {
         let project = Project::with(&[("job.sql", &super::flink_job("", 900_000))]);
-        let (own, output) =
-            converse(&project, flags, &[&[("commit latency?", "2s\r3m\r8m")], offers].concat());
+        let (own, output) = converse(&project, flags, &[&[(LATENCY, "2s\r3m\r8m")], offers].concat());
         assert_eq!(
             (own, project.read("job.sql").contains("470000")),
             (status, is_edited),
@@ -401,26 +404,25 @@ fn the_chosen_type_counts_like_the_flag_and_a_question_mark_asks_again() {
         .write("consumer.properties", "bootstrap.servers=kafka:9092\ngroup.id=g\nsession.timeout.ms=20000\n");
     let replies = [
         (TYPE, "loop"),
-        ("commit interval?", "?"),
-        ("commit interval?", PASTED),
-        (EDIT, ""),
-        ("offsets of consumer.properties?", ""),
-        (LIMITS, ""),
-        (SAVE, ""),
+        ("offsets of consumer.properties? [no]", "yes"),
+        (INTERVAL, "?"),
+        (INTERVAL, PASTED),
+        (PLAN, "?"),
+        (PLAN, ""),
     ];
-    let (_, output) = converse(&project, "producer.properties", &replies);
-    assert_eq!(
-        ["Esc goes back", "beginTransaction()"].map(|text| output.matches(text).count()),
-        [1, 2],
-        "{output}"
-    );
-    assert!(output.contains("20000 at consumer.properties:3") && !output.contains("--for"), "{output}");
+    let output = unwrapped(&converse(&project, "producer.properties", &replies).1);
+    for text in
+        ["Esc goes back", "measure from the first send()", "the broker's maximum, the sweep and the headroom"]
+    {
+        assert_eq!(output.matches(text).count(), 1, "{output}");
+    }
+    assert!(output.contains("session.timeout.ms 20000") && !output.contains("--for"), "{output}");
     assert!(project.read("ackward.toml").contains("for = \"loop\""));
 }
 
 #[test]
-fn the_command_after_two_refusals_keeps_the_file() {
-    let replies = [(TYPE, ""), ("commit interval?", PASTED), (EDIT, "no"), (SAVE, "no")];
+fn the_command_after_no_keeps_the_file() {
+    let replies = [(TYPE, ""), (INTERVAL, PASTED), (PLAN, "no")];
     for arguments in ["", "producer.properties"] {
         let project = unsized_producer();
         let (_, output) = converse(&project, arguments, &replies);
@@ -437,7 +439,7 @@ fn profiles_with_the_window_of_their_base_are_one_choice() {
                    mp.messaging.outgoing.a.transactional.id=a\n%dev.mp.messaging.outgoing.a.linger.ms=5\n";
 
     for (production, first_question) in
-        [("linger.ms=7", "Sizing the"), ("transaction.timeout.ms=9000", "size which")]
+        [("linger.ms=7", "Sizing src"), ("transaction.timeout.ms=9000", "size which")]
     {
         let text = format!("{channel}%prod.mp.messaging.outgoing.a.{production}\n");
         let project = Project::repository(&[("src/main/resources/application.properties", &text)]);
@@ -449,9 +451,9 @@ fn profiles_with_the_window_of_their_base_are_one_choice() {
 #[test]
 fn a_large_number_means_milliseconds_where_the_question_asks_for_a_setting() {
     let replies = [
-        ("commit latency?", "60000"),
-        ("commit latency?", "help"),
-        ("commit latency?", "12s"),
+        (LATENCY, "60000"),
+        (LATENCY, "help"),
+        (LATENCY, "12s"),
         ("what next?", "7"),
         ("? [900s]", "30"),
         ("? [900s]", "600000"),
@@ -461,19 +463,15 @@ fn a_large_number_means_milliseconds_where_the_question_asks_for_a_setting() {
     let (_, output) = converse(&Project::new(), flags, &replies);
 
     assert_eq!(output.matches("add a unit").count(), 2, "{output}");
-    assert_eq!(unwrapped(&output).matches("or type \"unknown\"").count(), 3, "{output}");
+    assert_eq!(unwrapped(&output).matches("or type \"unknown\"").count(), 1, "{output}");
     assert!(output.contains("--pause 20s") && output.contains("--broker-max 600s"), "{output}");
 }
 
 #[test]
 fn q_cancels_and_says_that_an_accepted_edit_was_not_written() {
     let project = unsized_producer();
-    let replies = [
-        (TYPE, ""),
-        ("commit interval?", "30s\r12s\r20s\r8m"),
-        ("to producer.properties?", "yes"),
-        (SAVE, "q"),
-    ];
+    let replies =
+        [(TYPE, ""), (INTERVAL, "30s\r12s\r20s\r8m"), (PLAN, "some"), (TIMEOUT, "yes"), (SAVE, "q")];
     let (_, output) = converse(&project, "", &replies);
 
     assert!(output.contains("cancelled; nothing was written"), "{output}");

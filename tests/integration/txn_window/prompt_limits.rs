@@ -1,4 +1,4 @@
-//! The dialogue's offer to write the client's limits, driven through a pseudo-terminal.
+//! The dialogue's plan for the client's limits, driven through a pseudo-terminal.
 
 use std::{collections::BTreeSet, fs};
 
@@ -6,14 +6,13 @@ use rayon::prelude::*;
 
 use super::{
     hook::misfits,
-    prompt::{LIMITS, SAVE, accept_all, accept_defaults, converse},
+    prompt::{LIMITS, PLAN, SAVE, TIMEOUT, accept_all, accept_defaults, converse},
 };
 use crate::project::{Project, unwrapped};
 
 /// All inputs but the pause, for which the dialogue then asks.
 pub(super) const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --visibility 8m";
-pub(super) const PAUSE: (&str, &str) = ("pause?", "3m");
-pub(super) const TIMEOUT: (&str, &str) = ("(yes, no, change) [yes]", "yes");
+pub(super) const PAUSE: (&str, &str) = (" to survive (", "3m");
 pub(super) const PRODUCER: &str = "bootstrap.servers=k:9092\ntransactional.id=till\n";
 pub(super) const CONSUMER: &str = "group.id=till\nisolation.level=read_committed\nenable.auto.commit=false\n";
 const PRODUCER_LIMITS: &str = "max.block.ms = 50000\ndelivery.timeout.ms=90000\n";
@@ -92,8 +91,11 @@ impl Application {
 
 /// Gives the pause, accepts the timeout, and then gives `replies`.
 pub(super) fn reply(project: &Project, arguments: &str, replies: &[(&str, &str)]) -> (i32, String) {
-    let (status, output) =
-        converse(project, &format!("{arguments} {INPUTS}"), &[&[PAUSE, TIMEOUT], replies].concat());
+    let (status, output) = converse(
+        project,
+        &format!("{arguments} {INPUTS}"),
+        &[&[PAUSE, (PLAN, "some"), (TIMEOUT, "yes")], replies].concat(),
+    );
     (status, unwrapped(&output))
 }
 
@@ -116,13 +118,14 @@ fn for_each_case(law: fn(&Application, &Project)) {
 }
 
 #[test]
-fn after_yes_nothing_is_left_to_do_and_check_has_no_new_warning() {
+fn after_enter_nothing_is_left_to_do_and_check_has_no_new_warning() {
     for_each_case(|application, project| {
         let known = failing_rules(project);
         let before = application.texts(project);
 
-        let (status, output) = reply(project, application.arguments, &[(LIMITS, "yes"), (SAVE, "")]);
-        assert!(status == 0 && !output.contains("survives a pause of at most"), "{output}");
+        let output = accept_defaults(project, &format!("{} {INPUTS}", application.arguments), "3m");
+        assert!(output.contains("The window fits.") && !output.contains("yourself"), "{output}");
+        assert!(!output.contains("survives a pause of at most"), "{output}");
         assert!(project.read("ackward.toml").contains("[pipeline.transaction]"), "{output}");
 
         let again = project.json(&format!("txn-window {} {INPUTS} --pause 3m", application.arguments));
@@ -138,15 +141,15 @@ fn after_yes_nothing_is_left_to_do_and_check_has_no_new_warning() {
 }
 
 #[test]
-fn after_no_the_closing_lines_give_the_pause_that_the_client_survives() {
+fn without_the_limits_the_closing_lines_give_the_pause_that_the_client_survives() {
     for_each_case(|application, project| {
-        let (_, output) = reply(project, application.arguments, &[(LIMITS, ""), (SAVE, "no")]);
+        let (_, output) = reply(project, application.arguments, &[(LIMITS, "no"), (SAVE, "no")]);
         assert_names_real_pause(project, application.arguments, &output);
     });
 }
 
 fn assert_names_real_pause(project: &Project, arguments: &str, output: &str) {
-    let (_, end) = output.split_once("survives a pause of at most ").expect(output);
+    let (_, end) = output.rsplit_once("survives a pause of at most ").expect(output);
     let pause = end.split_once(", not 180 s").unwrap().0.replace(' ', "");
     let report = |pause: &str| project.json(&format!("txn-window {arguments} {INPUTS} --pause {pause}"));
 
@@ -159,21 +162,30 @@ fn assert_names_real_pause(project: &Project, arguments: &str, output: &str) {
 }
 
 #[test]
-fn a_consumer_that_is_not_named_is_edited_only_if_the_user_confirms_it() {
-    for (answer, is_edited) in [("", false), ("yes", true)] {
-        let project = LOOP.project(false);
-        let replies = [("offsets of consumer.properties?", answer), (LIMITS, "yes"), (SAVE, "no")];
-        let (_, output) = reply(&project, "producer.properties --for loop", &replies);
+fn each_part_changes_only_its_own_lines() {
+    for_each_case(|application, project| {
+        let before = application.texts(project);
+        let flags = format!("{} {INPUTS}", application.arguments);
+        let again = || project.json(&format!("txn-window {flags} --pause 3m"));
 
-        assert!(
-            output.contains("- producer.properties: max.block.ms=210000")
-                && output.contains("send() and the commit"),
-            "{output}"
+        converse(project, &flags, &[PAUSE, (PLAN, "no")]);
+        assert_eq!(
+            (&application.texts(project), &*project.read("ackward.toml")),
+            (&before, application.config)
         );
-        assert_eq!(project.read("consumer.properties").contains("session.timeout.ms"), is_edited);
-        assert_eq!(output.contains("at most 25 s, not 180 s"), !is_edited, "{output}");
-        assert_eq!(output.contains("name another file with --consumer"), !is_edited, "{output}");
-    }
+
+        reply(project, application.arguments, &[(LIMITS, "no"), (SAVE, "no")]);
+        assert!(again()["advice"]["action"] == "keep" && !again()["pause_limits"].is_null());
+
+        converse(project, &flags, &[PAUSE, (PLAN, "some"), (LIMITS, ""), (SAVE, "no")]);
+        assert!(again()["pause_limits"].is_null());
+        assert_eq!(project.read("ackward.toml"), application.config);
+
+        let edited = application.texts(project);
+        converse(project, &flags, &[PAUSE, (PLAN, "some"), (SAVE, "")]);
+        assert!(project.read("ackward.toml").contains("[pipeline.transaction]"));
+        assert_eq!(application.texts(project), edited);
+    });
 }
 
 #[test]
@@ -182,7 +194,7 @@ fn the_closing_lines_count_a_declined_timeout_and_name_an_unknown_limit() {
     let project = Project::repository(&[("producer.properties", &text)]);
 
     let flags = format!("producer.properties --for plain {INPUTS}");
-    let (_, output) = converse(&project, &flags, &[PAUSE, (TIMEOUT.0, "no"), (SAVE, "")]);
+    let (_, output) = converse(&project, &flags, &[PAUSE, (PLAN, "some"), (TIMEOUT, "no"), (SAVE, "")]);
     assert!(unwrapped(&output).contains("at most 18 s, not 180 s note: max.block.ms is unknown"), "{output}");
     assert!(!project.path().join("ackward.toml").exists());
 }
@@ -330,14 +342,14 @@ fn ctrl_c_after_save_has_repaired_a_path_says_so() {
 #[test]
 fn a_failed_write_names_the_files_that_were_changed() {
     let project = LOOP.project(false);
-    let path = project.path().join("consumer.properties");
+    let path = project.path().join("producer.properties");
     let mut permissions = fs::metadata(&path).unwrap().permissions();
     permissions.set_readonly(true);
     fs::set_permissions(path, permissions).unwrap();
 
     let (status, output) = reply(&project, TWO_FILES, &[(LIMITS, "yes"), (SAVE, "yes")]);
     assert_eq!(status, 2, "{output}");
-    assert!(output.contains("were changed: ackward.toml and producer.properties"), "{output}");
+    assert!(output.contains("were changed: consumer.properties"), "{output}");
 }
 
 #[test]
@@ -370,7 +382,7 @@ fn environments_that_share_their_last_file_keep_their_own_limits() {
         let (_, output) =
             reply(&project, &format!("till.properties --for {driver}"), &[(LIMITS, "yes"), (SAVE, "no")]);
         assert!(limits().is_null() && !output.contains("survives a pause of at most"), "{output}");
-        assert!(output.matches("- till.properties: max.block.ms").count() <= 1, "{output}");
+        assert!(output.matches("max.block.ms 60000").count() <= 1, "{output}");
     }
 }
 
@@ -389,7 +401,7 @@ fn the_files_that_the_dialogue_writes_committed_after_an_outage_on_a_real_broker
 
         let pause = format!("{}ms", run["pause_ms"]);
         let flags = format!("{TWO_FILES} {INPUTS} --client 4.4.0 --isolated");
-        converse(&project, &flags, &[("pause?", &pause), TIMEOUT, (LIMITS, answer)]);
+        converse(&project, &flags, &[(PAUSE.0, &pause), (PLAN, "some"), (TIMEOUT, "yes"), (LIMITS, answer)]);
         for (name, text) in run["applied_files"].as_object().unwrap() {
             assert_eq!(project.read(name), text.as_str().unwrap(), "{variant}");
         }

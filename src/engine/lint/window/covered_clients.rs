@@ -10,7 +10,7 @@ use crate::{
     analysis::rows::ListedClient,
     base::sort::sorted_unique,
     engine::lint::rules::deployed::{DeployedClient, DeployedClients},
-    input::{client::EvidenceLevel, reader::is_source_code},
+    input::{client::EvidenceLevel, document::Document, reader::is_source_code},
     kafka::{Role, key},
 };
 
@@ -23,7 +23,7 @@ pub(super) fn covered_clients<'a>(
     if let Some(id) = &located.client_id {
         // A file and its only loader are one writer, so it is sized once, where its timeout is set.
         let loader = only_loader(located, &candidates);
-        if loader.iter().any(|branch| sets_own_timeout(branch)) {
+        if loader.iter().any(|branch| sets_timeout_in_code(&branch.config.1)) {
             return loader;
         }
         candidates.retain(|client| has_id(client, id));
@@ -86,8 +86,8 @@ fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient])
     loaders
 }
 
-fn sets_own_timeout(loader: &DeployedClient) -> bool {
-    let entry = loader.config.1.last(key::TRANSACTION_TIMEOUT_MS.name());
+pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
+    let entry = loader.last(key::TRANSACTION_TIMEOUT_MS.name());
     entry.is_some_and(|entry| is_source_code(entry.source().file_name()))
 }
 

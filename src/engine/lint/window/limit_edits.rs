@@ -26,8 +26,6 @@ pub(crate) struct LimitEdit<'a> {
     pub(crate) before: Source,
     pub(crate) after: Source,
     pub(crate) limits: Vec<&'a PauseLimit>,
-    /// The consumer that the file belongs to, unless the writer reads it too.
-    pub(crate) separate_consumer: Option<&'a Participant>,
 }
 
 impl LimitEdit<'_> {
@@ -74,15 +72,12 @@ pub(crate) fn find<'a>(
         let old = reload(sizer, client, &input, timeout_edits, None)?;
         let new = reload(sizer, client, &input, timeout_edits, Some(&after))?;
         if uses.iter().all(|(client, limit)| only_raises(limit, client, query, [&old, &new])) {
-            edits.push(LimitEdit {
-                before,
-                after,
-                limits,
-                separate_consumer: (!query.reads(name)).then_some(client),
-            });
+            edits.push(LimitEdit { before, after, limits });
         }
     }
-    edits.sort_by_key(|edit| edit.separate_consumer.is_some());
+
+    // The writer's own files come first.
+    edits.sort_by_key(|edit| !query.reads(edit.after.name()));
     Ok(edits)
 }
 

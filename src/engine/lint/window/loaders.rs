@@ -63,7 +63,7 @@ impl Participant {
     }
 
     /// Whether this is a consumer whose offsets code is seen to send in a transaction.
-    fn is_known_input(&self) -> bool {
+    pub(super) fn is_known_input(&self) -> bool {
         self.role == Role::Consumer
             && self.document.client().is_some_and(LayeredClient::has_certain_offset_link)
     }

@@ -34,6 +34,8 @@ mod requirements;
 mod risk;
 mod saved;
 mod select;
+#[cfg(feature = "system")]
+pub(crate) mod separate_consumers;
 mod sizer;
 mod supplied;
 mod transactional;
@@ -57,6 +59,7 @@ pub(crate) use {
     overview::{Acceptance, Overview},
     participant::Participant,
     plan::{EditPlan, Planner},
+    reload::EditedFiles,
     supplied::takes_precedence,
     transactional::{TransactionUse, is_writer, participants, participants_of},
     verdict::{CheckedWindow, WindowStatus},

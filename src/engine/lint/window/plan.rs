@@ -55,6 +55,7 @@ pub(crate) struct WrittenSetting {
     pub(crate) line: usize,
     pub(crate) timeout: Millis,
     pub(crate) assignment: String,
+    pub(crate) risk: Option<Risk>,
 }
 
 /// The edit for one window.
@@ -200,6 +201,7 @@ impl<'a> Planner<'a> {
                 + line_breaks(change.text.split(&timeout.get().to_string()).next().unwrap_or_default()),
             timeout,
             assignment: assignment(window, timeout),
+            risk: planned.risk,
         });
 
         self.record(planned);

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::{
+    covered_clients::sets_timeout_in_code,
     findings, job_limits,
     participant::{Participant, timeout_owner},
     pause_limits::{PausedClients, check_pause},
@@ -90,6 +91,21 @@ impl Query {
     pub(super) fn sized_writers(&self) -> impl Iterator<Item = &Participant> {
         let only_loader = self.owner().and_then(Participant::only_loader);
         self.owner().into_iter().chain(&self.writer_variants).chain(only_loader)
+    }
+
+    /// Whether `other` is about the same writer, although its files may have been edited.
+    pub(crate) fn has_same_writer(&self, other: &Self) -> bool {
+        self.writer().is_some_and(|own| other.writer().map(Participant::key) == Some(own.key()))
+    }
+
+    /// Whether the writer of `other` is the only code that loads this writer's file.
+    pub(crate) fn has_as_only_loader(&self, other: &Self) -> bool {
+        let loader = self.owner().and_then(Participant::only_loader);
+        loader.is_some_and(|own| other.owner().map(Participant::key) == Some(own.key()))
+    }
+
+    pub(crate) fn sets_timeout_in_code(&self) -> bool {
+        self.owner().is_some_and(|owner| sets_timeout_in_code(&owner.document))
     }
 
     /// Returns the consumers whose offsets the transactions may commit.

@@ -149,9 +149,9 @@ fn add_poll_interval_as_written(request: &mut Request, consumer: &Participant) {
         if request.sources.get(input).is_some() && value.entry.is_none() {
             return;
         }
-        request
-            .notes
-            .push(Note::info("max.poll.interval.ms is checked as written; it may differ at run time"));
+        request.notes.push(
+            Note::info("max.poll.interval.ms is checked as written; it may differ at run time").about(input),
+        );
     }
     request.sources.offer_time(input, interval, origin);
 }

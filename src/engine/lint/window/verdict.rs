@@ -1,6 +1,7 @@
 //! Judges a client's window on all of its releases. Every command takes its verdict and its advice from here.
 
 use super::{
+    misfit::describe_remedy,
     proved::{ProvedProblem, TimeoutBounds},
     query::Query,
 };
@@ -84,6 +85,17 @@ impl<'a> CheckedWindow<'a> {
             Advice::Set(timeout) => Some(timeout),
             Advice::Keep(_) | Advice::None => None,
         }
+    }
+
+    /// Returns the change after which a rejected window fits.
+    pub(crate) fn next_step(&self) -> Option<String> {
+        let (query, solution) = self.deciding()?;
+        if let Some(change) = solution.answer().input_to_change() {
+            return Some(change);
+        }
+
+        let pipeline = query.pipeline.as_ref().map_or("", |located| &located.name);
+        Some(describe_remedy(solution, self.new_timeout(), pipeline))
     }
 
     /// Whether a timeout suits this window. If none fits, the best available one does.

@@ -1,0 +1,169 @@
+//! Asks for the type of application, for the consumers that are its input, and for the missing inputs.
+
+use strum::VariantArray as _;
+
+use super::{args::WindowArgs, prompt, terminal_input::Prompter};
+use crate::{
+    analysis::rows::ListedClient,
+    base::source::normalize_path,
+    cli::CliError,
+    engine::{
+        lint::NoNotices,
+        sizing::{Query, SeparateConsumer, Sizing},
+    },
+    kafka::Role,
+    txn_window::{driver::Driver, inputs::InputName, sources::Origin},
+};
+
+const CONSUMER_HELP: &str = "Answer yes if the producer sends that consumer's offsets in its transactions. The consumer's \
+    session and poll interval then limit the pause. Answer no if it only reads the output, or another topic.";
+
+/// A client with the user's answers about it.
+pub(super) struct Answers<'a> {
+    pub(super) args: &'a WindowArgs,
+    /// The client, if a search of the paths found it.
+    pub(super) found: Option<&'a ListedClient>,
+    /// The options, with the chosen type of application as `--for`.
+    pub(super) sizing: Sizing,
+    pub(super) query: Query,
+    /// The files of the consumers whose offsets the producer commits, as the user said.
+    pub(super) confirmed: Vec<String>,
+    declined: Vec<String>,
+}
+
+impl<'a> Answers<'a> {
+    pub(super) fn new(
+        args: &'a WindowArgs,
+        sizing: &Sizing,
+        query: Query,
+        found: Option<&'a ListedClient>,
+    ) -> Self {
+        let sizing = sizing.with_paths(sizing.paths.clone());
+        Self { args, found, sizing, query, confirmed: Vec::new(), declined: Vec::new() }
+    }
+
+    /// Asks the questions. Escape goes back one, and cancels at the first.
+    pub(super) fn ask(&mut self, prompter: &mut Prompter<'_>) -> Result<(), CliError> {
+        let asks_all = self.sizing.is_empty() && self.query.pipeline.is_none();
+        let needs_driver = self.query.request.driver.is_none();
+        // Enter must not discard a consumer that the files show.
+        let has_consumer = self.query.participants.iter().any(|one| one.role == Role::Consumer);
+        let mut driver = Some(if has_consumer { Driver::Loop } else { Driver::Plain });
+
+        let mut from_files = self.query.clone();
+        let mut is_at_start = true;
+        loop {
+            if is_at_start && needs_driver {
+                driver = prompt::prompt_driver(driver, prompter)?;
+                from_files = self.with_driver(from_files, driver)?;
+            }
+
+            let consumers = from_files.separate_consumers(|file| self.names(file));
+            is_at_start = true;
+            if self.ask_about_consumers(&consumers, prompter)? {
+                self.query = self.apply_to(from_files.clone());
+                if prompt::collect_inputs(&mut self.query.request, asks_all, prompter)? {
+                    return Ok(());
+                }
+                is_at_start = consumers.is_empty();
+            }
+
+            if is_at_start && !needs_driver {
+                return Err(CliError::Cancelled);
+            }
+        }
+    }
+
+    /// Builds the query again, because the type of application decides which consumers and findings belong to it.
+    fn with_driver(&mut self, mut query: Query, driver: Option<Driver>) -> Result<Query, CliError> {
+        if driver == query.request.driver {
+            return Ok(query);
+        }
+        query.request.driver = driver;
+        self.sizing.said.transaction.get_or_insert_default().driver = driver;
+
+        let Some(mut again) = self.read_files()?.into_iter().next() else { return Ok(query) };
+        again.request.pipeline = query.request.pipeline;
+        again.request.vary.clone_from(&self.args.vary);
+        if self.args.save {
+            again.request.sources.drop_replaced_saved_values();
+        }
+        Ok(again)
+    }
+
+    /// Whether the command line names the file with this display path.
+    fn names(&self, file: &str) -> bool {
+        let Sizing { here, paths, said, .. } = &self.sizing;
+        let file = normalize_path(here.join(file));
+
+        paths.iter().chain(&said.consumer).any(|path| normalize_path(here.join(path)) == file)
+    }
+
+    /// Returns false if the user goes back from the first question.
+    fn ask_about_consumers(
+        &mut self,
+        consumers: &[SeparateConsumer],
+        prompter: &mut Prompter<'_>,
+    ) -> Result<bool, CliError> {
+        let mut replies = Vec::new();
+        while let Some(SeparateConsumer { file, commits_automatically }) = consumers.get(replies.len()) {
+            let question = format!("does it commit the offsets of {file}?");
+            match prompter.ask_yes_or_no(&question, !commits_automatically, CONSUMER_HELP)? {
+                Some(reply) => replies.push(reply),
+                None if replies.pop().is_none() => return Ok(false),
+                None => {}
+            }
+        }
+
+        self.confirmed.clear();
+        self.declined.clear();
+        for (consumer, reply) in consumers.iter().zip(replies) {
+            let files = if reply { &mut self.confirmed } else { &mut self.declined };
+            files.push(consumer.file.clone());
+        }
+        Ok(true)
+    }
+
+    pub(super) fn drop_declined_consumers(&self, query: &mut Query) {
+        self.declined.iter().for_each(|file| query.drop_consumer(file));
+    }
+
+    /// Returns a query that was built from the files, with the answers so far.
+    pub(super) fn apply_to(&self, mut query: Query) -> Query {
+        self.drop_declined_consumers(&mut query);
+
+        let sources = &mut query.request.sources;
+        for &input in InputName::VARIANTS {
+            match self.query.request.sources.get(input) {
+                Some(typed) if typed.origin == Origin::Prompt => {
+                    sources.replace(input, typed.value, Origin::Prompt)
+                }
+                None if input == InputName::Visibility => sources.withdraw(input),
+                _ => {}
+            }
+        }
+        query
+    }
+
+    /// Reads the files as they are now. Returns the client's query, and then those of the only code that loads its file.
+    pub(super) fn read_files(&self) -> Result<Vec<Query>, CliError> {
+        let profiles = &self.args.files.profile;
+        let mut all: Vec<Query> = Vec::new();
+        if let Some(listed) = self.found {
+            let survey = self.sizing.survey(profiles, &mut NoNotices)?;
+            let mut clients: Vec<_> = survey.clients.into_iter().chain(survey.possible).collect();
+            clients.sort_by_key(|client| client.listed.keys != listed.keys);
+            all.extend(clients.into_iter().filter_map(|mut client| client.queries.pop()));
+        } else if self.query.owner().is_some() {
+            all.extend(self.sizing.queries(profiles, &mut NoNotices)?.iter_mut().filter_map(Vec::pop));
+        }
+
+        // One client may have several saved windows.
+        let name_of = |query: &Query| query.pipeline.as_ref().map(|located| located.name.clone());
+        all.sort_by_cached_key(|query| name_of(query) != name_of(&self.query));
+
+        let own = all.iter().find(|query| self.query.has_same_writer(query));
+        let loaders = all.iter().filter(|query| own.is_some() && self.query.has_as_only_loader(query));
+        Ok(own.into_iter().chain(loaders).cloned().collect())
+    }
+}

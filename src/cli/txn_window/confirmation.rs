@@ -1,0 +1,233 @@
+//! Shows the dialogue's plan with its price, and asks once whether to write it.
+
+use super::{
+    price,
+    prompt::show_report,
+    proposal::{Parts, Proposal},
+    save,
+    terminal_input::Prompter,
+};
+use crate::{
+    base::sort::unique_in_order,
+    cli::{CliError, Terminal},
+    engine::sizing::raised_limits,
+    kafka::key,
+    render::txn_window::plan::{self, PlanView, SettingChange},
+    txn_window::{advice::Solution, note::Note},
+};
+
+const HELP: &str = "\"yes\" writes all of the plan, and \"no\" prints the command that gives this result. \"some\" asks about the \
+    timeout, the limits and the inputs in turn. \"change\" changes an input, including the broker's maximum, the sweep and the \
+    headroom.";
+const TIMEOUT_HELP: &str = "The client's limits are written only together with a timeout that fits.";
+const LIMITS_HELP: &str = "Without these limits, the client gives up before the timeout ends.";
+const INPUTS_HELP: &str =
+    "With saved inputs, `ackward check` and its hook report a timeout that does not fit.";
+
+enum Reply {
+    All,
+    InTurn,
+    Nothing,
+    ChangeInputs,
+}
+
+/// Shows the result and the plan. Returns the parts to write, or `None` if the user wants to change an input.
+pub(super) fn confirm(
+    proposal: &Proposal<'_>,
+    prompter: &mut Prompter<'_>,
+) -> Result<Option<Parts>, CliError> {
+    let args = proposal.answers.args;
+    let all = proposal.all_parts();
+    let by_flags = Parts {
+        timeout: all.timeout && args.edits_timeout(),
+        limits: false,
+        inputs: all.inputs && args.save,
+    };
+    let objection = if all == by_flags { None } else { proposal.objection(all)? };
+
+    show(proposal, objection, prompter.terminal)?;
+    if all == by_flags {
+        return Ok(Some(all));
+    }
+
+    let open_parts = [all.timeout != by_flags.timeout, all.limits, all.inputs != by_flags.inputs];
+    let some = if open_parts.iter().filter(|is_open| **is_open).count() > 1 { " some," } else { "" };
+    let question = format!("write this? (yes,{some} no, change)");
+    let is_proposed =
+        objection.is_none() && fits(proposal, all) && (by_flags.timeout || !is_unsafe(proposal));
+
+    writeln!(prompter.terminal.err())?;
+    loop {
+        match prompter.ask(&question, Some(if is_proposed { "yes" } else { "no" }), parse_reply)? {
+            Some(Reply::All) => return Ok(Some(all)),
+            Some(Reply::Nothing) => return Ok(Some(by_flags)),
+            Some(Reply::ChangeInputs) | None => return Ok(None),
+            Some(Reply::InTurn) => {
+                if let Some(parts) = ask_in_turn(proposal, by_flags, prompter)? {
+                    return Ok(Some(parts));
+                }
+            }
+        }
+    }
+}
+
+fn parse_reply(typed: &str) -> Result<Reply, String> {
+    match &*typed.to_lowercase() {
+        "y" | "yes" => Ok(Reply::All),
+        "s" | "some" => Ok(Reply::InTurn),
+        "n" | "no" => Ok(Reply::Nothing),
+        "c" | "change" => Ok(Reply::ChangeInputs),
+        _ => Err(HELP.into()),
+    }
+}
+
+/// Asks about each part that no flag has `chosen`. Returns `None` on Escape.
+fn ask_in_turn(
+    proposal: &Proposal<'_>,
+    mut chosen: Parts,
+    prompter: &mut Prompter<'_>,
+) -> Result<Option<Parts>, CliError> {
+    let all = proposal.all_parts();
+    if all.timeout && !chosen.timeout {
+        let is_proposed = fits(proposal, all) && !is_unsafe(proposal);
+        let Some(reply) = prompter.ask_yes_or_no("write the timeout?", is_proposed, TIMEOUT_HELP)? else {
+            return Ok(None);
+        };
+        chosen.timeout = reply;
+    }
+
+    if all.limits && chosen.timeout == all.timeout {
+        let Some(reply) = prompter.ask_yes_or_no("write the limits?", true, LIMITS_HELP)? else {
+            return Ok(None);
+        };
+        chosen.limits = reply;
+    }
+
+    if all.inputs && !chosen.inputs {
+        let is_proposed =
+            fits(proposal, chosen) && proposal.objection(Parts { inputs: true, ..chosen })?.is_none();
+        let Some(reply) = prompter.ask_yes_or_no("save the inputs?", is_proposed, INPUTS_HELP)? else {
+            return Ok(None);
+        };
+        chosen.inputs = reply;
+    }
+    Ok(Some(chosen))
+}
+
+/// Whether the timeout fits once these parts are written.
+fn fits(proposal: &Proposal<'_>, parts: Parts) -> bool {
+    let new_timeout = if parts.timeout { proposal.timeouts.first_timeout() } else { None };
+    proposal.solution.fits_with(new_timeout)
+}
+
+fn is_unsafe(proposal: &Proposal<'_>) -> bool {
+    proposal.timeouts.written.iter().any(|setting| setting.risk.is_some())
+}
+
+fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Terminal) -> Result<(), CliError> {
+    let args = proposal.answers.args;
+    let all = proposal.all_parts();
+    let view = PlanView {
+        settings: setting_changes(proposal),
+        config_file: proposal.saving.as_ref().map(|saving| saving.config.name().into()),
+        makes_timeout_fit: all.timeout && fits(proposal, all),
+        price: price::describe(proposal),
+    };
+
+    let mut shown = without_planned_advice(proposal);
+    for warning in warnings(proposal, objection) {
+        shown.add_note(&Note::warning(warning));
+    }
+
+    let style = terminal.look;
+    if view.settings.is_empty() || args.verbose || !args.vary.is_empty() {
+        show_report(&shown, args, terminal)?;
+        if all != Parts::default() {
+            writeln!(terminal.out())?;
+            plan::write_changes(&view, style, terminal.out())?;
+        }
+    } else {
+        writeln!(terminal.out())?;
+        plan::write(&shown, &view, style, terminal.out())?;
+    }
+    terminal.flush()
+}
+
+/// Returns the changes of the clients' files, those of one file together.
+fn setting_changes(proposal: &Proposal<'_>) -> Vec<SettingChange> {
+    let Proposal { solution, timeouts, limits, .. } = proposal;
+    let mut changes = Vec::new();
+    for setting in &timeouts.written {
+        changes.push(SettingChange {
+            file: setting.file.clone(),
+            key: solution.answer().timeout_key.into(),
+            old: solution.current_timeout(),
+            new: setting.timeout,
+        });
+    }
+    for edit in limits {
+        for limit in &edit.limits {
+            let Some(new) = limit.required else { continue };
+            let file = edit.after.name().into();
+            changes.push(SettingChange { file, key: limit.key.clone(), old: Some(limit.current), new });
+        }
+    }
+
+    let files = unique_in_order(changes.iter().map(|change| change.file.clone()));
+    changes.sort_by_key(|change| files.iter().position(|file| *file == change.file));
+    unique_in_order(changes)
+}
+
+/// Returns the solution without the notes that the plan replaces. The limits that it leaves out stay lines to paste.
+fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
+    let query = &proposal.answers.query;
+    let solution = proposal.solution;
+    let answer = solution.answer();
+    let mut shown = solution.clone();
+
+    if let Some(price) = query.lowering_warning(solution)
+        && proposal.all_parts().timeout
+    {
+        shown.remove_note(&price);
+        shown.add_note(&Note { help: Some("raise the ceiling if you can".into()), ..price });
+    }
+
+    if let Some(reached) = &solution.pause_limits {
+        let mut planned = raised_limits(&reached.limits, &proposal.limits, query);
+        // The lines for librdkafka can include the timeout.
+        if proposal.all_parts().timeout {
+            planned.extend(
+                reached.limits.iter().filter(|limit| limit.id == key::TRANSACTION_TIMEOUT_MS).cloned(),
+            );
+        }
+
+        shown.remove_note(&reached.note(answer.inputs.restart, answer.driver));
+        if let Some(remaining) = reached.clone().without(&planned) {
+            shown.add_note(&remaining.note(answer.inputs.restart, answer.driver));
+        }
+    }
+    shown
+}
+
+fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
+    let Proposal { answers, solution, timeouts, .. } = proposal;
+    let mut warnings = Vec::new();
+
+    // `--fix` reports its own refusals.
+    if !answers.args.edits_timeout() {
+        warnings.extend(timeouts.refusals.iter().cloned());
+    }
+    // The price of a lower Flink timeout has a warning already.
+    if answers.query.lowering_warning(solution).is_none() {
+        let risks = timeouts.written.iter().filter_map(|setting| setting.risk);
+        warnings.extend(risks.map(|risk| format!("the new timeout is unsafe, because {}", risk.reason())));
+    }
+
+    match save::describe_shortage(solution) {
+        Some(shortage) if proposal.saving.is_some() => warnings.push(shortage),
+        _ => {
+            warnings.extend(objection.map(|rule| format!("after this plan, `ackward check` reports {rule}")))
+        }
+    }
+    warnings
+}

@@ -1,0 +1,191 @@
+//! The dialogue's plan: the timeout, the client's limits and the saved inputs. Nothing is written before the last answer.
+
+use std::slice;
+
+use super::{answers::Answers, output, save};
+use crate::{
+    analysis::{
+        finding::Severity,
+        fix::{WriteGuard, finish_writes_on_signal},
+    },
+    base::source::Source,
+    cli::{CliError, Status, Terminal},
+    engine::{
+        lint::{files, replace},
+        sizing::{CheckedWindow, EditPlan, EditedFiles, LimitEdit, PlanOptions, Preview, Sizing, ToSave},
+    },
+    txn_window::advice::Solution,
+};
+
+/// A selection of the plan's three parts.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Parts {
+    pub(super) timeout: bool,
+    pub(super) limits: bool,
+    pub(super) inputs: bool,
+}
+
+pub(super) struct Proposal<'a> {
+    pub(super) answers: &'a Answers<'a>,
+    pub(super) solution: &'a Solution,
+    pub(super) timeouts: EditPlan,
+    /// The edits of the limits, which follow that of the timeout.
+    pub(super) limits: Vec<LimitEdit<'a>>,
+    pub(super) saving: Option<Saving>,
+    /// Whether the client's file has other transactional clients, which must not get these inputs.
+    is_one_of_several: bool,
+}
+
+/// The change of `ackward.toml`.
+pub(super) struct Saving {
+    /// The options to save, which may name a consumer that the user confirmed.
+    sizing: Sizing,
+    pub(super) config: Source,
+}
+
+/// The results of a plan's writes.
+#[derive(Default)]
+pub(super) struct Written {
+    pub(super) files: Vec<String>,
+    pub(super) pipeline: Option<String>,
+}
+
+impl<'a> Proposal<'a> {
+    pub(super) fn new(
+        answers: &'a Answers<'a>,
+        solution: &'a Solution,
+        is_one_of_several: bool,
+    ) -> Result<Self, CliError> {
+        let Answers { args, sizing, query, .. } = answers;
+        let offers_edits = !args.edits_timeout()
+            && query.owner().is_some()
+            && sizing.given.is_none()
+            && !solution.has_given_timeout();
+
+        let mut timeouts = EditPlan::default();
+        if offers_edits || args.edits_timeout() {
+            // An unsafe edit is shown with its risk, and needs an explicit yes.
+            let accepts_risk = offers_edits || args.unsafe_fixes;
+            let options = PlanOptions { accepts_risk, replaces_saved_inputs: true, ..args.plan_options() };
+            timeouts = sizing.plan_timeouts(&[CheckedWindow::judge(slice::from_ref(query))], options)?;
+        }
+
+        let mut limits = Vec::new();
+        if let Some(reached) = &solution.pause_limits
+            && offers_edits
+            && solution.fits_with(timeouts.first_timeout())
+        {
+            limits = sizing.plan_limits(&args.files.profile, query, &reached.limits, &timeouts)?;
+        }
+
+        let mut proposal = Self { answers, solution, timeouts, limits, saving: None, is_one_of_several };
+        if save::can_save(query) && !args.diff && !sizing.isolated && sizing.given.is_none() {
+            proposal.saving = proposal.plan_saving()?;
+        }
+        Ok(proposal)
+    }
+
+    /// Saves a confirmed consumer too, unless the pipeline would then have a new error or warning.
+    fn plan_saving(&self) -> Result<Option<Saving>, CliError> {
+        let Answers { sizing, confirmed, .. } = self.answers;
+        let alone = self.saving_for(sizing.with_paths(sizing.paths.clone()))?;
+        let [consumer] = &confirmed[..] else { return Ok(alone) };
+
+        let mut named = sizing.with_paths(sizing.paths.clone());
+        named.said.consumer = Some(consumer.into());
+        let Some(with_consumer) = self.saving_for(named)? else { return Ok(alone) };
+
+        let edited = self.edited_files(self.all_parts());
+        let mut earlier: Vec<_> = edited.values().map(|[_, new]| new).collect();
+        let preview = self.preview(&earlier);
+        earlier.extend(alone.as_ref().map(|saving| &saving.config));
+
+        let finding = preview.first_new_finding(&earlier, &[&with_consumer.config], Severity::Warning);
+        Ok(if matches!(finding, Ok(None)) { Some(with_consumer) } else { alone })
+    }
+
+    fn saving_for(&self, sizing: Sizing) -> Result<Option<Saving>, CliError> {
+        let files = &self.answers.args.files;
+        let client = ToSave { query: &self.answers.query, is_one_of_several: self.is_one_of_several };
+
+        let config =
+            sizing.preview_save(&[client], files.pipeline.as_deref(), !files.profile.is_empty())?.pop();
+        Ok(config.map(|config| Saving { sizing, config }))
+    }
+
+    fn preview(&self, edited: &[&Source]) -> Preview<'a> {
+        Preview::new(&self.answers.sizing, &[&self.answers.query], edited)
+    }
+
+    /// Returns the parts that change a file.
+    pub(super) fn all_parts(&self) -> Parts {
+        Parts {
+            timeout: !self.timeouts.files.is_empty(),
+            limits: !self.limits.is_empty(),
+            inputs: self.saving.is_some(),
+        }
+    }
+
+    /// Returns the clients' files before and after the edits of some parts.
+    fn edited_files(&self, parts: Parts) -> EditedFiles {
+        let mut edited = if parts.timeout { self.timeouts.files.clone() } else { EditedFiles::new() };
+        if parts.limits {
+            for LimitEdit { before, after, .. } in &self.limits {
+                edited.entry(after.name().into()).or_insert_with(|| [before.clone(), before.clone()])[1] =
+                    after.clone();
+            }
+        }
+        edited
+    }
+
+    /// Returns a rule that `check` would report once these parts are written.
+    pub(super) fn objection(&self, parts: Parts) -> Result<Option<&'static str>, CliError> {
+        let edited = self.edited_files(parts);
+        let mut changed: Vec<_> = edited.values().map(|[_, new]| new).collect();
+        let preview = self.preview(&changed);
+
+        if parts.inputs {
+            changed.extend(self.saving.as_ref().map(|saving| &saving.config));
+        }
+        Ok(preview.objection(&changed)?)
+    }
+
+    /// Writes the chosen parts and those that a flag asks for. A signal waits until all are written.
+    pub(super) fn write(
+        &self,
+        parts: Parts,
+        written: &mut Written,
+        terminal: &mut Terminal,
+    ) -> Result<Status, CliError> {
+        let Answers { args, sizing, query, .. } = self.answers;
+        let windows = [CheckedWindow::judge(slice::from_ref(query))];
+        if args.save {
+            save::require_client(&windows)?;
+        }
+
+        finish_writes_on_signal();
+        let _guard = WriteGuard::acquire();
+
+        let mut status = Status::Clean;
+        if args.edits_timeout() {
+            status =
+                output::apply_plan(args, sizing, &windows, &self.timeouts, &mut written.files, terminal)?;
+        } else {
+            for (name, [before, after]) in self.edited_files(parts) {
+                replace(&files::named_input(name.as_ref(), &sizing.here), &before, &after)?;
+                written.files.push(name);
+            }
+        }
+
+        if let Some(saving) = &self.saving
+            && parts.inputs
+        {
+            for saved in save::write(args, &saving.sizing, &windows, self.is_one_of_several)? {
+                written.files.push(saved.path);
+                written.pipeline = Some(saved.name);
+            }
+            save::warn_of_unsaved_values(sizing, &windows, terminal);
+        }
+        Ok(status)
+    }
+}

@@ -1,0 +1,58 @@
+//! Chooses the writer that the dialogue sizes, among those that a search found.
+
+use super::{answers::Answers, args::WindowArgs, output::list_clients, session, terminal_input::Prompter};
+use crate::{
+    analysis::rows::ListedClient,
+    cli::{CliError, Status, Terminal},
+    engine::sizing::{Overview, SizedClient, Sizing},
+    render::txn_window::overview,
+};
+
+/// Runs the dialogue for one client, which the user chooses if there are several writers.
+pub(super) fn prompt_for_client(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    clients: &[SizedClient],
+    undecided: &[ListedClient],
+    terminal: &mut Terminal,
+) -> Result<Status, CliError> {
+    let mut prompter = Prompter::new(terminal)?;
+    let mut writers: Vec<_> =
+        clients.iter().filter(|client| !repeats_base_settings(client, clients)).collect();
+    for file in clients {
+        // A file and its only loader are one writer, which is sized where its timeout is set.
+        let is_loader = |client: &SizedClient| file.newest().has_as_only_loader(client.newest());
+        if clients.iter().any(|client| is_loader(client) && client.newest().sets_timeout_in_code()) {
+            writers.retain(|client| !std::ptr::eq(*client, file));
+        } else {
+            writers.retain(|client| !is_loader(client));
+        }
+    }
+
+    let mut index = Some(0);
+    if writers.len() > 1 {
+        let titles = writers.iter().map(|client| overview::title(&client.listed));
+        list_clients(args, clients, undecided, prompter.terminal)?;
+        index = prompter
+            .choose("size which client's timeout?", &titles.chain(["none".into()]).collect::<Vec<_>>())?;
+    }
+    let Some(chosen) = index.and_then(|index| writers.get(index)) else { return Ok(Status::Clean) };
+
+    let shares_file = |other: &SizedClient| {
+        other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
+    };
+    let answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
+    session::run(answers, clients.iter().any(shares_file), &mut prompter)
+}
+
+/// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.
+fn repeats_base_settings(client: &SizedClient, all: &[SizedClient]) -> bool {
+    if client.listed.profile.is_empty() {
+        return false;
+    }
+    let Ok(own) = Overview::of(client) else { return false };
+
+    let bases =
+        all.iter().filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
+    bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &own))
+}

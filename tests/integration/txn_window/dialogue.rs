@@ -1,0 +1,169 @@
+//! The dialogue as a new user sees it: its length, its one plan, and the result of Enter.
+
+use std::{fs, process::Stdio};
+
+use rexpect::session::spawn_command;
+
+use super::{
+    hook::misfits,
+    prompt::{PLAN, accept_all, accept_defaults, converse, send_line, start_session},
+    prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER},
+};
+use crate::{
+    generated::assert_generated,
+    project::{Project, unwrapped},
+};
+
+const OFFSETS: &str = "offsets of consumer.properties?";
+const LOOP: &str = "producer.properties --for loop";
+
+fn copier(consumer: &str) -> Project {
+    Project::repository(&[
+        ("ackward.toml", "client = '4.4.0'\n"),
+        ("producer.properties", PRODUCER),
+        ("consumer.properties", &format!("bootstrap.servers=k:9092\n{consumer}")),
+    ])
+}
+
+/// Answers each question after its last words, and returns what a terminal of 80 columns shows.
+fn transcript(project: &Project, replies: &[(&str, &str)]) -> String {
+    let mut command = project.command(&["txn-window", "producer.properties"]);
+    command.stdin(Stdio::inherit()).env("TERM", "xterm").env("NO_COLOR", "1").env("COLUMNS", "80");
+    let mut session = spawn_command(command, Some(20_000)).unwrap();
+
+    let mut output = String::new();
+    for (end, reply) in replies {
+        output += &(session.exp_string(end).unwrap() + end);
+        send_line(&mut session, reply);
+    }
+    output += &session.exp_eof().unwrap();
+
+    // The session reads each byte as a character.
+    let text = String::from_utf8(output.chars().map(|byte| u8::try_from(byte).unwrap()).collect()).unwrap();
+    anstream::adapter::strip_str(&text)
+        .to_string()
+        .lines()
+        .map(|line| line.replace('\r', "").trim_end().to_owned() + "\n")
+        .collect()
+}
+
+#[test]
+fn a_loop_takes_seven_questions_and_its_plan_fits_one_screen() {
+    let replies = [
+        ("] ", "2"),
+        ("] ", ""),
+        (")? ", "30s"),
+        (")? ", "12s"),
+        (")? ", "180s"),
+        ("] ", "480s"),
+        ("[yes] ", ""),
+    ];
+
+    for offset_reset in ["", "auto.offset.reset=earliest\n"] {
+        let text = transcript(&copier(&format!("{CONSUMER}{offset_reset}")), &replies);
+        let screen = &text[text.find("window:").unwrap()..text.find(PLAN).unwrap() + PLAN.len()];
+
+        assert!(text.split_whitespace().count() <= 300, "{text}");
+        assert!(
+            screen.lines().count() <= 24 && text.lines().all(|line| line.chars().count() <= 80),
+            "{text}"
+        );
+        assert_eq!(text.contains("sets no auto.offset.reset"), offset_reset.is_empty(), "{text}");
+
+        if !offset_reset.is_empty() {
+            let path = "docs/size-a-timeout.md";
+            let page = fs::read_to_string(path).unwrap().replace("\r\n", "\n");
+            let (before, rest) = page.split_once("```text\nSizing").unwrap();
+            let (_, after) = rest.split_once("```").unwrap();
+            assert_generated(path, &format!("{before}```text\n{text}```{after}"));
+        }
+    }
+}
+
+#[test]
+fn a_declined_consumer_gives_no_figure_and_gets_no_edit() {
+    for (answer, is_input) in [("", true), ("no", false)] {
+        let project = copier(&format!("{CONSUMER}session.timeout.ms=10000\n"));
+        let replies = [(OFFSETS, answer), PAUSE, (PLAN, "")];
+        let output = unwrapped(&converse(&project, &format!("{LOOP} {INPUTS}"), &replies).1);
+
+        assert_eq!(output.contains(" 5 s"), is_input, "{output}");
+        assert_eq!(output.contains("auto.offset.reset"), is_input, "{output}");
+        assert_eq!(output.contains("at most 25 s, not 180 s"), !is_input, "{output}");
+        assert_eq!(project.read("consumer.properties").contains("210000"), is_input, "{output}");
+        assert_eq!(project.read("ackward.toml").contains("consumer = "), is_input, "{output}");
+    }
+}
+
+#[test]
+fn a_consumer_is_not_saved_if_its_pipeline_would_get_a_warning() {
+    let project = Project::repository(&[
+        ("producer.properties", PRODUCER),
+        ("consumer.properties", "bootstrap.servers=k:9092\ngroup.id=till\nenable.auto.commit=false\n"),
+    ]);
+    let before = project.run_line("check").status;
+
+    let output = accept_defaults(&project, &format!("{LOOP} {INPUTS}"), "3m");
+    assert!(output.contains("The window fits."), "{output}");
+    assert_eq!(project.run_line("check").status, before, "{}", project.read("ackward.toml"));
+}
+
+#[test]
+fn enter_means_no_if_check_would_fail_the_window() {
+    let project = copier(&format!("{CONSUMER}session.timeout.ms=10000\nmax.poll.interval.ms=20000\n"));
+
+    let (_, output) = converse(&project, &format!("{LOOP} {INPUTS}"), &[(OFFSETS, "no"), PAUSE, (PLAN, "")]);
+    assert!(
+        unwrapped(&output).contains("`ackward check` reports transaction-timeout-does-not-fit"),
+        "{output}"
+    );
+    assert_eq!(project.read("producer.properties"), PRODUCER);
+    assert_eq!(misfits(&project.json("check")).len(), 0);
+}
+
+#[test]
+fn escape_goes_back_to_the_consumer_and_then_to_the_type() {
+    let project = copier(CONSUMER);
+    let mut session = start_session(&project, &["producer.properties"]);
+
+    for (question, keys) in [
+        ("application?", "loop\r"),
+        (OFFSETS, "\r"),
+        ("commit interval (", "\u{1b}"),
+        (OFFSETS, "\u{1b}"),
+        ("application? [loop]", "plain\r"),
+    ] {
+        session.exp_string(question).unwrap();
+        session.send(keys).unwrap();
+        session.flush().unwrap();
+    }
+    assert!(!session.exp_string("commit interval (").unwrap().contains(OFFSETS));
+}
+
+#[test]
+fn enter_raises_the_timeout_of_flink_but_never_lowers_it() {
+    for (timeout, is_written) in [(60_000, true), (900_000, false)] {
+        let project = Project::repository(&[("job.sql", &super::flink_job("", timeout))]);
+        let flags = "job.sql --commit-latency 12s --visibility 8m";
+
+        let output = accept_defaults(&project, flags, "3m");
+        assert!(output.contains("loses records"), "{output}");
+        assert_eq!(project.read("job.sql").contains("470000"), is_written, "{output}");
+        assert_eq!(project.path().join("ackward.toml").exists(), is_written, "{output}");
+
+        if !is_written {
+            assert!(accept_all(&project, flags, "3m").contains("The window fits."));
+        }
+        assert_eq!(project.json("txn-window")["advice"]["action"], "keep");
+        project.run_line("check").assert_status(0);
+    }
+}
+
+#[test]
+fn the_closing_lines_speak_only_of_this_window() {
+    let project = copier(CONSUMER);
+    project.write("audit/producer.properties", "bootstrap.servers=k:9092\nacks=1\n");
+
+    let output = accept_defaults(&project, &format!("{LOOP} {INPUTS}"), "3m");
+    assert!(output.trim_end().ends_with("The window fits.") && !output.contains("audit"), "{output}");
+}
