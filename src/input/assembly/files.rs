@@ -105,6 +105,11 @@ pub(crate) trait ProjectInfo: Send + Sync {
         false
     }
 
+    /// Whether the user states a file's role, with `--role` or in an `[[override]]`.
+    fn has_given_role(&self, _file: &Path) -> bool {
+        false
+    }
+
     /// Returns the first `[[service]]` block that matches a file.
     fn declared_service(&self, _file: &Path) -> Option<Arc<DeclaredService>> {
         None

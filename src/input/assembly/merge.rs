@@ -63,6 +63,12 @@ impl AssembledFile {
         self.claimed.is_some()
     }
 
+    /// Removes the client or the gap that was guessed for the bare keys of a file that a framework reads too.
+    pub(crate) fn remove_guess_about_bare_keys(&mut self) {
+        self.clients.retain(|client| !client.has_whole_files);
+        self.gaps.retain(|gap| gap.kind != Gap::UNREAD_PREFIX);
+    }
+
     /// Returns the file with its clients as parts. `parse` is called unless the file is claimed.
     pub(crate) fn into_document<E>(
         mut self,

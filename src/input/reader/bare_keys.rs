@@ -3,11 +3,13 @@
 use std::{
     collections::HashSet,
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 #[cfg(feature = "tree-sitter")]
 use crate::input::code::{has_placeholder_in_code, is_property_source};
 use crate::{
+    base::source::file_name,
     input::{
         application::{
             Application, Applications, FileUse, Loading, config_repository_of, file_with_both_kinds_of_keys,
@@ -16,8 +18,9 @@ use crate::{
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient},
         config_source::is_yaml,
-        document::{Document, Gap},
+        document::{Document, Gap, Syntax},
         evidence::Weakening,
+        layout::is_properties,
     },
     kafka::{KeyId, key},
 };
@@ -27,11 +30,11 @@ pub(super) struct BareKeys;
 
 impl Assembler for BareKeys {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
-        Vec::from_iter(file_with_both_kinds_of_keys(path, files).map(|_| path.into()))
+        Vec::from_iter(mixed_file(path, files).map(|_| path.into()))
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
-        let Some(file) = file_with_both_kinds_of_keys(root, files) else { return Assembly::default() };
+        let Some(file) = mixed_file(root, files) else { return Assembly::default() };
 
         // If no framework reads the file, it is checked like any other.
         let Some(loaders) = Loaders::of(root, files) else { return Assembly::default() };
@@ -39,7 +42,10 @@ impl Assembler for BareKeys {
         let is_read = |key: &str| loaders.have_placeholder(key, files);
         let loading = if loaders.roots.is_empty() { Loading::NotSeen } else { Loading::Seen(&is_read) };
 
-        let gap = match FileUse::of(&file, loading) {
+        let is_stated_client = files.project().has_given_role(root) && has_keys_beside_framework(root, files);
+        let usage = if is_stated_client { FileUse::Both } else { FileUse::of(&file, loading) };
+
+        let gap = match usage {
             FileUse::PlainClient | FileUse::Framework => None,
             FileUse::MaybeBoth => gap_for_served_weak_key(&file, root, loading, files),
             // No Kafka client loads YAML, so code must pass these keys on.
@@ -56,6 +62,30 @@ impl Assembler for BareKeys {
         };
         Assembly { gaps: Vec::from_iter(gap.map(|gap| (file.source().clone(), gap))), ..Assembly::default() }
     }
+}
+
+/// Whether a framework reads a properties file that also has bare keys which no placeholder reads. If the user states
+/// that the file is a plain client's, these keys form that client.
+pub(crate) fn has_keys_beside_framework(path: &Path, files: &Files) -> bool {
+    let Ok(file) = files.document(path) else { return false };
+    let Some(loaders) = Loaders::of(path, files) else { return false };
+
+    let is_read = |key: &str| loaders.have_placeholder(key, files);
+    file.syntax() == Syntax::Properties && !possible_client_keys(&file, Loading::Seen(&is_read)).is_empty()
+}
+
+/// Returns the file at `path`, if it may be both a plain client's and a framework's.
+fn mixed_file(path: &Path, files: &Files) -> Option<Arc<Document>> {
+    if let Some(file) = file_with_both_kinds_of_keys(path, files) {
+        return Some(file);
+    }
+
+    // A config server also serves a file whose Spring keys are not about Kafka.
+    let mentions_spring = is_properties(file_name(path)) && files.scan(path).ok()?.contains_any(&["spring."]);
+    if !mentions_spring || !files.project().has_given_role(path) {
+        return None;
+    }
+    files.document(path).ok().filter(|file| file.syntax() == Syntax::Properties)
 }
 
 fn gap_of_kind(kind: &'static str) -> Gap {

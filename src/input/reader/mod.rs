@@ -10,6 +10,7 @@ mod unsupported;
 use std::sync::Arc;
 
 pub(crate) use self::assemblers::{ASSEMBLERS, assemble_in_memory};
+pub(crate) use self::bare_keys::has_keys_beside_framework;
 pub(crate) use self::deployment::containers_running;
 pub(crate) use self::deployment::linked_variables;
 pub(crate) use self::deployment::{

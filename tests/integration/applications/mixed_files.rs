@@ -171,3 +171,22 @@ fn a_bare_value_that_code_hands_to_a_producer_keeps_its_warning() {
 
     project.run_line("--select idempotence-silently-off").assert_status(1);
 }
+
+#[test]
+fn a_stated_client_outranks_a_guessed_config_server() {
+    let text = "bootstrap.servers=k:9092\nretries=0\nspring.kafka.bootstrap-servers=k:9092\n";
+    for (config, flags) in [
+        ("", "dues.properties --role producer"),
+        ("[[override]]\npaths = ['dues.properties']\nrole = 'producer'\n", ""),
+        ("[[properties]]\nfiles = ['dues.properties']\n", ""),
+    ] {
+        let config = format!("{}{config}", CLIENT.1);
+        let project = Project::repository(&[(CLIENT.0, &config), ("dues.properties", text)]);
+
+        assert_eq!(
+            failing(&project, &format!("check {flags}")),
+            ["idempotence-silently-off-by-retries dues.properties:2"],
+            "{config}{flags}"
+        );
+    }
+}

@@ -21,7 +21,7 @@ use crate::{
     input::client::FileSpan,
     input::document::DeclaredReleases,
     input::overlays::varying_mention,
-    workspace::build_files::Detector,
+    workspace::{build_files::Detector, project::Settings},
 };
 
 /// These methods ignore errors, which are reported when the file's settings are looked up.
@@ -110,6 +110,20 @@ impl ProjectInfo for Lookup {
     fn is_complete(&self, file: &Path) -> bool {
         let applied = self.settings_for(&files::named_input(file, &self.here), &mut NoNotices);
         applied.is_ok_and(|applied| is_complete_for_requirements(&applied, file))
+    }
+
+    fn has_given_role(&self, file: &Path) -> bool {
+        if self.has_role_flag() {
+            // The flag describes only the requested files. A run on standard input has no roots.
+            return self.roots.is_empty() || self.is_requested(file);
+        }
+        let Some(project) = file.parent().and_then(|directory| self.project(directory).ok()) else {
+            return false;
+        };
+
+        // A pipeline only selects some of the clients that a framework creates.
+        let Settings { role, pipelines, .. } = project.settings(file);
+        role.value.is_some() && pipelines.iter().all(|pipeline| pipeline.by != role.by)
     }
 
     fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {

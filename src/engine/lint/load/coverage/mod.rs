@@ -95,19 +95,32 @@ fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evide
         return None;
     }
 
-    let source = document.source();
-    let is_plain_client = file.has_clients() && file.parts().iter().all(Document::is_whole_file);
-    if !is_plain_client && !file.is_declared {
-        return Some(evidence_in(source, cache).to_vec());
+    if file.is_declared {
+        // The user has stated who reads the file, so only a weak value for a framework leaves doubt.
+        let mut evidence = evidence_of_framework(document, cache);
+        evidence.retain(|one| one.weakening().is_some());
+        return (!evidence.is_empty()).then_some(evidence);
     }
-    if file.is_declared || FileUse::of(document, Loading::NotSeen) != FileUse::Both {
-        return None;
+
+    let is_plain_client = file.has_clients() && file.parts().iter().all(Document::is_whole_file);
+    if !is_plain_client {
+        return Some(evidence_in(document.source(), cache).to_vec());
     }
 
     // The plain client accounts for every line but the framework's.
+    (FileUse::of(document, Loading::NotSeen) == FileUse::Both).then(|| evidence_of_framework(document, cache))
+}
+
+/// Returns the evidence in the lines of a file that have a key of Spring or Quarkus.
+fn evidence_of_framework(document: &Document, cache: &Files) -> Vec<Evidence> {
+    if !document.entries().any(|entry| is_framework_key(entry.key)) {
+        return Vec::new();
+    }
+
+    let source = document.source();
     let mut evidence = evidence_in(source, cache).to_vec();
     evidence.retain(|one| {
         document.entry_on(source.line_at(one.span.start)).is_some_and(|entry| is_framework_key(entry.key))
     });
-    Some(evidence)
+    evidence
 }

@@ -13,8 +13,9 @@ use super::{
 use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
-        assembly::{AssembledFile, Files, merge_into},
+        assembly::{AssembledFile, Assembly, Files, merge_into},
         declared::{Ambiguity, DeclaredBlock, DeclaredClients, LoadOrder},
+        reader::has_keys_beside_framework,
     },
     workspace::project::ProjectError,
 };
@@ -85,7 +86,7 @@ pub(crate) fn assemble_declared<'a>(
                 .filter_map(Path::parent)
                 .any(|own| near.contains(own))
         });
-        let is_of_framework = |path: &Path| found.by_file.get(path).is_some_and(AssembledFile::is_claimed);
+        let is_of_framework = |path: &Path| is_only_for_framework(path, block, found, files);
         clients.retain(|client| !client.orders.iter().flat_map(LoadOrder::own_files).any(is_of_framework));
         if !lookup.is_base_revision() {
             for warning in find_warnings(&declared, &clients, lookup, files) {
@@ -106,8 +107,26 @@ pub(crate) fn assemble_declared<'a>(
     }
     let names =
         assemblies.iter().flat_map(|one| &one.claimed).map(|file| file.source().name().to_owned()).collect();
-    merge_into(&mut found.by_file, assemblies, files);
+    replace_guessed_clients(found, assemblies, files);
     Ok(names)
+}
+
+/// Whether another reader has claimed a file, and leaves none of its keys for the clients of `block`.
+fn is_only_for_framework(path: &Path, block: &DeclaredBlock, found: &Assemblies, files: &Files) -> bool {
+    if !found.by_file.get(path).is_some_and(AssembledFile::is_claimed) {
+        return false;
+    }
+    !block.prefixes.is_empty() || !has_keys_beside_framework(path, files)
+}
+
+/// Adds the declared clients. They receive the bare keys of their files, so those keys form no second client.
+fn replace_guessed_clients(found: &mut Assemblies, declared: Vec<Assembly>, files: &Files) {
+    for file in declared.iter().flat_map(|assembly| &assembly.claimed) {
+        if let Some(assembled) = found.by_file.get_mut(&files.path(file.source())) {
+            assembled.remove_guess_about_bare_keys();
+        }
+    }
+    merge_into(&mut found.by_file, declared, files);
 }
 
 fn blocks_of(directories: &[&Path], lookup: &Lookup) -> Vec<Arc<DeclaredBlock>> {

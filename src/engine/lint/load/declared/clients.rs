@@ -21,6 +21,7 @@ use crate::{
         },
     },
     input::{
+        application::is_framework_key,
         assembly::{Assembly, Files},
         client::{
             ClientLayer, DeclaredClient, DeclaredFile, LayerOrigin, LayerSetting, LayeredClient, VaryingKey,
@@ -64,6 +65,7 @@ impl ClientBuilder<'_> {
             as_intended(&documents[first]),
             own.iter().map(|path| ClientLayer::of(as_intended(&documents[path]))).collect(),
         );
+        self.remove_framework_keys(&mut lines.layers);
         lines.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
         let lines = flatten_alone(as_intended(&documents[first]), lines);
         let framework = may_tune_framework(&lines).then(|| framework_of(&documents[first], &documents));
@@ -114,6 +116,7 @@ impl ClientBuilder<'_> {
             layer
         });
         let mut whole = LayeredClient::of_files(file, layers.collect());
+        self.remove_framework_keys(&mut whole.layers);
         link_overrides(&mut whole.layers);
         let whole = flatten_alone(file, whole);
         let mut declared = self.describe(client, order, &task, documents);
@@ -155,6 +158,20 @@ impl ClientBuilder<'_> {
         }
         assembly.clients.extend(clients);
         Ok(())
+    }
+
+    /// Leaves the keys of Spring and Quarkus to their framework, if the client has bare keys. They would otherwise decide
+    /// its kind and its role.
+    fn remove_framework_keys(&self, layers: &mut [ClientLayer]) {
+        let has_bare_key =
+            layers.iter().flat_map(|layer| &layer.settings).any(|own| KeyId::named(&own.key).is_some());
+        if !has_bare_key || !self.block.prefixes.is_empty() {
+            return;
+        }
+
+        for layer in layers {
+            layer.settings.retain(|own| !is_framework_key(&own.key));
+        }
     }
 
     /// Returns the clients that one file with all lines would have, and its gaps.
