@@ -16,6 +16,9 @@ use crate::{
 const FRAMEWORK_PREFIXES: [&str; 6] =
     ["%", "kafka-streams.", "mp.messaging.", "quarkus.kafka", "spring.cloud.stream.", "spring.kafka."];
 
+/// The starts of the client settings that the serializers and deserializers of Spring Kafka read.
+const SERIALIZER_PREFIXES: [&str; 3] = ["spring.deserializer.", "spring.json.", "spring.message."];
+
 /// The clients that the keys of a file are for.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FileUse {
@@ -58,7 +61,7 @@ impl FileUse {
         if !file.entries().any(|entry| is_framework_key(entry.key)) {
             // An application can get all of its Kafka settings from the shared files of a config server.
             let is_of_application = matches!(loading, Loading::Seen(_))
-                && file.entries().any(|entry| entry.key.starts_with("spring."))
+                && file.entries().any(|entry| is_spring_property(entry.key))
                 && !bare.contains(&key::BOOTSTRAP_SERVERS)
                 && !may_have_weak_client;
             return if is_of_application && !has_client { Self::Framework } else { Self::PlainClient };
@@ -84,6 +87,12 @@ impl FileUse {
 /// Whether a key is for the Kafka support of Spring or Quarkus.
 pub(crate) fn is_framework_key(name: &str) -> bool {
     FRAMEWORK_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+}
+
+/// Whether a key is for Spring itself. A plain client passes keys such as `spring.json.trusted.packages` to its
+/// deserializer.
+fn is_spring_property(name: &str) -> bool {
+    name.starts_with("spring.") && !SERIALIZER_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 
 /// Whether a file's only address is a bare one, as in a plain client's file with a pasted line.

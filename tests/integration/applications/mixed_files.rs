@@ -190,3 +190,20 @@ fn a_stated_client_outranks_a_guessed_config_server() {
         );
     }
 }
+
+#[test]
+fn a_key_for_a_deserializer_is_no_sign_of_spring() {
+    for line in [
+        "spring.json.trusted.packages=org.depot",
+        "spring.deserializer.value.function=org.depot.Fallback",
+        "spring.message.value.parser=org.depot.Parcel.parse",
+    ] {
+        let project = Project::repository(&[
+            CLIENT,
+            ("conf/application.yml", "spring.kafka.bootstrap-servers: k:9092\n"),
+            ("conf/consumer.properties", &format!("group.id=dues\nauto.offset.reset=first\n{line}\n")),
+        ]);
+
+        assert_eq!(failing(&project, "check"), ["value-not-accepted consumer.properties:2"], "{line}");
+    }
+}
