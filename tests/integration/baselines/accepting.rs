@@ -131,3 +131,22 @@ fn the_command_names_a_screenful_of_what_it_accepts_with_losses_first() {
     assert!(first.contains("mail/producer.properties:3: accepted guarantee-lost"), "{notes}");
     assert!(notes.contains("and 2 more findings"), "{notes}");
 }
+
+#[test]
+fn the_closing_command_keeps_the_entry_of_another_requirement() {
+    let producer = |acks| format!("bootstrap.servers=k:9092\nacks={acks}\n");
+    let project = staged(&[CONFIG, ("producer.properties", &producer("all"))], &[]);
+    project.run_line("--require transactional --write-baseline").assert_status(0);
+    project.commit();
+
+    for acks in ["0", "1"] {
+        project.write("producer.properties", producer(acks));
+        project.run_line(&format!("{HOOK} --require acks-all --write-baseline")).assert_status(0);
+        project.commit();
+        project.run_line("check --require transactional").assert_status(0);
+    }
+
+    let run = project.run_line("check --require transactional,acks-all");
+    run.assert_status(0);
+    assert!(!run.err.contains("stale baseline entry: producer.properties: requirement"), "{}", run.err);
+}

@@ -18,7 +18,7 @@ use crate::{
     },
     base::source::{normalize_path, relative_path},
     base::vfs::{Disk, FileSystem},
-    input::client::DeclaredInstance,
+    input::{client::DeclaredInstance, document::Document},
     kafka::{HIDDEN, is_public_setting, redacted},
 };
 
@@ -51,6 +51,11 @@ impl Known {
     /// Returns the entry with only some of its declared clients, unless none remains.
     pub(super) fn limited_to(&self, is_kept: impl Fn(&DeclaredInstance) -> bool) -> Option<Self> {
         Some(Self { reach: self.reach.limited_to(is_kept)?, ..self.clone() })
+    }
+
+    /// Whether the entry has a value for a key that `file` does not set.
+    pub(super) fn has_key_missing_from(&self, file: &Document) -> bool {
+        self.keys.iter().any(|(key, value)| value.is_some() && file.last_by_raw_key(key).is_none())
     }
 
     /// Returns the path of the file, relative to the baseline's directory.

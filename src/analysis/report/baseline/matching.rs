@@ -87,7 +87,7 @@ pub(super) fn match_findings(
 
 /// Returns the setting names under which a baseline entry is indexed. An entry without keys is indexed under
 /// the empty string.
-fn lookup_keys(entry: &Known) -> impl Iterator<Item = &str> {
+pub(super) fn lookup_keys(entry: &Known) -> impl Iterator<Item = &str> {
     entry.keys.keys().map(String::as_str).chain(entry.keys.is_empty().then_some(""))
 }
 

@@ -6,7 +6,7 @@ mod entry;
 mod matching;
 
 use std::{
-    collections::{BTreeMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
     io::{self, Write},
 };
 
@@ -18,6 +18,7 @@ pub use self::entry::{BaselineRoot, Known};
 use super::{Reach, Report, write_json};
 use crate::{
     analysis::finding::Finding,
+    analysis::rule::Rule,
     analysis::suppress::{Suppressed, SuppressedBy},
     base::source::{Source, to_utf8},
 };
@@ -131,10 +132,29 @@ impl Baseline {
     /// Returns the entries that the `added` ones replace, and those of deleted files. The report must have all findings
     /// of its run, including the old and the accepted ones.
     pub(crate) fn replaced_by(&self, added: &Self, report: &Report, base: &BaselineRoot) -> Vec<Known> {
-        let places: HashSet<_> = added.entries.keys().map(|entry| (&entry.path, &entry.rule)).collect();
+        let mut added_keys: HashMap<_, HashSet<&str>> = HashMap::new();
+        for entry in added.entries.keys() {
+            let place = (entry.path.as_str(), entry.rule.as_str());
+            added_keys.entry(place).or_default().extend(matching::lookup_keys(entry));
+        }
+        let files: HashMap<_, _> =
+            report.files.iter().map(|file| (base.relative_path(file.source().name()), file)).collect();
+
+        let is_replaced = |entry: &Known| {
+            let Some(keys) = added_keys.get(&(entry.path.as_str(), entry.rule.as_str())) else {
+                return false;
+            };
+            if !Rule::reports_requirement(&entry.rule) {
+                return true;
+            }
+
+            // An entry does not name its requirement, which may be that of a run with another `--require`.
+            matching::lookup_keys(entry).any(|key| keys.contains(key))
+                || files.get(&entry.path).is_some_and(|file| entry.has_key_missing_from(&file.document))
+        };
 
         let mut stale = self.compare(report, base, |_| true).stale;
-        stale.retain(|entry| places.contains(&(&entry.path, &entry.rule)) || !base.file_exists(entry));
+        stale.retain(|entry| is_replaced(entry) || !base.file_exists(entry));
         stale
     }
 
