@@ -1,9 +1,12 @@
 //! The four main checks: `acks=1` disabling idempotence, the default bug of 3.0.0, more than 5 requests in flight,
 //! and `read_committed` with auto-commit.
 
+use rayon::prelude::*;
+
 use crate::{
     applications::boot_module::{MAIN, SETTINGS, application, pom, sender},
-    project::Project,
+    project::{Project, failing},
+    sample::one_in,
     single_file::{STREAMS, WORKER, findings, json, run},
 };
 
@@ -139,4 +142,74 @@ fn the_default_bug_is_reported_for_streams_without_exactly_once() {
             project.run_line("--fix --unsafe-fixes").assert_status(0);
         }
     }
+}
+
+#[test]
+fn a_spring_key_hides_nothing_in_a_file_whose_client_is_stated() {
+    const WEAK: &str = "spring.kafka.producer.acks=1";
+    let mistakes = [
+        ("producer", "3.9.1", "acks=1"),
+        ("producer", "3.9.1", "retries=0"),
+        ("producer", "3.0.0", "acks=all"),
+        ("producer", "3.9.1", "max.in.flight.requests.per.connection=10"),
+        ("consumer", "3.9.1", "group.id=dues\nisolation.level=read_committed"),
+    ];
+    let spring_lines = [
+        "spring.application.name=dues",
+        "spring.cloud.stream.kafka.binder.brokers=k:9092",
+        "spring.json.trusted.packages=org.depot",
+        "spring.kafka.bootstrap-servers=k:9092",
+        "spring.kafka.producer.acks=all",
+        WEAK,
+    ];
+    let shared = [("conf/application.yml", "spring.kafka.bootstrap-servers: k:9092\n")];
+    let layouts = [
+        ("conf/dues.properties", &shared[..0]),
+        ("conf/dues.properties", &shared[..]),
+        ("conf/application.properties", &shared[..0]),
+    ];
+
+    let cases = mistakes.iter().flat_map(|mistake| layouts.iter().map(move |layout| (mistake, layout)));
+    one_in(2, cases).collect::<Vec<_>>().into_par_iter().for_each(
+        |((role, release, mistake), (path, others))| {
+            let plain = format!("bootstrap.servers=k:9092\n{mistake}\n");
+            let by_flag = (String::new(), format!("check --client {release} --role {role} {path}"));
+            let by_block =
+                (format!("[[properties]]\nfiles = ['{path}']\n"), format!("check --client {release}"));
+
+            for (config, command) in [by_flag, by_block] {
+                let project = Project::repository(others);
+                project.write("ackward.toml", &config);
+                project.write(path, &plain);
+                let before = failing(&project, &command);
+                assert!(!before.is_empty(), "{config}{command}: {mistake} has no warning");
+
+                for line in spring_lines {
+                    project.write(path, format!("{plain}{line}\n"));
+                    let after = failing(&project, &command);
+                    let is_kept = before.iter().all(|finding| after.contains(finding));
+                    assert!(
+                        is_kept,
+                        "{config}{command}: {line} turns {before:?} into {after:?} beside {others:?}"
+                    );
+                }
+
+                project.write(path, format!("{plain}{WEAK}\n"));
+                let is_reported =
+                    has_finding_or_gap(&project.json(&command), path, plain.lines().count() + 1);
+                assert!(is_reported, "{config}{command}: {mistake} hides {WEAK} beside {others:?}");
+            }
+        },
+    );
+}
+
+/// Whether a report has a warning or an error at a line, or a gap for that line's file.
+fn has_finding_or_gap(report: &serde_json::Value, path: &str, line: usize) -> bool {
+    let in_file = |field: &str| {
+        let all = report[field].as_array().cloned().unwrap_or_default();
+        all.into_iter().filter(|one| one["path"] == path).collect::<Vec<_>>()
+    };
+
+    !in_file("not_checked").is_empty()
+        || in_file("findings").iter().any(|one| one["line"] == line && one["severity"] != "info")
 }
