@@ -22,7 +22,10 @@ use crate::{
     input::client::DeclaredClient,
     input::layout::is_source_code,
     input::{
-        client::{ConstructionCall, EvidenceLevel, LayeredClient, Listener, describe_declared_environments},
+        client::{
+            ConstructionCall, EvidenceLevel, FileSpan, LayeredClient, Listener,
+            describe_declared_environments,
+        },
         document::{ClientIdentity, Document},
     },
     kafka::{DeliveryGuarantee, Role, Value, key},
@@ -84,6 +87,8 @@ pub(crate) struct ListedClient {
     pub(crate) releases: VersionSet,
     /// The releases on which the client is certain to fail to start.
     pub(crate) failing_on: VersionSet,
+    /// The line that stops the client on the newest of those releases, if one does.
+    pub(crate) failing_line: Option<FileSpan>,
     /// The source of the client's release: a line in a file, or a flag.
     pub(crate) release_reason: Arc<str>,
     pub(crate) is_release_assumed: bool,
@@ -173,6 +178,7 @@ impl ListedClient {
             is_outside_source: false,
             releases: VersionSet::NONE,
             failing_on: VersionSet::NONE,
+            failing_line: None,
             evidence,
             group: None,
             own_ids: Vec::new(),
@@ -239,6 +245,17 @@ impl ListedClient {
     /// Formats the client's location as `path:line`.
     pub(crate) fn location(&self) -> String {
         self.line.map_or_else(|| self.path.clone(), |line| format!("{}:{line}", self.path))
+    }
+
+    /// Formats the place of the cause of a failed start. Without such a line, it is the call that creates the client, or
+    /// else its file.
+    pub(crate) fn failure_location(&self) -> String {
+        match &self.failing_line {
+            // A line of rendered output is in no file that the user can open.
+            Some(at) if self.identity.rendered.is_none() => format!("{}:{}", at.source.name(), at.line()),
+            _ if self.call.is_some() => self.location(),
+            _ => self.path.clone(),
+        }
     }
 
     /// Names the client's service, the client and its profile, as far as it has them.
@@ -314,6 +331,7 @@ impl ListedClient {
         let version = client.effective.version;
         self.releases = self.releases.union(VersionSet::one(version));
         self.failing_on = self.failing_on.union(release_if_failing(client));
+        self.failing_line = self.failing_line.take().or_else(|| failing_line(client));
         self.guarantees.iter_mut().for_each(|listed| listed.add_release(config, client, written));
     }
 }
@@ -329,6 +347,17 @@ fn transaction_facts(ResolvedClient { effective, .. }: &ResolvedClient<'_>) -> (
 fn release_if_failing(client: &ResolvedClient<'_>) -> VersionSet {
     let fails = client.effective.construction().verdict == StartupVerdict::Refuses;
     fails.then_some(client.effective.version).into_iter().collect()
+}
+
+/// Returns the line of the setting that is certain to stop a client.
+fn failing_line(client: &ResolvedClient<'_>) -> Option<FileSpan> {
+    let construction = client.effective.construction();
+    if construction.verdict != StartupVerdict::Refuses {
+        return None;
+    }
+
+    let entry = client.entry(construction.refusal.as_ref()?.key?)?;
+    (!entry.span().is_empty()).then(|| entry.into())
 }
 
 /// A sub-document of a file, with the client configurations to resolve for it.
@@ -458,6 +487,7 @@ impl<'a> ResolvablePart<'a> {
             new.lines = DecidingLines::of(client, written.as_ref());
             new.settings_hash = Some(sum);
             new.failing_on = release_if_failing(client);
+            new.failing_line = failing_line(client);
             let reset = |client: &ResolvedClient<'_>| {
                 client.effective.setting(key::AUTO_OFFSET_RESET).map(Setting::display_value)
             };

@@ -157,7 +157,9 @@ fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
     let place = row.client.location();
     let mut lines =
         Vec::from_iter(row.client.unread.as_ref().map(|reason| format!("{place}: {}", for_people(reason))));
-    lines.extend(row.client.describe_failure().map(|failure| format!("{place}: {failure}")));
+    if let Some(failure) = row.client.describe_failure() {
+        lines.push(format!("{}: {failure}", row.client.failure_location()));
+    }
     if verbose {
         lines.extend(row.release().map(|release| format!("{place}, {release}")));
         lines.extend(row.describe_outside_sources());

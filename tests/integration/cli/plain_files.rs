@@ -214,3 +214,10 @@ fn a_passing_run_says_that_a_consumer_commits_automatically() {
     let project = project_with_clients(&[("consumer", "group.id=g\nenable.auto.commit=false")]);
     assert_prints(&project, "--client 3.9.1", 0, &["1 consumer on kafka-clients 3.9.1."]);
 }
+
+#[test]
+fn a_row_that_fails_to_start_names_the_line_that_stops_it() {
+    let project =
+        project_with_clients(&[("producer", "linger.ms=5\nmax.in.flight.requests.per.connection=6")]);
+    assert_prints(&project, "guarantees --client 4.4.0", 0, &["producer.properties:3: fails to start"]);
+}
