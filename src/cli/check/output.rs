@@ -1,18 +1,24 @@
 //! Writes the report in the formats and to the destinations selected by `--format` and `--output`.
 
-use std::io::{self, Write};
+use std::{
+    collections::HashMap,
+    io::{self, Write},
+};
 
 use super::{CheckArgs, FormatSpec, acceptance::how_to_accept};
 use crate::{
-    analysis::finding::{Finding, Severity},
+    analysis::finding::{Finding, Outcome, Severity},
     analysis::report::Report,
+    analysis::rows::ListedClient,
     analysis::rule::Rule,
     base::sort::group_by_key,
     base::source::escaped,
     base::text::shell_word,
+    base::version::VersionSet,
     cli::{CliError, Terminal, terminal::write_to_file},
     engine::lint::files::InputSource,
     engine::lint::{GateResult, Notices, Run},
+    input::client::EvidenceLevel,
     render::{
         TextStyle,
         check::{
@@ -137,13 +143,40 @@ fn write_format(
     Ok(0)
 }
 
+/// Returns the releases on which clients outside tests fail to start, by the name of the file with the cause.
+fn failing_releases_by_file(clients: &[ListedClient]) -> HashMap<&str, VersionSet> {
+    let mut by_file = HashMap::new();
+    for client in clients {
+        if client.failing_on.is_empty() || client.is_redundant || client.evidence == EvidenceLevel::Test {
+            continue;
+        }
+
+        let name = client.failing_line.as_ref().map_or(client.path.as_str(), |at| at.source.name());
+        let releases = by_file.entry(name).or_insert(VersionSet::NONE);
+        *releases = releases.union(client.failing_on);
+    }
+    by_file
+}
+
 /// Collects what the summary depends on. `report` is that of `run`, possibly with merged findings.
 fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a Report) -> RunVerdict<'a> {
-    // Infos are shown if the user named their file or rule, or if they fail the run.
+    let failing = failing_releases_by_file(&result.clients);
+    let stops_client = |finding: &Finding| {
+        let releases = failing.get(report.file(finding.file).source().name());
+        finding.outcome == Outcome::RefusesToStart
+            && releases.is_some_and(|own| own.overlaps(finding.clients))
+    };
+
+    // Infos are shown if the user named their file or rule, if they fail the run, or if they explain why the summary
+    // says that a client fails to start.
     let shows_all = args.show_info || args.verbose || args.statistics || !args.select.is_empty();
     let is_shown = |finding: &&Finding| {
         let task = &run.tasks[finding.file.0];
-        shows_all || finding.severity != Severity::Info || task.input.named || run.is_failed_by(finding)
+        shows_all
+            || finding.severity != Severity::Info
+            || task.input.named
+            || run.is_failed_by(finding)
+            || stops_client(finding)
     };
     let fails_requirement = |finding: &Finding| {
         Rule::reports_requirement(finding.rule) && run.report.shortfall(finding).is_some()

@@ -221,3 +221,10 @@ fn a_row_that_fails_to_start_names_the_line_that_stops_it() {
         project_with_clients(&[("producer", "linger.ms=5\nmax.in.flight.requests.per.connection=6")]);
     assert_prints(&project, "guarantees --client 4.4.0", 0, &["producer.properties:3: fails to start"]);
 }
+
+#[test]
+fn an_info_is_shown_if_it_explains_why_a_client_fails_to_start() {
+    let project = project_with_clients(&[("producer", "acks=1\nmax.in.flight.requests.per.connection=6")]);
+    let cause = "info[idempotence-above-five-in-flight]";
+    assert_prints(&project, "--fail-on error", 0, &[cause, "fails to start on the assumed release"]);
+}
