@@ -564,3 +564,13 @@ fn the_closing_line_accepts_only_what_blocks() {
         .run_line(HOOK);
     assert!(run.out.contains("ignore[") && run.out.contains("--add-suppressions"), "{}", run.out);
 }
+
+#[test]
+fn removing_the_only_statement_of_the_release_weakens_the_gate() {
+    let file = ("src/main/resources/producer.properties", "bootstrap.servers=k:9092\nacks=all\n");
+    let build = ("build.gradle", "dependencies { api 'org.apache.kafka:kafka-clients:3.9.1' }");
+    let removal = [(CLIENT.0, "")];
+
+    assert_eq!(outcome(&[CLIENT, file], &removal), "gate-weakened");
+    assert_eq!(outcome(&[CLIENT, file, build], &removal), "");
+}

@@ -1,7 +1,7 @@
 //! Finds the files whose policy a change weakens, and those whose requirements are not enforced.
 
 use std::{
-    collections::{BTreeSet, HashMap},
+    collections::{BTreeSet, HashMap, HashSet},
     path::Path,
 };
 
@@ -64,6 +64,8 @@ pub(super) fn weakenings(
     let roles_by_file = [&base.pass, pass].map(|pass| -> HashMap<_, _> {
         pass.run.report.files.iter().map(|file| (file.source().name(), &file.roles[..])).collect()
     });
+    let old_assumed = files_with_assumed_release(&base.pass.clients);
+    let assumed = files_with_assumed_release(&pass.clients);
     let defaults = Project {
         layers: Vec::new(),
         top: lookup.here.clone(),
@@ -72,7 +74,8 @@ pub(super) fn weakenings(
     };
     let mut found = BTreeSet::new();
     for name in sorted_unique(kafka_files(&pass.run.report).chain(kept).chain(added)) {
-        let old_path = absolute(old_names.get(name).unwrap_or(&name));
+        let old_name = old_names.get(name).copied().unwrap_or(name);
+        let old_path = absolute(old_name);
         let path = absolute(name);
         let projects = [(old_lookup, &old_path), (lookup, &path)]
             .map(|(lookup, path)| lookup.project(path.parent()?).ok());
@@ -82,8 +85,7 @@ pub(super) fn weakenings(
             continue;
         }
         let old_project = if base.had_no_config { &defaults } else { &**old_project };
-        let old_roles =
-            roles_by_file[0].get(old_names.get(name).unwrap_or(&name)).copied().unwrap_or_default();
+        let old_roles = roles_by_file[0].get(old_name).copied().unwrap_or_default();
         let roles = roles_by_file[1].get(name).copied().unwrap_or_default();
         for (old_service, service) in pair_services(old_services.get(name), services.get(name)) {
             let before = GovernedFile {
@@ -91,12 +93,25 @@ pub(super) fn weakenings(
                 path: &old_path,
                 service: old_service,
                 roles: old_roles,
+                is_release_assumed: old_assumed.contains(old_name),
             };
-            let texts = GovernedFile { project, path: &path, service, roles }.weakenings_since(before);
+            let now = GovernedFile {
+                project,
+                path: &path,
+                service,
+                roles,
+                is_release_assumed: assumed.contains(name),
+            };
+            let texts = now.weakenings_since(before);
             found.extend(texts.into_iter().map(|text| ((layer.shown.to_string(), text), name.to_owned())));
         }
     }
     found
+}
+
+/// Returns the names of the files with a client whose release is assumed.
+fn files_with_assumed_release(clients: &[ListedClient]) -> HashSet<&str> {
+    clients.iter().filter(|client| client.is_release_assumed).map(ListedClient::original_path).collect()
 }
 
 /// Pairs each current service of a file with its old name.

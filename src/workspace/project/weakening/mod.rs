@@ -30,6 +30,8 @@ pub(crate) struct GovernedFile<'a> {
     pub(crate) service: Option<ServiceName<'a>>,
     /// The roles of the file's clients.
     pub(crate) roles: &'a [Role],
+    /// Whether the release of one of the file's clients is assumed.
+    pub(crate) is_release_assumed: bool,
 }
 
 impl GovernedFile<'_> {
@@ -73,6 +75,11 @@ impl GovernedFile<'_> {
         }
         if old.complete.value && !new.complete.value {
             found.push("`complete` is no longer set".into());
+        }
+        let detected = Settings::default().client.value;
+        let is_client_removed = old.client.value != detected && new.client.value == detected;
+        if is_client_removed && self.is_release_assumed && !before.is_release_assumed {
+            found.push("`client` no longer names a release, so one is assumed".into());
         }
         found
     }
