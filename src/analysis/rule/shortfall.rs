@@ -28,6 +28,8 @@ pub(crate) struct Shortfall {
     pub(crate) environments: Vec<String>,
     /// The declared services and environments that the finding's message names.
     pub(crate) scope: Option<String>,
+    /// The note for the help, if a change of release alone causes the loss.
+    pub(crate) release_note: Option<String>,
     /// Whether a file sets `key`, so that the finding points at it.
     pub(crate) is_set: bool,
     /// Whether the cause is a caveat, so that the value of `key` does not explain the finding.

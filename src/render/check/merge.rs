@@ -9,7 +9,7 @@ use crate::{
         finding::{Edit, Finding, Outcome},
         report::{Report, ReportedFile},
         rule::{
-            Advice, intended_key,
+            Advice, Clause, intended_key,
             shortfall::{Shortfall, UnmetRequirement},
         },
     },
@@ -178,6 +178,15 @@ impl Mistake<'_> {
         self.shortfalls.iter().filter(|(_, facts)| facts.requirement.is_none()).map(|(finding, _)| *finding)
     }
 
+    /// Returns the finding that a plain run reports, if a change of release alone causes every loss.
+    fn plain_finding_of_release(&self) -> Option<&Finding> {
+        let mut losses = self.shortfalls.iter().filter(|(_, facts)| facts.requirement.is_none()).peekable();
+        if losses.peek().is_none() || losses.any(|(_, facts)| facts.release_note.is_none()) {
+            return None;
+        }
+        self.rules.iter().copied().find(|rule| rule.outcome == Outcome::WeakerGuarantee)
+    }
+
     /// Whether another shortfall comes from the same setting. Requirement findings are not merged if they need
     /// different edits, or if they fail for different releases or inner clients.
     fn shares_cause(&self, finding: &Finding, shortfall: &Shortfall) -> bool {
@@ -259,6 +268,12 @@ impl Mistake<'_> {
         for rule in &self.rules {
             advice.add_cautions_of(report.advice(rule), merged.fix.is_some());
         }
+        if self.plain_finding_of_release().is_some() {
+            let note = self.shortfalls.iter().find_map(|(_, facts)| facts.release_note.clone());
+            // The advice of a rule or a requirement may already have this note.
+            let note = note.map(Clause::Note).filter(|note| !advice.clauses.contains(note));
+            advice.clauses.extend(note);
+        }
         if self.losses().next().is_some() && !others.is_empty() {
             // No comment makes a client start.
             let can_start = self.rules.iter().all(|rule| rule.outcome != Outcome::RefusesToStart);
@@ -311,7 +326,11 @@ impl Mistake<'_> {
 
     /// States what was lost, what is required, and what the rules add for the releases of `first`.
     fn message(&self, first: &Finding, report: &Report) -> String {
-        let losses: Vec<&Finding> = self.losses().collect();
+        // The rule states the effect of a new release more plainly than the loss, and the help names the change.
+        let losses: Vec<&Finding> = match self.plain_finding_of_release() {
+            Some(plain) => vec![plain],
+            None => self.losses().collect(),
+        };
         let unmet: Vec<_> = self.requirements().map(|(_, unmet)| unmet).collect();
         let is_stopped = self.shortfalls.iter().all(|(_, facts)| is_of_stopped_clients(facts));
         if let Some(error) = self

@@ -168,3 +168,16 @@ fn a_misspelt_processing_guarantee_is_not_blocked_as_a_missing_id() {
     let out = unwrapped(&run.out);
     assert!(out.contains("lost `transactional`: this change deletes `processing.guarantee="), "{out}");
 }
+
+#[test]
+fn a_loss_by_a_new_release_has_the_headline_of_a_plain_run() {
+    let before = [CLIENT, ("producer.properties", "bootstrap.servers=k:9092\nacks=all\n")];
+    let project = staged(&before, &[("ackward.toml", "client = '3.0.0'")]);
+    let plain = project.json("check");
+    let out = unwrapped(&project.run_line(HOOK).out);
+    let (headline, help) = out.split_once("help:").expect(&out);
+
+    assert!(headline.contains(plain["findings"][0]["message"].as_str().unwrap()), "{out}");
+    assert!(!headline.contains("replaces"), "{out}");
+    assert_eq!(help.matches("3.0.0 replaces kafka-clients 3.9.1").count(), 1, "{out}");
+}

@@ -401,6 +401,11 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     if now.identity.rendered.is_some() {
         shortfall.environments = sorted_unique(now.environments.clone());
     }
+    if first.line().is_none() && first.change.removed_line().is_none() {
+        let others = describe_others(losses);
+        let change = describe_release_change(before, now);
+        shortfall.release_note = change.map(|change| format!("this finding is new because {change}{others}"));
+    }
     let mut remedy = first.remedy(report);
     let deleted = first.change.deleted_line().filter(|_| now.is_of_plain_file() && !now.identity.is_declared);
     if let Some(other) = deleted.and_then(|line| file_gaining(&line.quote)).filter(|other| *other != now.path)
