@@ -71,8 +71,11 @@ pub(crate) fn describe_comment(document: &Document, span: Option<Span>, rules: &
         entry @ Some(_) => document.with_comment(entry, &directive("ignore")),
         None => comment_above(source, line, &directive("ignore")),
     });
-    if let Some(change) = above.filter(|change| Some(source.line_at(change.span.start)) == line) {
-        return format!("add `{}` above this line", change.text.trim());
+    if let Some((change, line)) = above.zip(line)
+        && source.line_at(change.span.start) == line
+    {
+        // Some findings are printed without their line, so the help names it.
+        return format!("add `{}` above {}:{line}", change.text.trim(), source.name());
     }
     match source.file_name().rsplit('.').next().unwrap_or_default() {
         "json" | "xml" => {

@@ -181,3 +181,11 @@ fn a_loss_by_a_new_release_has_the_headline_of_a_plain_run() {
     assert!(!headline.contains("replaces"), "{out}");
     assert_eq!(help.matches("3.0.0 replaces kafka-clients 3.9.1").count(), 1, "{out}");
 }
+
+#[test]
+fn the_help_names_the_line_for_its_comment() {
+    let before = [CLIENT, ("producer.properties", "bootstrap.servers=k:9092\nacks=all\n")];
+    let out = unwrapped(&staged(&before, &[("ackward.toml", "client = '3.0.0'")]).run_line(HOOK).out);
+
+    assert!(out.contains("REASON above producer.properties:2"), "{out}");
+}

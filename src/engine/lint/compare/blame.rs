@@ -395,7 +395,12 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     if client.is_removed {
         let service = before.identity.service.escape_debug();
         finding.message = format!("if {service} still runs, {}", finding.message);
-        finding.help = Some(format!("restore the file of {service}, or add `# ackward: ignore[guarantee-lost] {service} is retired` above this line").into());
+        let source = report.source(file);
+        let line = span.map_or(1, |span| source.line_at(span.start));
+        let comment = format!("# ackward: ignore[guarantee-lost] {service} is retired");
+        let help =
+            format!("restore the file of {service}, or add `{comment}` above {}:{line}", source.name());
+        finding.help = Some(help.into());
     }
     let mut shortfall = cell.map(|cell| Shortfall::of_loss(&cell.answer)).unwrap_or_default();
     if now.identity.rendered.is_some() {

@@ -257,6 +257,10 @@ impl<'a> LossReport<'a> {
         }
     }
 
+    pub(super) fn source(&self, file: FileId) -> &Source {
+        self.pass.run.report.file(file).source()
+    }
+
     /// Adds a finding about `rows`. Unless it has a help, it gets one with `remedy` and the comment that accepts the loss.
     pub(super) fn add(
         &mut self,
