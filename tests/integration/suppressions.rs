@@ -251,3 +251,13 @@ linger.ms=5
     );
     run.assert_status(1);
 }
+
+#[test]
+fn an_unused_comment_is_not_counted_as_a_finding_that_needs_a_baseline() {
+    let text = "bootstrap.servers=k:9092\n# ackward: ignore[duplicate-key] generated\nlinger.ms=5\nacks=1\n";
+    let project = Project::with(&[("producer.properties", text)]);
+
+    let run = project.run_line("check --client 3.9.1 --add-suppressions=reviewed");
+    run.assert_status(0);
+    assert!(!run.err.contains("no comment can be added"), "{}", run.err);
+}

@@ -4,7 +4,7 @@ use std::{collections::HashSet, io, path::Path};
 
 use super::shared_lines::{findings_to_comment, repeat_deciding_lines};
 use crate::{
-    analysis::finding::{Edit, FileId, Finding},
+    analysis::finding::{Edit, FileId, Finding, Severity},
     analysis::fix::{apply_edits, encode_edit_text, verify_comments},
     analysis::report::Report,
     base::sort::group_by_key,
@@ -76,22 +76,24 @@ pub(crate) fn add_suppressions(
     }
     let trial = trial.run.report;
     let remaining: HashSet<_> = trial.findings.iter().map(|finding| finding_key(finding, &trial)).collect();
+    // An info that passes needs no exception, and the report may not even show it.
+    let needs_exception = |finding: &&Finding| finding.severity > Severity::Info || run.is_failed_by(finding);
     let mut changed = Vec::new();
     for mut plan in plans {
         let source = plan.document.source();
-        let count = plan.findings.len();
-        plan.drop_unsuppressed_findings(&remaining);
+        let unsuppressed = plan.take_unsuppressed_findings(&remaining);
+        let count = unsuppressed.iter().filter(needs_exception).count();
         let verified = plan.edits;
         let tried: HashSet<_> = verified.iter().map(|edit| edit.span).collect();
         plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
         plan.edits.retain(|edit| tried.contains(&edit.span));
-        if plan.findings.len() < count {
+        if count > 0 {
             let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
             let cause = if is_json { " (JSON has no comments)" } else { "" };
             notices.note(&format!(
                 "{}: no comment can be added for {}{cause}; use a baseline, or `ignore` in ackward.toml",
                 source.name(),
-                pluralize(count - plan.findings.len(), "finding"),
+                pluralize(count, "finding"),
             ));
         }
         if let Some(after) = plan.edited_source() {
@@ -147,8 +149,8 @@ impl Plan<'_> {
         Some(Source::new(source.name(), apply_edits(source, &self.edits)?))
     }
 
-    /// Removes from the plan any finding that is still reported after the comments are added.
-    fn drop_unsuppressed_findings(&mut self, remaining: &HashSet<FindingKey<'_>>) {
+    /// Removes from the plan the findings that are still reported after the comments are added, and returns them.
+    fn take_unsuppressed_findings(&mut self, remaining: &HashSet<FindingKey<'_>>) -> Vec<Finding> {
         let source = self.document.source();
         self.edits.sort_by_key(|edit| edit.span.start);
         let mut inserted = vec![0];
@@ -156,8 +158,9 @@ impl Plan<'_> {
             inserted.push(inserted[inserted.len() - 1] + encode_edit_text(edit, source).len());
         }
         let moved = |offset| offset + inserted[self.edits.partition_point(|edit| edit.span.start <= offset)];
-        self.findings.retain(|finding| {
-            !remaining.contains(&(source.name(), finding.rule, finding.span.map(|span| moved(span.start))))
-        });
+        let is_reported = |finding: &mut Finding| {
+            remaining.contains(&(source.name(), finding.rule, finding.span.map(|span| moved(span.start))))
+        };
+        self.findings.extract_if(.., is_reported).collect()
     }
 }
