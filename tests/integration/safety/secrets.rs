@@ -291,6 +291,39 @@ fn code_snippets_show_identifiers_and_only_non_secret_literals() {
 }
 
 #[test]
+fn a_constant_is_shown_only_if_it_holds_a_short_number_or_a_word_of_kafka() {
+    for (owner, statements, value, shown) in [
+        ("Own", r#"p.put("acks", Own.VALUE);"#, "1", "1"),
+        ("Shared", r#"p.put("acks", Shared.VALUE);"#, "1", "1"),
+        ("Shared", r#"p.put("acks", Shared.VALUE);"#, "false", "false"),
+        ("Shared", r#"p.put("acks", Shared.VALUE);"#, "plum-otter", "[hidden]"),
+        (
+            "Shared",
+            r#"p.put("acks", Shared.VALUE); p.put("ssl.key.password", Shared.VALUE);"#,
+            "4711",
+            "[hidden]",
+        ),
+        ("Own", r#"p.put("acks", Own.VALUE); p.put("ssl.key.password", Own.VALUE);"#, "471147", "[hidden]"),
+    ] {
+        let constants =
+            format!("class {owner} {{\nstatic final String VALUE = \"{value}\", PIN = \"7\";\n}}\n");
+        let (own, shared) = if owner == "Own" { (&*constants, "") } else { ("", &*constants) };
+        let sender = format!(
+            "import org.apache.kafka.clients.producer.KafkaProducer;\nclass A {{ void f() {{\n\
+             var p = new Properties();\n{statements}\nnew KafkaProducer<>(p, k, v);\n}} }}\n{own}"
+        );
+        let project = Project::repository(&[
+            ("pom.xml", "<project/>"),
+            ("src/main/java/A.java", &sender),
+            ("src/main/java/Shared.java", shared),
+        ]);
+
+        let out = project.run_line("check --client 3.9.1").out;
+        assert!(out.contains(&format!(r#"VALUE = "{shown}", PIN = "[hidden]";"#)), "{value}: {out}");
+    }
+}
+
+#[test]
 fn a_line_with_a_syntax_error_is_hidden() {
     let text = "from kafka import KafkaProducer\nKafkaProducer(acks=7)\nlogin(hunter two?)\n";
     let out = text_report("app.py", text);

@@ -13,6 +13,7 @@ use std::collections::{HashMap, HashSet};
 use super::{
     Report,
     evidence::FindingFacts,
+    matcher::MIN_PATTERN_LEN,
     secrets::{MAX_CACHED_FILES, Secrets, all_entries, has_setting_name, placeholder_names},
 };
 use crate::{
@@ -22,6 +23,19 @@ use crate::{
     input::reader::is_source_code,
     kafka::is_public_setting,
 };
+
+/// The words that a delivery setting can have as its value.
+const DELIVERY_WORDS: [&str; 9] = [
+    "all",
+    "at_least_once",
+    "exactly_once",
+    "exactly_once_beta",
+    "exactly_once_v2",
+    "false",
+    "read_committed",
+    "read_uncommitted",
+    "true",
+];
 
 /// The redaction mask of a file, which records whether each byte may appear in output.
 pub(crate) struct Redaction {
@@ -101,6 +115,20 @@ impl Redaction {
         }
     }
 
+    /// Marks the text at `span` as visible if it is a literal in code, and holds a short number or one of Kafka's words.
+    /// Any other text stays hidden, because the code may also use its constant as a secret.
+    fn reveal_delivery_value(&mut self, span: Span) {
+        let literal = self.source.bytes().get(span.start..span.end).unwrap_or_default();
+        let text = str::from_utf8(literal).unwrap_or_default().trim_matches(['"', '\'', '`']);
+        // Another file may use a longer number as a password, and this file's secrets would not include it.
+        let is_short_number = text.len() < MIN_PATTERN_LEN && text.parse::<i32>().is_ok();
+        let is_word = DELIVERY_WORDS.iter().any(|word| word.eq_ignore_ascii_case(text));
+
+        if self.is_code && (is_short_number || is_word) {
+            self.reveal(span);
+        }
+    }
+
     /// Marks the SQL text before the first key on each line as visible, unless it contains a quote or the end
     /// of a block comment.
     fn reveal_statement_starts(&mut self, document: &Document) {
@@ -167,19 +195,31 @@ impl Redaction {
 /// The redactions of a report's files, computed on first use.
 pub(crate) struct Redactions<'a> {
     report: &'a Report,
+    /// The places in each file that findings point to, such as the constant that a value comes from.
+    related: HashMap<FileId, Vec<Span>>,
     cache: HashMap<FileId, Redaction>,
 }
 
 impl<'a> Redactions<'a> {
     pub(crate) fn new(report: &'a Report) -> Self {
-        Self { report, cache: HashMap::new() }
+        let mut related = HashMap::<FileId, Vec<Span>>::new();
+        for place in report.findings.iter().flat_map(|finding| &finding.related) {
+            related.entry(place.file).or_default().push(place.span);
+        }
+        Self { report, related, cache: HashMap::new() }
     }
 
     pub(crate) fn file(&mut self, id: FileId) -> &Redaction {
         if self.cache.len() == MAX_CACHED_FILES && !self.cache.contains_key(&id) {
             self.cache.clear();
         }
-        self.cache.entry(id).or_insert_with(|| Redaction::of(&self.report.file(id).document))
+        self.cache.entry(id).or_insert_with(|| {
+            let mut redaction = Redaction::of(&self.report.file(id).document);
+            for span in self.related.get(&id).into_iter().flatten() {
+                redaction.reveal_delivery_value(*span);
+            }
+            redaction
+        })
     }
 }
 
