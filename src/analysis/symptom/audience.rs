@@ -142,6 +142,7 @@ fn steps_for_client(effect: Effect, traits: &ClientTraits) -> Vec<RemainingStep>
         Effect::TransactionalId => !["consumer", "connect", "flink", "streams"].into_iter().any(has),
         Effect::ExactlyOnce | Effect::NewApplicationId => has("streams"),
         Effect::NewGroupId => has("consumer") && !has("streams"),
+        Effect::TooManyInFlight => !has("consumer"),
         Effect::IgnoredSettings => true,
     };
     Vec::from_iter(is_concerned.then(|| RemainingStep::usual_after(effect)))

@@ -2,7 +2,10 @@
 
 use serde::Deserialize;
 
-use crate::input::document::UNKNOWN;
+use crate::{
+    input::document::UNKNOWN,
+    kafka::{Value, key, rules_out_idempotence},
+};
 
 const CONNECTOR_NAME: &str = "name";
 
@@ -21,6 +24,8 @@ pub(crate) enum Effect {
     ExactlyOnce,
     NewGroupId,
     NewApplicationId,
+    /// A producer gets more requests in flight than idempotence allows.
+    TooManyInFlight,
     /// Settings that are not known in full start to reach a client, so any of the other effects may follow.
     IgnoredSettings,
 }
@@ -120,6 +125,11 @@ fn possible_effect(key: &str, value: Option<&str>) -> Option<Effect> {
     }
     if is_named(&["processingguarantee"]) {
         return may_be(&["exactlyonce", "exactlyoncebeta", "exactlyoncev2"]).then_some(Effect::ExactlyOnce);
+    }
+    if is_named(&["maxinflightrequestsperconnection", "maxinflight"]) {
+        let requests = Value::Number(value?.parse().ok()?);
+        let is_too_high = rules_out_idempotence(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, &requests)?;
+        return is_too_high.then_some(Effect::TooManyInFlight);
     }
     // A binding calls its group `group`.
     if is_named(&["groupid"]) || key.rsplit('.').next() == Some("group") || key == CONNECTOR_NAME {

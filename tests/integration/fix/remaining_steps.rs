@@ -322,3 +322,21 @@ fn only_a_poll_loop_is_told_to_call_its_consumer() {
         }
     }
 }
+
+#[test]
+fn a_rename_that_would_cost_idempotence_names_the_limit_of_requests_in_flight() {
+    let spring =
+        "spring.kafka.producer.acks=ACKS\nspring.kafka.producer.max-in-flight-requests-per-connection";
+    let plain = "bootstrap.servers=k:9092\nacks=ACKS\nmax.in.flight.request.per.connection";
+    for (name, lines, rule) in [
+        ("application.properties", spring, "key-unknown-to-spring"),
+        ("producer.properties", plain, "misspelt-key"),
+    ] {
+        for (acks, requests, has_step) in [("all", 6, true), ("all", 5, false), ("1", 6, false)] {
+            let text = format!("{}={requests}\n", lines.replace("ACKS", acks));
+
+            let help = help(&[(name, &text)], name, rule);
+            assert_eq!(help.contains("must be at most 5"), has_step, "{text}{help}");
+        }
+    }
+}

@@ -54,6 +54,7 @@ const fn may_read(role: Role, effect: Effect) -> bool {
         Effect::NewGroupId => {
             matches!(role, Role::Consumer | Role::ShareConsumer | Role::Connector | Role::ConnectWorker)
         }
+        Effect::TooManyInFlight => !matches!(role, Role::Consumer | Role::ShareConsumer | Role::Admin),
         Effect::IgnoredSettings => true,
     }
 }
@@ -70,6 +71,9 @@ fn changes(correction: &Correction, config: &ClientConfig<'_>, releases: Version
         Effect::NewGroupId | Effect::NewApplicationId => {
             clients.any(|client| names_group(correction, config, &client) && loses_name(correction, &client))
         }
+        Effect::TooManyInFlight => clients.any(|ResolvedClient { effective, .. }| {
+            effective.role == Role::Producer && effective.guarantees.idempotent != Some(false)
+        }),
         Effect::IgnoredSettings => true,
     }
 }

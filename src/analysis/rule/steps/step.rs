@@ -22,6 +22,7 @@ pub(crate) enum RemainingStep {
     PrepareCluster,
     CopyOffsets,
     RebuildState,
+    LimitInFlight,
     ExpectIgnoredSettings,
 }
 
@@ -35,6 +36,7 @@ impl RemainingStep {
             Effect::ExactlyOnce => Self::PrepareCluster,
             Effect::NewGroupId => Self::CopyOffsets,
             Effect::NewApplicationId => Self::RebuildState,
+            Effect::TooManyInFlight => Self::LimitInFlight,
             Effect::IgnoredSettings => Self::ExpectIgnoredSettings,
         }
     }
@@ -55,6 +57,7 @@ impl RemainingStep {
             Self::PrepareCluster => "with exactly-once",
             Self::CopyOffsets => "if the consumer already ran under the present name",
             Self::RebuildState => "if the application already ran under the present id",
+            Self::LimitInFlight => "for an idempotent producer",
             Self::ExpectIgnoredSettings => "after this change",
         }
     }
@@ -88,6 +91,7 @@ impl RemainingStep {
             }
             Self::CopyOffsets => "the new group has no offsets: stop the consumer, then copy them",
             Self::RebuildState => "the application starts with empty state and reads its input again",
+            Self::LimitInFlight => "the requests in flight must be at most 5",
             Self::ExpectIgnoredSettings => "the ignored settings will take effect",
         }
     }
@@ -103,6 +107,7 @@ impl RemainingStep {
                 ": in the transaction if it writes in transactions, and otherwise once a poll's records are \
                  processed and its sends have succeeded"
             }
+            Self::LimitInFlight => ": with more, the producer loses idempotence or fails to start",
             _ => "",
         }
     }
