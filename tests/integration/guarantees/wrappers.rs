@@ -87,3 +87,27 @@ fn an_unread_library_may_replace_the_factory_of_spring_boot() {
     );
     assert_eq!(answers(), [Some(true)]);
 }
+
+#[test]
+fn a_weak_value_that_leads_to_no_known_client_meets_no_requirement() {
+    for (acks, preset, guarantee, expected) in [
+        ("1", "2026.4", "idempotent", 1),
+        ("1", "2026.3", "idempotent", 0),
+        ("1", "2026.4", "read-committed", 0),
+        ("all", "2026.4", "idempotent", 0),
+    ] {
+        let code = format!(
+            "import com.example.Journal\nimport org.apache.kafka.clients.producer.ProducerConfig\n\
+             class Setup(val journal: Journal = Journal(mapOf(ProducerConfig.ACKS_CONFIG to \"{acks}\")))\n"
+        );
+        let project = Project::with(&[
+            ("ackward.toml", &format!("client = '3.9.1'\npreset = '{preset}'\n")),
+            ("producer.properties", "bootstrap.servers=k:1\nacks=all\nenable.idempotence=true\n"),
+            ("consumer.properties", "bootstrap.servers=k:1\ngroup.id=g\nisolation.level=read_committed\n"),
+            ("Setup.kt", &code),
+        ]);
+
+        let found = super::findings(&project, &format!("--require {guarantee}"), "requirement-not-proved");
+        assert_eq!(found.len(), expected, "{acks} {preset} {guarantee}: {found:?}");
+    }
+}

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     base::source::Source,
     input::document::{ClientIdentity, Document, Gap},
-    input::{assembly::Files, ownership::service_of},
+    input::{assembly::Files, client::LayeredClient, evidence::Weakening, ownership::service_of},
     kafka::Role,
     workspace::project::preset::Edition,
 };
@@ -83,13 +83,17 @@ pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: 
 /// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
 /// known one.
 pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
-    let open = || file.document.parts().iter().filter_map(Document::client).filter(|client| client.is_open());
+    let lists_weak_values = file.task.applied.settings.preset.value.includes(Edition::V2026_4);
+    let clients = file.document.parts().iter().filter_map(Document::client);
+    let open: Vec<_> = clients
+        .filter(|client| client.is_open() && !(lists_weak_values && is_unattached_weak_value(client)))
+        .collect();
     let belongs_to_listed_client = |gap: &Gap| {
         let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
         gap.title != Gap::SHIPPERS
             && ![Gap::TOOL, Gap::GITOPS, Gap::UNCLAIMED_VARIABLE, Gap::UNREAD_PREFIX].contains(&gap.kind)
             && file.is_checked()
-            && open().any(|client| !is_in_code || client.site == gap.span)
+            && open.iter().any(|client| !is_in_code || client.site == gap.span)
     };
     let mut gaps = gaps_outside_tests(file);
     gaps.retain(|gap| gap.has_row && !(file.is_mention && gap.span.is_none()));
@@ -97,6 +101,16 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
     gaps.retain(|gap| !(gap.is_outside && file.opens_listed_client));
     gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
     gaps
+}
+
+/// Whether code sets a value such as `acks=1` that leads to no known client. Its pseudo-client has no row, so only its
+/// gap can keep a requirement from passing.
+fn is_unattached_weak_value(client: &LayeredClient) -> bool {
+    client.is_unattached()
+        && client.settings().any(|setting| {
+            let key = setting.key.replace('_', ".");
+            setting.value.text().is_some_and(|text| Weakening::of(&key, &text).is_some())
+        })
 }
 
 /// Returns the unread clients of a file that requirements apply to.
