@@ -17,6 +17,8 @@ pub(crate) struct ConfigServer {
     pub(crate) search_paths: Vec<PathBuf>,
     /// Why the server may send other properties too, as the end of "the config server …".
     pub(crate) doubt: Option<&'static str>,
+    /// Whether `ackward.toml` describes the server. It names the files, but not the server's own settings.
+    pub(crate) is_declared: bool,
 }
 
 /// A service's name, its images, and the environment variables that it gets outside the repository.

@@ -95,7 +95,7 @@ impl ServedDirectory {
             }
             search_paths.push(path);
         }
-        Ok(Arc::new(ConfigServer { defined_in: file.into(), search_paths, doubt: None }))
+        Ok(Arc::new(ConfigServer { defined_in: file.into(), search_paths, doubt: None, is_declared: true }))
     }
 }
 

@@ -27,6 +27,7 @@ const SERVER: &str = "spring.cloud.config.server";
 const LOCATIONS: &str = "spring.cloud.config.server.native.search-locations";
 const CLIENT_LIBRARIES: [&str; 2] = ["cloud-starter-config", "cloud-config-client"];
 const SERVER_LIBRARIES: [&str; 1] = ["cloud-config-server"];
+const HAS_OVERRIDES: &str = "has `overrides`";
 
 /// The Spring Cloud Config settings in a module's own files.
 #[derive(Default)]
@@ -35,6 +36,8 @@ struct ConfigUse {
     server: Option<Arc<ConfigServer>>,
     /// The application names that the module asks a server for.
     names: Vec<String>,
+    /// Whether the module runs a server with `overrides`, whatever its backend.
+    has_overrides: bool,
 }
 
 impl ConfigUse {
@@ -67,8 +70,16 @@ impl ConfigUse {
                 names: sorted_unique(
                     all.iter().filter_map(|one| requested_names(one, is_client(one))).flatten(),
                 ),
+                has_overrides: has_overrides(&all),
             }
         })
+    }
+
+    /// Whether the module may be the server of `directory`. It is not if it is seen to serve other directories.
+    fn may_serve(&self, directory: &Path) -> bool {
+        let Some(server) = &self.server else { return true };
+        let mut served = server.search_paths.iter().map(|path| search_paths::fixed_part(path));
+        served.any(|path| path.starts_with(directory) || directory.starts_with(&path))
     }
 }
 
@@ -89,11 +100,10 @@ fn native_server(
                 .iter()
                 .any(|prefix| !one.definitions_under(prefix).is_empty())
     };
-    let has = |one: &Environment, name: &str| !one.definitions_under(&format!("{SERVER}.{name}")).is_empty();
     let has_other_source = |one: &Environment| {
         let is_active = |name: &str| one.profiles.iter().any(|profile| profile == name);
         !one.get(LOCATIONS).is_empty() && one.list_value(LOCATIONS) != written
-            || has(one, "git") && !is_active("native")
+            || !one.definitions_under(&format!("{SERVER}.git")).is_empty() && !is_active("native")
             || ["awss3", "composite", "credhub", "git", "jdbc", "redis", "vault"].into_iter().any(is_active)
     };
     let doubt = if paths.len() < written.len() || environments.iter().any(has_other_source) {
@@ -101,9 +111,18 @@ fn native_server(
     } else if written.is_empty() && environments.iter().any(uses_kafka) {
         Some("has no `search-locations`, and may withhold the files that it loads itself")
     } else {
-        environments.iter().any(|one| has(one, "overrides")).then_some("has `overrides`")
+        has_overrides(environments).then_some(HAS_OVERRIDES)
     };
-    Some(ConfigServer { defined_in: layout.resources.clone(), search_paths: paths, doubt })
+    Some(ConfigServer {
+        defined_in: layout.resources.clone(),
+        search_paths: paths,
+        doubt,
+        is_declared: false,
+    })
+}
+
+fn has_overrides(environments: &[Environment]) -> bool {
+    environments.iter().any(|one| !one.definitions_under(&format!("{SERVER}.overrides")).is_empty())
 }
 
 /// Returns the directories that a config server with the `native` profile searches by default. A directory is omitted
@@ -148,6 +167,8 @@ struct Servers {
     all: Vec<Arc<ConfigServer>>,
     /// The resource directory of each client, and its server.
     clients: Vec<(PathBuf, Arc<ConfigServer>)>,
+    /// The modules that run a server with `overrides`.
+    overriding: Vec<Arc<ConfigUse>>,
 }
 
 impl Servers {
@@ -156,8 +177,10 @@ impl Servers {
         files.cached(&project.root(directory).unwrap_or_default(), || {
             let modules: Vec<_> =
                 project.modules(directory, files).iter().map(|one| one.join(MAIN_RESOURCES)).collect();
-            let mut all: Vec<_> =
-                modules.iter().filter_map(|one| ConfigUse::of(one, files).server.clone()).collect();
+            let uses: Vec<_> = modules.iter().map(|one| ConfigUse::of(one, files)).collect();
+            let mut all: Vec<_> = uses.iter().filter_map(|one| one.server.clone()).collect();
+            let overriding = uses.into_iter().filter(|one| one.has_overrides).collect();
+
             let clients = modules.into_iter().filter(|one| !ConfigUse::of(one, files).names.is_empty());
             let clients: Vec<_> = clients
                 .filter_map(|resources| {
@@ -167,7 +190,7 @@ impl Servers {
                 .collect();
             all.splice(..0, clients.iter().map(|(_, server)| Arc::clone(server)));
             all.dedup_by(|a, b| a.defined_in == b.defined_in);
-            Self { all, clients }
+            Self { all, clients, overriding }
         })
     }
 }
@@ -181,12 +204,15 @@ fn nearest(servers: &[Arc<ConfigServer>], module: &Path) -> Option<Arc<ConfigSer
 }
 
 fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
-    let ConfigServer { defined_in, search_paths: patterns, doubt } = server;
+    let ConfigServer { defined_in, search_paths: patterns, doubt, is_declared } = server;
     files.cached(defined_in, || {
         let directory = search_paths::fixed_part(&patterns[0]);
         let servers = Servers::around(&directory, files);
         let clients = servers.clients.iter().filter(|(_, own)| own.defined_in == *defined_in);
         let is_supported = patterns.iter().all(|pattern| search_paths::is_supported(pattern));
+        let is_overridden = *is_declared && servers.overriding.iter().any(|one| one.may_serve(&directory));
+        let doubt = doubt.or(is_overridden.then_some(HAS_OVERRIDES));
+
         let mut repository = ConfigRepository {
             directory,
             locations: patterns
