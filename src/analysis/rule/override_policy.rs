@@ -15,16 +15,15 @@ pub(crate) fn rejects_override(worker: &Document, key: KeyId, release: Version) 
     let Some(policy) = worker.last("connector.client.config.override.policy") else {
         return release < release!("3.0.0");
     };
-    let name = simple_name(java_trim(policy.value)).trim_end_matches("ConnectorClientConfigOverridePolicy");
     let allowlist = worker.last(ALLOWLIST).map_or(Some(""), Entry::literal);
-    !policy_allows(name, allowlist, key.name())
+    !policy_allows(java_trim(policy.value), allowlist, key.name())
 }
 
 pub(super) const ALLOWLIST: &str = "connector.client.config.override.allowlist";
 
-/// Whether the policy with this short name may allow `key`. `allowlist` is `None` if it is unknown.
+/// Whether the policy with this alias or class name may allow `key`. `allowlist` is `None` if it is unknown.
 pub(super) fn policy_allows(policy: &str, allowlist: Option<&str>, key: &str) -> bool {
-    match policy {
+    match simple_name(policy).trim_end_matches("ConnectorClientConfigOverridePolicy") {
         "None" => false,
         "Principal" => matches!(key, "sasl.jaas.config" | "sasl.mechanism" | "security.protocol"),
         "Allowlist" => allowlist.is_none_or(|names| split_list(names).any(|name| name == key)),

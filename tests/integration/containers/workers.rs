@@ -22,6 +22,18 @@ fn the_override_policy_applies_whichever_file_is_checked() {
 }
 
 #[test]
+fn the_override_policy_may_be_given_by_its_class() {
+    let rejected = ["sink.json:1 override-not-allowed"];
+    for package in ["", "org.apache.kafka.connect.connector.policy."] {
+        for (alias, expected) in [("None", &rejected[..]), ("Principal", &rejected[..]), ("All", &NONE[..])] {
+            let worker = worker_properties(&format!("{package}{alias}ConnectorClientConfigOverridePolicy"));
+            let project = Project::repository(&[("worker.properties", &worker), ("sink.json", SINK)]);
+            assert_findings(&project, &[], expected);
+        }
+    }
+}
+
+#[test]
 fn the_release_comes_from_the_nearest_worker() {
     let project = Project::repository(&[
         ("shop/docker/compose.yaml", &compose_service(CONFLUENT, &["CONNECT_GROUP_ID: workers"])),
