@@ -225,3 +225,26 @@ fn a_comment_in_a_library_creates_no_listener() {
     assert!(has_consumer(r#"class Topics { @KafkaListener(topics = "t") void read(String value) {} }"#));
     assert!(!has_consumer("/** For a {@code @KafkaListener}. */\nclass Topics {}"));
 }
+
+#[test]
+fn a_registry_that_is_missing_only_without_a_profile_is_an_info() {
+    let base = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.consumer.group-id=g\n\
+                spring.kafka.consumer.value-deserializer=io.confluent.kafka.serializers.KafkaAvroDeserializer\n";
+    let url = "spring.kafka.properties.schema.registry.url=https://schemas.test\n";
+    let port = "server.port=8081\n";
+    for (profiles, expected) in [
+        ([("dev", url), ("prod", url)], "info"),
+        ([("dev", url), ("prod", port)], "warning"),
+        ([("dev", port), ("prod", url)], "warning"),
+        ([("dev", url), ("qa", url)], "warning"),
+    ] {
+        let project = crate::guarantees::spring_service("3.5.6", base, "");
+        for (name, line) in profiles {
+            project.write(&format!("src/main/resources/application-{name}.properties"), line);
+        }
+
+        for path in [".", "src/main/resources/application.properties"] {
+            assert_eq!(grade(&project, path, "serializer-setting-missing"), expected, "{profiles:?} {path}");
+        }
+    }
+}

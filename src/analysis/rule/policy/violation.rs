@@ -56,6 +56,8 @@ pub(crate) enum DowngradeReason<'a> {
     LoginInFile { path: &'a str },
     /// The workloads that run the client set the security protocol. This is the manifest of one.
     ProtocolInWorkload { path: &'a str },
+    /// Only a start without a profile lacks the setting, and this profile for production supplies it.
+    SetInProduction { profile: &'a str },
 }
 
 impl Violation {
@@ -92,6 +94,9 @@ impl Violation {
             DowngradeReason::KeyInCode => (Severity::Info, "source code may read the key"),
             DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
             DowngradeReason::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
+            DowngradeReason::SetInProduction { .. } => {
+                (Severity::Info, "a production profile has the setting")
+            }
         };
         if finding.severity > highest {
             finding.severity = highest;
@@ -140,6 +145,11 @@ impl Violation {
                 finding.fix = None;
                 self.replace_advice(Advice::new(format!(
                     "{path} sets security.protocol; set it wherever else this client needs it"
+                )));
+            }
+            DowngradeReason::SetInProduction { profile } => {
+                self.advise(Clause::Note(format!(
+                    "the profile {profile} sets it, but a start without a profile lacks it"
                 )));
             }
             DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting | DowngradeReason::KeyInCode => {}

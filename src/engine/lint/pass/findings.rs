@@ -33,6 +33,7 @@ use crate::{
             failed_start::FailedStarts,
             gate::{check_requirements_and_gaps, has_requirements, window_gap_violation},
             groups::ClientGroup,
+            production_profile::downgrade_if_production_sets_key,
             project_text,
         },
         window::{WindowResults, WindowViolation},
@@ -166,7 +167,9 @@ fn correct_by_code<'a>(
     });
 
     for ClientViolation { violation, client, .. } in found {
-        downgrade_if_protocol_is_deployed(violation, &file.parts()[client.part], inventory, in_containers);
+        let part = &file.parts()[client.part];
+        downgrade_if_protocol_is_deployed(violation, part, inventory, in_containers);
+        downgrade_if_production_sets_key(violation, part, &inventory.files);
         project_text::downgrade_if_login_is_supplied(violation, file, cache);
         assumptions.downgrade_if_handled_in_code(violation);
     }

@@ -119,7 +119,7 @@ fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<De
     by_module
 }
 
-fn is_same_client(one: &LayeredClient, other: &LayeredClient) -> bool {
+pub(super) fn is_same_client(one: &LayeredClient, other: &LayeredClient) -> bool {
     (one.role, one.metadata.reader, one.name_in_every_container())
         == (other.role, other.metadata.reader, other.name_in_every_container())
 }

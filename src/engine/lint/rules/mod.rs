@@ -14,5 +14,6 @@ mod members;
 mod nested_settings;
 pub(super) mod offset_pairs;
 pub(super) mod only_broker;
+pub(super) mod production_profile;
 pub(super) mod project_text;
 pub(super) mod siblings;

@@ -1,0 +1,50 @@
+//! Lowers a missing setting of a serializer if only a start without any profile lacks it.
+//!
+//! An application whose production profile supplies the setting is not meant to start without a profile.
+
+use super::deployed_protocol::is_same_client;
+use crate::{
+    analysis::rule::{DowngradeReason, Violation},
+    base::{rule_id, stage::Stage},
+    engine::lint::load::loaded::{LoadedFile, layered_clients},
+    input::{client::LayeredClient, document::Document},
+};
+
+/// Lowers a finding of `part` to an info if no profile has its settings, and one for production supplies the missing key.
+pub(crate) fn downgrade_if_production_sets_key(
+    violation: &mut Violation,
+    part: &Document,
+    files: &[LoadedFile],
+) {
+    if violation.finding.rule != rule_id::SERIALIZER_SETTING_MISSING {
+        return;
+    }
+    let Some(key) = violation.finding.keys.last() else { return };
+    let Some(client) = part.client() else { return };
+    if part.profile(None).is_some() || runs_under_a_profile(client) {
+        return;
+    }
+
+    for (id, other) in layered_clients(files) {
+        if !is_same_client(client, other) || other.sources().all(|source| source.name() != client.file.name())
+        {
+            continue;
+        }
+
+        let other_part = &files[id.file].parts()[id.part];
+        let mut profiles = other_part.profile(None).into_iter().flat_map(|names| names.split(','));
+        if let Some(profile) = profiles.find(|name| Stage::of_any_word(name) == Stage::Production)
+            && other_part.entries().any(|entry| entry.key.ends_with(key.as_str()))
+        {
+            violation.downgrade(DowngradeReason::SetInProduction { profile });
+            return;
+        }
+    }
+}
+
+/// Whether one of the application's profiles leaves a client with the settings of its base files.
+fn runs_under_a_profile(client: &LayeredClient) -> bool {
+    let profiles = &client.profiles;
+    let mut names = profiles.mentioned().chain(&profiles.active);
+    names.any(|name| name != "default" && profiles.include(name, None, false))
+}
