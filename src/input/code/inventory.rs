@@ -9,7 +9,7 @@ use memchr::memmem;
 use tree_sitter::Node;
 
 use super::{
-    ir::{CompilationUnit, Expr, ExprKind, Import, Site, simple_name},
+    ir::{CompilationUnit, Expr, ExprKind, Import, LiteralValue, Site, simple_name},
     keys::{BOOTSTRAP_SERVERS, CONNECTOR_CLASS, is_delivery_key, is_kafka_prefix},
     target::Configuration,
 };
@@ -85,7 +85,9 @@ fn find_setting_writes(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> 
                 && text[found.start()].is_ascii_lowercase()
                 && word.is_string_key(start, unit.dialect.name)
         } else if is_constant || text[found.start()..].starts_with(b"MAX_IN") {
-            let is_write = found.len() == key.len() && word.has_value(end, unit.dialect.name);
+            let is_write = found.len() == key.len()
+                && word.has_value(end, unit.dialect.name)
+                && !(prefix.is_empty() && is_value_constant(unit, &text[start..end], key));
             return is_write.then(|| word.site(Some(key)));
         } else if !*mentions_kafka || !word.may_name_setting(key) {
             false
@@ -98,6 +100,18 @@ fn find_setting_writes(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> 
         (is_write && (key != "retries" || word.context_contains("ootstrap"))).then(|| word.site(Some(key)))
     };
     SPELLINGS.iter().flat_map(|spellings| spellings.find_iter(text)).filter_map(site).collect()
+}
+
+/// Whether a file declares its own constant `name` with a literal that is not `key`, as in `ACKS_CONFIG = "all"`.
+fn is_value_constant(unit: &CompilationUnit, name: &[u8], key: &str) -> bool {
+    let fields = unit.all_classes().flat_map(|class| &class.fields);
+    let mut values = fields.filter(|field| field.name.as_bytes() == name).flat_map(|field| &field.default);
+    values.any(|value| match &value.kind {
+        ExprKind::Literal(LiteralValue::Text(text)) => {
+            !text.to_lowercase().replace(['_', '-'], ".").contains(key)
+        }
+        kind => matches!(kind, ExprKind::Literal(_)),
+    })
 }
 
 /// Finds guarantee-related field assignments and options of Go client libraries, as well as unmodelled client

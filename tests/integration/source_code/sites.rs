@@ -528,3 +528,17 @@ fn every_flavour_of_the_vertx_client_is_a_client() {
         }
     }
 }
+
+#[test]
+fn an_own_constant_that_holds_a_value_is_not_a_setting() {
+    for (constant, is_listed) in [("all", false), ("acks", true)] {
+        let text = format!(
+            "{JAVA}\nclass A {{ static final String ACKS_CONFIG = \"{constant}\";\n\
+             Object p = new KafkaProducer<>(Map.of(\"bootstrap.servers\", \"k:1\"), k, v);\n\
+             void f() {{ library.start(ACKS_CONFIG, other); }} }}\n"
+        );
+
+        let report = Project::with(&[("A.java", &text)]).json("check");
+        assert_eq!(is_listed_as_unchecked(&report, "A.java", 4), is_listed, "{constant}: {report}");
+    }
+}
