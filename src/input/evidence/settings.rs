@@ -152,8 +152,9 @@ impl SettingSearch<'_> {
         }
         if strip_ending(name.text, "connectorclass").is_some() {
             let class = self.outline.value(name)?;
-            let is_class =
-                name.text.ends_with("connector.class") || self.mentions_kafka && class.contains('.');
+            let is_class = name.text == "connector.class"
+                || name.text.ends_with("connector.class") && !is_lower_case_words(class)
+                || self.mentions_kafka && class.contains('.');
             return (is_class && !class.contains("rocketmq")).then_some((
                 Subject::ConnectorClass,
                 None,
@@ -343,6 +344,12 @@ fn spelling(name: &str, path: &str) -> Spelling {
     } else {
         Spelling::Other
     }
+}
+
+/// Whether a value is only words such as `icon icon-plus`. A Java class, its alias and a placeholder have other characters.
+fn is_lower_case_words(value: &str) -> bool {
+    let words = value.trim_end_matches([' ', '"', '\'', ',']);
+    words.chars().all(|char| char.is_ascii_lowercase() || char.is_ascii_digit() || matches!(char, ' ' | '-'))
 }
 
 /// Returns the role whose words come last in a key path.

@@ -431,3 +431,14 @@ fn a_setting_in_a_large_file_is_found_at_its_line() {
     let run = project.run_line(GATE);
     assert!(run.status == 1 && run.out.starts_with("site.dat:15002:3"), "{}", run.out);
 }
+
+#[test]
+fn a_prefixed_connector_class_needs_a_value_that_may_be_a_class() {
+    for (value, expected) in
+        [("button button-wide", 0), ("com.example.LedgerSink", 1), ("FileStreamSink", 1), ("${SINK}", 1)]
+    {
+        let text = format!("new_connector.class={value}\nnew_connector.caption=New\n");
+        let project = service(&[("freight/src/main/resources/menu.properties", &text)]);
+        assert_eq!(unread(&project).len(), expected, "{value}");
+    }
+}
