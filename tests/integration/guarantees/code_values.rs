@@ -173,3 +173,15 @@ fn a_plugin_key_in_kafka_properties_leaves_the_guarantees_certain() {
         assert_eq!(findings(&project, RELEASE, "serializer"), [""; 0], "{key}");
     }
 }
+
+#[test]
+fn a_kotlin_import_wins_over_a_class_of_the_same_file() {
+    let code = r#"package ledger
+import org.apache.kafka.clients.producer.KafkaProducer
+class KafkaProducer {
+    fun open() = KafkaProducer(mapOf("bootstrap.servers" to "k:1", "acks" to "all"), keys, values)
+}
+"#;
+    let project = Project::repository(&[("Sender.kt", code)]);
+    assert_eq!(guarantee_cells(&project, RELEASE, &["acks-all", "idempotent"]), "yes/yes");
+}

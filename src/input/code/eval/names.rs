@@ -186,13 +186,19 @@ impl<'a> Resolver<'a> {
 
     fn resolve_simple(&self, scope: &ClassRef, name: &str) -> Option<Global> {
         let unit = &scope.unit;
-        if let Some(class) = scope.enclosing_classes().find_map(|outer| outer.nested_class(name)) {
+        let import = unit.imports.iter().find(|import| import.alias.as_deref() == Some(name));
+        // In Kotlin, an explicit import wins over the top-level classes of its own file too.
+        let hides_top_level = unit.dialect.name == "kotlin"
+            && import.is_some_and(|import| import.path != qualify(&unit.package, name));
+
+        let mut owners = scope.enclosing_classes().filter(|outer| !hides_top_level || !outer.name.is_empty());
+        if let Some(class) = owners.find_map(|outer| outer.nested_class(name)) {
             return Some(Global::Class(class));
         }
         if unit.dialect.is_python() {
             return self.resolve_python_import(scope, name);
         }
-        if let Some(import) = unit.imports.iter().find(|import| import.alias.as_deref() == Some(name)) {
+        if let Some(import) = import {
             return Some(self.resolve_import(scope, &import.path));
         }
         let mut wildcards = unit.imports.iter().filter(|import| import.alias.is_none());
