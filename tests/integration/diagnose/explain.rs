@@ -282,3 +282,14 @@ fn lost_records_are_explained_with_the_default_error_handler_of_spring() {
         }
     }
 }
+
+#[test]
+fn a_transactional_call_of_librdkafka_that_times_out_is_not_a_lost_connection() {
+    for (call, expected) in [
+        ("commit_transaction", "transaction-call-timed-out"),
+        ("init_transactions", "transaction-init-timed-out"),
+    ] {
+        let error = format!("Transactional API operation ({call}) timed out (_TIMED_OUT)");
+        assert_eq!(symptom_id(&error), expected, "{error}");
+    }
+}

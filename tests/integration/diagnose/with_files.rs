@@ -74,3 +74,18 @@ fn the_question_about_exactly_once_gives_each_consumer_its_own_way_to_commit() {
         assert!(duties.contains(step) && !duties.contains("with sendOffsetsToTransaction."), "{out}");
     }
 }
+
+#[test]
+fn an_expired_transactional_id_gets_the_advice_of_its_framework() {
+    let table = "CREATE TABLE t (a STRING) WITH ('connector' = 'kafka', 'topic' = 't', 'properties.bootstrap.servers' = 'k:9092',\n\
+                 'sink.delivery-guarantee' = 'exactly-once', 'sink.transactional-id-prefix' = 't');\n";
+    let spring = "spring.kafka.producer.transaction-id-prefix=t-\n";
+    for (file, wanted, unwanted) in [
+        (("job.sql", table), "For Flink", "maxAge"),
+        (("application.properties", spring), "maxAge", "For Flink"),
+    ] {
+        let out =
+            unwrapped(&Project::with(&[file]).run(&["explain", "InvalidPidMappingException", file.0]).out);
+        assert!(out.contains(wanted) && !out.contains(unwanted), "{out}");
+    }
+}
