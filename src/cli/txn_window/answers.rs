@@ -28,7 +28,9 @@ pub(super) struct Answers<'a> {
     pub(super) query: Query,
     /// The files of the consumers whose offsets the producer commits, as the user said.
     pub(super) confirmed: Vec<String>,
-    declined: Vec<String>,
+    pub(super) declined: Vec<String>,
+    /// The type of application that Enter chooses, if the code that loads the client's file shows it.
+    pub(super) driver_in_code: Option<Driver>,
 }
 
 impl<'a> Answers<'a> {
@@ -39,7 +41,7 @@ impl<'a> Answers<'a> {
         found: Option<&'a ListedClient>,
     ) -> Self {
         let sizing = sizing.with_paths(sizing.paths.clone());
-        Self { args, found, sizing, query, confirmed: Vec::new(), declined: Vec::new() }
+        Self { args, found, sizing, query, confirmed: Vec::new(), declined: Vec::new(), driver_in_code: None }
     }
 
     /// Asks the questions. Escape goes back one, and cancels at the first.
@@ -48,7 +50,8 @@ impl<'a> Answers<'a> {
         let needs_driver = self.query.request.driver.is_none();
         // Enter must not discard a consumer that the files show.
         let has_consumer = self.query.participants.iter().any(|one| one.role == Role::Consumer);
-        let mut driver = Some(if has_consumer { Driver::Loop } else { Driver::Plain });
+        let mut driver =
+            self.driver_in_code.or(Some(if has_consumer { Driver::Loop } else { Driver::Plain }));
 
         let mut from_files = self.query.clone();
         let mut is_at_start = true;

@@ -9,7 +9,7 @@ use crate::{
         sizing::{CheckedWindow, Query, WindowStatus},
     },
     render::{join_and, txn_window::overview},
-    txn_window::{advice::Solution, assessment::Assessment, millis::Millis},
+    txn_window::{assessment::Assessment, millis::Millis},
 };
 
 /// A client that the window covers.
@@ -101,32 +101,47 @@ fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
 
 /// Says how long a pause the clients survive, if that is less than the user asked for, and what is unknown about it.
 fn report_pause(windows: &[(&str, CheckedWindow<'_>)], terminal: &mut Terminal) {
-    let solved = || windows.iter().filter_map(|(place, window)| Some((*place, window.solutions.last()?)));
-
-    let cut_short =
-        solved().filter_map(|(place, solution)| Some((shortened_pause(solution)?, place, solution)));
-    if let Some((longest, place, solution)) = cut_short.min_by_key(|(longest, ..)| *longest) {
-        let pause = solution.answer().inputs.restart;
-        let step =
-            solution.pause_limits.as_ref().map(|limits| format!("; to change that, {}", limits.remedy()));
+    let cut_short = windows.iter().filter_map(|(place, window)| Some((place, ShortenedPause::of(window)?)));
+    if let Some((place, pause)) = cut_short.min_by_key(|(_, pause)| pause.longest) {
+        let ShortenedPause { longest, requested, steps } = pause;
         terminal.note(&format!(
-            "a transaction{place} survives a pause of at most {longest}, not {pause}{}",
-            step.unwrap_or_default()
+            "a transaction{place} survives a pause of at most {longest}, not {requested}; to change that, {}",
+            steps.join("; also ")
         ));
     }
 
-    let doubts =
-        solved().filter_map(|(_, solution)| Some(solution.unknown_limits.as_ref()?.message.as_str()));
-    unique_in_order(doubts).into_iter().for_each(|doubt| terminal.note(doubt));
+    let solutions = windows.iter().filter_map(|(_, window)| window.solutions.last());
+    let doubts = solutions.filter_map(|solution| solution.unknown_limits.as_ref());
+    for doubt in unique_in_order(doubts) {
+        terminal.note(&doubt.message);
+    }
 }
 
-/// Returns the longest pause that the timeout and the limits allow, if it is shorter than the requested one.
-fn shortened_pause(solution: &Solution) -> Option<Millis> {
-    let inputs = &solution.answer().inputs;
-    let by_timeout = solution
-        .current_timeout()
-        .map(|timeout| Assessment::of(timeout, inputs).survives.unwrap_or_default());
-    let by_limits = solution.pause_limits.as_ref().map(|reached| reached.longest_pause);
+/// A pause that the timeout or the client's limits cut short.
+struct ShortenedPause {
+    longest: Millis,
+    requested: Millis,
+    /// The changes that are all needed to survive the requested pause.
+    steps: Vec<String>,
+}
 
-    by_timeout.into_iter().chain(by_limits).min().filter(|longest| *longest < inputs.restart)
+impl ShortenedPause {
+    fn of(window: &CheckedWindow<'_>) -> Option<Self> {
+        let solution = window.solutions.last()?;
+        let inputs = &solution.answer().inputs;
+        let mut pause = Self { longest: inputs.restart, requested: inputs.restart, steps: Vec::new() };
+
+        if let Some(timeout) = solution.current_timeout() {
+            let allowed = Assessment::of(timeout, inputs).survives.unwrap_or_default();
+            if allowed < pause.requested {
+                pause.longest = allowed;
+                pause.steps.extend(window.next_step());
+            }
+        }
+        if let Some(reached) = &solution.pause_limits {
+            pause.longest = pause.longest.min(reached.longest_pause);
+            pause.steps.push(reached.remedy());
+        }
+        (pause.longest < pause.requested).then_some(pause)
+    }
 }

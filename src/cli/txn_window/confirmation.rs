@@ -8,7 +8,7 @@ use super::{
     terminal_input::Prompter,
 };
 use crate::{
-    base::sort::unique_in_order,
+    base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
     engine::sizing::raised_limits,
     kafka::key,
@@ -16,9 +16,9 @@ use crate::{
     txn_window::{advice::Solution, note::Note},
 };
 
-const HELP: &str = "\"yes\" writes all of the plan, and \"no\" prints the command that gives this result. \"some\" asks about the \
-    timeout, the limits and the inputs in turn. \"change\" changes an input, including the broker's maximum, the sweep and the \
-    headroom.";
+const HELP: &str = "\"yes\" writes all of the plan. \"no\" writes nothing, except what --fix or --save asks for. \"some\" asks \
+    about the timeout, the limits and the inputs in turn. \"change\" changes an input, including the broker's maximum, the \
+    sweep and the headroom.";
 const TIMEOUT_HELP: &str = "The client's limits are written only together with a timeout that fits.";
 const LIMITS_HELP: &str = "Without these limits, the client gives up before the timeout ends.";
 const INPUTS_HELP: &str =
@@ -45,7 +45,7 @@ pub(super) fn confirm(
     };
     let objection = if all == by_flags { None } else { proposal.objection(all)? };
 
-    show(proposal, objection, prompter.terminal)?;
+    show(proposal, objection.as_deref(), prompter.terminal)?;
     if all == by_flags {
         return Ok(Some(all));
     }
@@ -225,9 +225,14 @@ fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
 
     match save::describe_shortage(solution) {
         Some(shortage) if proposal.saving.is_some() => warnings.push(shortage),
-        _ => {
-            warnings.extend(objection.map(|rule| format!("after this plan, `ackward check` reports {rule}")))
-        }
+        _ => warnings
+            .extend(objection.map(|finding| format!("after this plan, `ackward check` reports {finding}"))),
+    }
+    if !answers.declined.is_empty() {
+        warnings.push(format!(
+            "`ackward check` and later runs still take {} for the input; name the real one with --consumer",
+            join_and(&answers.declined)
+        ));
     }
     warnings
 }

@@ -138,8 +138,8 @@ impl<'a> Proposal<'a> {
         edited
     }
 
-    /// Returns a rule that `check` would report once these parts are written.
-    pub(super) fn objection(&self, parts: Parts) -> Result<Option<&'static str>, CliError> {
+    /// Describes a finding that `check` would report once these parts are written.
+    pub(super) fn objection(&self, parts: Parts) -> Result<Option<String>, CliError> {
         let edited = self.edited_files(parts);
         let mut changed: Vec<_> = edited.values().map(|[_, new]| new).collect();
         let preview = self.preview(&changed);

@@ -41,7 +41,10 @@ pub(super) fn prompt_for_client(
     let shares_file = |other: &SizedClient| {
         other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
     };
-    let answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
+    let mut answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
+    let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));
+    answers.driver_in_code = loaders.find_map(|loader| loader.newest().request.driver);
+
     session::run(answers, clients.iter().any(shares_file), &mut prompter)
 }
 

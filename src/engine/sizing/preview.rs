@@ -4,7 +4,10 @@ use std::path::PathBuf;
 
 use super::options::Sizing;
 use crate::{
-    analysis::{finding::Severity, report::Report},
+    analysis::{
+        finding::{Finding, Severity},
+        report::{Report, SecretsCache},
+    },
     base::{rule_id, sort::sorted_unique, source::Source},
     engine::lint::{
         check_with_overlay, new_findings,
@@ -21,8 +24,16 @@ pub(crate) struct Preview<'a> {
 impl<'a> Preview<'a> {
     /// Checks the clients of the `queries`, and all others that read one of the `edited` files.
     pub(crate) fn new(sizing: &'a Sizing, queries: &[&Query], edited: &[&Source]) -> Self {
-        let inputs = queries.iter().flat_map(|query| &query.participants).map(|one| &*one.input.shown);
-        let paths = sorted_unique(inputs.chain(edited.iter().map(|file| file.name())).map(PathBuf::from));
+        let mut names: Vec<_> = edited.iter().map(|file| file.name()).collect();
+        for client in queries.iter().flat_map(|query| &query.participants) {
+            names.push(&client.input.shown);
+            // A window that is saved for one environment covers the others that load its first own file.
+            names.extend(
+                client.document.declared().and_then(|declared| declared.own_files().next()).map(Source::name),
+            );
+        }
+
+        let paths = sorted_unique(names.into_iter().map(PathBuf::from));
         Self { sizing, paths }
     }
 
@@ -38,14 +49,21 @@ impl<'a> Preview<'a> {
         Ok(new_findings(&before, &after, least).into_values().min())
     }
 
-    /// Returns the rule of a new warning or error, or of a saved window that would still fail.
-    pub(crate) fn objection(&self, changed: &[&Source]) -> Result<Option<&'static str>, SizingError> {
+    /// Describes a saved window that would still fail, or else a new warning or error.
+    pub(crate) fn objection(&self, changed: &[&Source]) -> Result<Option<String>, SizingError> {
         let after = self.check(changed)?;
-        if after.findings.iter().any(|finding| finding.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT) {
-            return Ok(Some(rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT));
+        let mut first =
+            after.findings.iter().find(|one| one.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT);
+        if first.is_none() {
+            let new = new_findings(&self.check(&[])?, &after, Severity::Warning);
+            let file_of = |finding: &Finding| after.file(finding.file).source().name();
+            first = after.findings.iter().find(|one| new.get(file_of(one)) == Some(&one.rule));
         }
+        let Some(finding) = first else { return Ok(None) };
 
-        Ok(new_findings(&self.check(&[])?, &after, Severity::Warning).into_values().min())
+        let help = finding.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
+        let text = format!("{}: {}{help}", after.file(finding.file).source().name(), finding.message);
+        Ok(Some(SecretsCache::new(&after).file(finding.file).scrub(&text).into_owned()))
     }
 
     fn check(&self, overlay: &[&Source]) -> Result<Report, SizingError> {

@@ -89,6 +89,7 @@ fn a_declined_consumer_gives_no_figure_and_gets_no_edit() {
 
         assert_eq!(output.contains(" 5 s"), is_input, "{output}");
         assert_eq!(output.contains("auto.offset.reset"), is_input, "{output}");
+        assert_eq!(output.contains("name the real one with --consumer"), !is_input, "{output}");
         assert_eq!(output.contains("at most 25 s, not 180 s"), !is_input, "{output}");
         assert_eq!(project.read("consumer.properties").contains("210000"), is_input, "{output}");
         assert_eq!(project.read("ackward.toml").contains("consumer = "), is_input, "{output}");
@@ -113,10 +114,7 @@ fn enter_means_no_if_check_would_fail_the_window() {
     let project = copier(&format!("{CONSUMER}session.timeout.ms=10000\nmax.poll.interval.ms=20000\n"));
 
     let (_, output) = converse(&project, &format!("{LOOP} {INPUTS}"), &[(OFFSETS, "no"), PAUSE, (PLAN, "")]);
-    assert!(
-        unwrapped(&output).contains("`ackward check` reports transaction-timeout-does-not-fit"),
-        "{output}"
-    );
+    assert!(unwrapped(&output).contains("`ackward check` reports producer.properties: "), "{output}");
     assert_eq!(project.read("producer.properties"), PRODUCER);
     assert_eq!(misfits(&project.json("check")).len(), 0);
 }
@@ -166,4 +164,25 @@ fn the_closing_lines_speak_only_of_this_window() {
 
     let output = accept_defaults(&project, &format!("{LOOP} {INPUTS}"), "3m");
     assert!(output.trim_end().ends_with("The window fits.") && !output.contains("audit"), "{output}");
+}
+
+#[test]
+fn enter_means_no_if_the_saved_window_would_fail_in_another_environment() {
+    for (in_staging, is_written) in [("client.id=s\n", false), ("transaction.timeout.ms=450000\n", true)] {
+        let project = Project::repository(&[
+            (
+                "ackward.toml",
+                "[[properties]]\nfiles = ['{service}/producer.properties', '{service}/{env}/producer.properties']\n",
+            ),
+            ("till/producer.properties", PRODUCER),
+            ("till/prod/producer.properties", "client.id=p\n"),
+            ("till/staging/producer.properties", in_staging),
+        ]);
+
+        let output =
+            accept_defaults(&project, &format!("till/producer.properties --for plain {INPUTS}"), "3m");
+        assert_eq!(project.read("till/prod/producer.properties").contains("450000"), is_written, "{output}");
+        assert_eq!(output.contains("after this plan"), !is_written, "{output}");
+        assert_eq!(misfits(&project.json("check")).len(), 0, "{output}");
+    }
 }

@@ -416,3 +416,16 @@ fn the_timeout_may_move_between_a_file_and_its_only_loader() {
         );
     }
 }
+
+#[test]
+fn enter_chooses_a_loop_if_the_code_that_loads_the_file_sends_offsets() {
+    let project = loop_with_loaders("", &[]);
+    let consumer = "var q = new java.util.Properties(); q.load(Till.class.getResourceAsStream(\"/consumer.properties\"));\n\
+        var reader = new org.apache.kafka.clients.consumer.KafkaConsumer<>(q, keys, values);\n\
+        reader.poll(1); client.sendOffsetsToTransaction(offsets, reader.groupMetadata());";
+    add_loader(&project, "Till", "Producer", "", consumer);
+
+    let output = accept_defaults(&project, &format!(". {INPUTS}"), "3m");
+    assert!(output.contains("application? [loop]") && !output.contains("at most"), "{output}");
+    assert!(project.read(CONSUMER_FILE).contains("session.timeout.ms=210000"), "{output}");
+}

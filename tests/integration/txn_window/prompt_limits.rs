@@ -195,7 +195,7 @@ fn the_closing_lines_count_a_declined_timeout_and_name_an_unknown_limit() {
 
     let flags = format!("producer.properties --for plain {INPUTS}");
     let (_, output) = converse(&project, &flags, &[PAUSE, (PLAN, "some"), (TIMEOUT, "no"), (SAVE, "")]);
-    assert!(unwrapped(&output).contains("at most 18 s, not 180 s note: max.block.ms is unknown"), "{output}");
+    assert!(unwrapped(&output).contains("at most 18 s, not 180 s; to change that, set transaction.timeout.ms=450000 note: max.block.ms is unknown"), "{output}");
     assert!(!project.path().join("ackward.toml").exists());
 }
 
