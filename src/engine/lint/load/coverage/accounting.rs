@@ -404,7 +404,9 @@ impl<'a> Accounting<'a> {
             })
         };
         // `--profile` leaves out the other profiles, and a syntax error is reported by itself.
+        // A declared client claims its files too, but reads no key of a framework.
         file.is_claimed
+            && !file.is_declared
             && (self.cache.project().profiles().is_some()
                 || spelling != Spelling::FrameworkVariable && is_property())
             || file.has_clients() && file.document.has_parse_error()
