@@ -136,6 +136,9 @@ impl Planter {
     }
 }
 
+/// A sample needs one file for which `txn-window` has a result.
+const TRANSACTIONAL_FILE: &str = "0/java-expression/Sender.java";
+
 #[test]
 fn no_output_contains_a_planted_secret() {
     let number = |name, default| env::var(name).map_or(default, |text| text.parse().unwrap());
@@ -163,8 +166,9 @@ fn no_output_contains_a_planted_secret() {
 
     project.write("clean/kcat.conf", b"bootstrap.servers=kafka:9092\n");
     project.write("clean/producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\n");
-    let originals: Vec<&str> =
-        one_in(16, paths.iter().copied().filter(|path| path.starts_with("0/"))).collect();
+    let originals: Vec<&str> = one_in(16, paths.iter().copied().filter(|path| path.starts_with("0/")))
+        .chain([TRANSACTIONAL_FILE])
+        .collect();
     for command in one_in(4, SINGLE_FILE_COMMANDS) {
         let run_on_file = |path: &&str| {
             let run = run_with_log(&project, &command.split(' ').chain([*path]).collect::<Vec<_>>());
