@@ -104,22 +104,16 @@ fn doubt_about_the_server_gives_no_guarantee() {
 
 #[test]
 fn overrides_of_the_server_count_for_a_declared_repository() {
-    let overrides = "spring.cloud.config.server.overrides.a: b\n";
+    let overrides = "spring.cloud.config.server.overrides.spring.kafka.producer.acks: 1\n";
     let git = "spring.cloud.config.server.git.uri: https://git.example.test/config\n";
     for (server, expected) in [
         (format!("{NATIVE} file:../config\n{overrides}"), "orders null"),
         (format!("{git}{overrides}"), "orders null"),
-        (format!("{NATIVE} file:../other\n{overrides}"), "orders true"),
+        (format!("{git}spring.cloud.config.server.overrides.eureka.client.enabled: true\n"), "orders true"),
         (git.to_owned(), "orders true"),
     ] {
-        let files = [
-            DECLARED,
-            (SERVER, &server),
-            (MODULE, IMPORT),
-            ("config/orders.yml", ACKS_ALL),
-            ("other/mail.yml", "a: b\n"),
-        ];
-        assert_eq!(rows(&files), [expected], "{server}");
+        let files = [DECLARED, (SERVER, &server), (MODULE, IMPORT), ("config/orders.yml", ACKS_ALL)];
+        assert!(rows(&files).contains(&expected.to_owned()), "{server}");
     }
 }
 

@@ -21,6 +21,7 @@ use crate::{
         },
         spring::{Spring, requested_names},
     },
+    kafka::DeliveryUse,
 };
 
 const SERVER: &str = "spring.cloud.config.server";
@@ -36,8 +37,8 @@ struct ConfigUse {
     server: Option<Arc<ConfigServer>>,
     /// The application names that the module asks a server for.
     names: Vec<String>,
-    /// Whether the module runs a server with `overrides`, whatever its backend.
-    has_overrides: bool,
+    /// Whether the module runs a server whose `overrides` may be for a Kafka client, whatever its backend.
+    overrides_kafka: bool,
 }
 
 impl ConfigUse {
@@ -70,16 +71,9 @@ impl ConfigUse {
                 names: sorted_unique(
                     all.iter().filter_map(|one| requested_names(one, is_client(one))).flatten(),
                 ),
-                has_overrides: has_overrides(&all),
+                overrides_kafka: override_names(&all).any(|name| may_be_for_kafka(&name)),
             }
         })
-    }
-
-    /// Whether the module may be the server of `directory`. It is not if it is seen to serve other directories.
-    fn may_serve(&self, directory: &Path) -> bool {
-        let Some(server) = &self.server else { return true };
-        let mut served = server.search_paths.iter().map(|path| search_paths::fixed_part(path));
-        served.any(|path| path.starts_with(directory) || directory.starts_with(&path))
     }
 }
 
@@ -111,7 +105,7 @@ fn native_server(
     } else if written.is_empty() && environments.iter().any(uses_kafka) {
         Some("has no `search-locations`, and may withhold the files that it loads itself")
     } else {
-        has_overrides(environments).then_some(HAS_OVERRIDES)
+        override_names(environments).next().map(|_| HAS_OVERRIDES)
     };
     Some(ConfigServer {
         defined_in: layout.resources.clone(),
@@ -121,8 +115,16 @@ fn native_server(
     })
 }
 
-fn has_overrides(environments: &[Environment]) -> bool {
-    environments.iter().any(|one| !one.definitions_under(&format!("{SERVER}.overrides")).is_empty())
+/// Returns the names of the properties that a server sends to every application.
+fn override_names(environments: &[Environment]) -> impl Iterator<Item = String> {
+    let definitions =
+        environments.iter().flat_map(|one| one.definitions_under(&format!("{SERVER}.overrides")));
+    definitions.map(|definition| definition.property.name.to_lowercase())
+}
+
+/// Whether a property is named like a setting of a Kafka client, or like the value for its placeholder.
+fn may_be_for_kafka(name: &str) -> bool {
+    name.contains("kafka") || name.contains("cloud.stream.") || DeliveryUse::Code.is_suggested_by(name)
 }
 
 /// Returns the directories that a config server with the `native` profile searches by default. A directory is omitted
@@ -167,8 +169,8 @@ struct Servers {
     all: Vec<Arc<ConfigServer>>,
     /// The resource directory of each client, and its server.
     clients: Vec<(PathBuf, Arc<ConfigServer>)>,
-    /// The modules that run a server with `overrides`.
-    overriding: Vec<Arc<ConfigUse>>,
+    /// Whether one of the modules runs a server whose `overrides` may be for a Kafka client.
+    overrides_kafka: bool,
 }
 
 impl Servers {
@@ -179,7 +181,7 @@ impl Servers {
                 project.modules(directory, files).iter().map(|one| one.join(MAIN_RESOURCES)).collect();
             let uses: Vec<_> = modules.iter().map(|one| ConfigUse::of(one, files)).collect();
             let mut all: Vec<_> = uses.iter().filter_map(|one| one.server.clone()).collect();
-            let overriding = uses.into_iter().filter(|one| one.has_overrides).collect();
+            let overrides_kafka = uses.iter().any(|one| one.overrides_kafka);
 
             let clients = modules.into_iter().filter(|one| !ConfigUse::of(one, files).names.is_empty());
             let clients: Vec<_> = clients
@@ -190,7 +192,7 @@ impl Servers {
                 .collect();
             all.splice(..0, clients.iter().map(|(_, server)| Arc::clone(server)));
             all.dedup_by(|a, b| a.defined_in == b.defined_in);
-            Self { all, clients, overriding }
+            Self { all, clients, overrides_kafka }
         })
     }
 }
@@ -210,7 +212,7 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
         let servers = Servers::around(&directory, files);
         let clients = servers.clients.iter().filter(|(_, own)| own.defined_in == *defined_in);
         let is_supported = patterns.iter().all(|pattern| search_paths::is_supported(pattern));
-        let is_overridden = *is_declared && servers.overriding.iter().any(|one| one.may_serve(&directory));
+        let is_overridden = *is_declared && servers.overrides_kafka;
         let doubt = doubt.or(is_overridden.then_some(HAS_OVERRIDES));
 
         let mut repository = ConfigRepository {
