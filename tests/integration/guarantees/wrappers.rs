@@ -111,3 +111,13 @@ fn a_weak_value_that_leads_to_no_known_client_meets_no_requirement() {
         assert_eq!(found.len(), expected, "{acks} {preset} {guarantee}: {found:?}");
     }
 }
+
+#[test]
+fn a_counter_that_is_named_like_a_key_fails_no_requirement() {
+    let project = Project::with(&[
+        ("producer.properties", "bootstrap.servers=k:1\nacks=all\nenable.idempotence=true\n"),
+        ("tally.py", "from confluent_kafka import Producer\ntally = {'acks': 0, 'errors': 0}\n"),
+    ]);
+
+    project.run_line("check --client 3.9.1 --require idempotent").assert_status(0);
+}

@@ -9,7 +9,12 @@ use super::{
 use crate::{
     base::source::Source,
     input::document::{ClientIdentity, Document, Gap},
-    input::{assembly::Files, client::LayeredClient, evidence::Weakening, ownership::service_of},
+    input::{
+        assembly::Files,
+        client::{LayerSetting, LayeredClient, SettingLocation},
+        evidence::Weakening,
+        ownership::service_of,
+    },
     kafka::Role,
     workspace::project::preset::Edition,
 };
@@ -106,11 +111,16 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
 /// Whether code sets a value such as `acks=1` that leads to no known client. Its pseudo-client has no row, so only its
 /// gap can keep a requirement from passing.
 fn is_unattached_weak_value(client: &LayeredClient) -> bool {
-    client.is_unattached()
-        && client.settings().any(|setting| {
-            let key = setting.key.replace('_', ".");
-            setting.value.text().is_some_and(|text| Weakening::of(&key, &text).is_some())
-        })
+    client.is_unattached() && client.settings().any(is_weak_kafka_setting)
+}
+
+/// A lone word such as `"acks": 0` may be a counter, so the key must have a dot or be one of Kafka's constants.
+fn is_weak_kafka_setting(setting: &LayerSetting) -> bool {
+    let key = setting.key.replace('_', ".");
+    let Some(entry) = setting.location().map(SettingLocation::entry) else { return false };
+
+    let is_kafka_key = key.contains('.') || entry.source().text(entry.key_span).ends_with("_CONFIG");
+    is_kafka_key && setting.value.text().is_some_and(|text| Weakening::of(&key, &text).is_some())
 }
 
 /// Returns the unread clients of a file that requirements apply to.
