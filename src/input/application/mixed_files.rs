@@ -125,7 +125,7 @@ fn without_placeholder_values(mut keys: Vec<KeyId>, file: &Document) -> Vec<KeyI
 }
 
 /// Whether an application would not have a setting of this name for itself.
-fn is_only_for_clients(key: KeyId) -> bool {
+pub(crate) fn is_only_for_clients(key: KeyId) -> bool {
     key.name().ends_with("serializer") || key != key::RETRIES && DeliveryUse::Code.includes(key.name())
 }
 

@@ -22,6 +22,7 @@ use crate::{
     base::vfs::{DirEntry, FileSystem},
     input::client::FileSpan,
     input::document::{DeclaredReleases, Document},
+    kafka::Role,
 };
 
 /// The memory budget for scanned file contents, which are cached because several readers search each file.
@@ -105,9 +106,9 @@ pub(crate) trait ProjectInfo: Send + Sync {
         false
     }
 
-    /// Whether the user states a file's role, with `--role` or in an `[[override]]`.
-    fn has_given_role(&self, _file: &Path) -> bool {
-        false
+    /// Returns the role that the user states for a file, with `--role` or in an `[[override]]`.
+    fn given_role(&self, _file: &Path) -> Option<Role> {
+        None
     }
 
     /// Returns the first `[[service]]` block that matches a file.

@@ -13,14 +13,14 @@ use crate::{
     input::{
         application::{
             Application, Applications, FileUse, Loading, config_repository_of, file_with_both_kinds_of_keys,
-            is_framework_key, possible_client_keys,
+            is_framework_key, is_only_for_clients, possible_client_keys,
         },
         assembly::{Assembler, Assembly, Files},
         client::{ClientLayer, LayeredClient},
-        config_source::is_yaml,
+        config_source::{is_application_file, is_yaml},
         document::{Document, Gap, Syntax},
         evidence::Weakening,
-        layout::is_properties,
+        layout::{MAIN_RESOURCES, is_properties},
     },
     kafka::{KeyId, key},
 };
@@ -42,7 +42,8 @@ impl Assembler for BareKeys {
         let is_read = |key: &str| loaders.have_placeholder(key, files);
         let loading = if loaders.roots.is_empty() { Loading::NotSeen } else { Loading::Seen(&is_read) };
 
-        let is_stated_client = files.project().has_given_role(root) && has_keys_beside_framework(root, files);
+        let role = files.project().given_role(root);
+        let is_stated_client = role.is_some() && has_keys_beside_framework(root, files);
         let usage = if is_stated_client { FileUse::Both } else { FileUse::of(&file, loading) };
 
         let gap = match usage {
@@ -54,10 +55,10 @@ impl Assembler for BareKeys {
             FileUse::Both => {
                 let mut layer = ClientLayer::of(&file);
                 layer.settings.retain(|setting| !is_framework_key(&setting.key));
-                return Assembly {
-                    clients: vec![LayeredClient::of_files(&file, vec![layer])],
-                    ..Assembly::default()
-                };
+
+                let mut client = LayeredClient::of_files(&file, vec![layer]);
+                client.role = role;
+                return Assembly { clients: vec![client], ..Assembly::default() };
             }
         };
         Assembly { gaps: Vec::from_iter(gap.map(|gap| (file.source().clone(), gap))), ..Assembly::default() }
@@ -71,7 +72,14 @@ pub(crate) fn has_keys_beside_framework(path: &Path, files: &Files) -> bool {
     let Some(loaders) = Loaders::of(path, files) else { return false };
 
     let is_read = |key: &str| loaders.have_placeholder(key, files);
-    file.syntax() == Syntax::Properties && !possible_client_keys(&file, Loading::Seen(&is_read)).is_empty()
+    let mut keys = possible_client_keys(&file, Loading::Seen(&is_read));
+
+    // A module's own file also has the application's settings, such as the `client.id` of a login.
+    let is_in_module = path.parent().is_some_and(|directory| directory.ends_with(MAIN_RESOURCES));
+    if is_in_module && is_application_file(file_name(path)) {
+        keys.retain(|key| *key == key::RETRIES || is_only_for_clients(*key));
+    }
+    file.syntax() == Syntax::Properties && !keys.is_empty()
 }
 
 /// Returns the file at `path`, if it may be both a plain client's and a framework's.
@@ -82,7 +90,7 @@ fn mixed_file(path: &Path, files: &Files) -> Option<Arc<Document>> {
 
     // A config server also serves a file whose Spring keys are not about Kafka.
     let mentions_spring = is_properties(file_name(path)) && files.scan(path).ok()?.contains_any(&["spring."]);
-    if !mentions_spring || !files.project().has_given_role(path) {
+    if !mentions_spring || files.project().given_role(path).is_none() {
         return None;
     }
     files.document(path).ok().filter(|file| file.syntax() == Syntax::Properties)

@@ -207,3 +207,27 @@ fn a_key_for_a_deserializer_is_no_sign_of_spring() {
         assert_eq!(failing(&project, "check"), ["value-not-accepted consumer.properties:2"], "{line}");
     }
 }
+
+#[test]
+fn the_bare_keys_of_a_module_form_a_client_of_the_stated_role_only_with_a_delivery_setting() {
+    let path = "src/main/resources/application.properties";
+    let spring = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n";
+
+    for (bare, producers, status) in
+        [("client.id=login\n", 1, 0), ("retries=0\ngroup.id=g\nauto.offset.reset=earliest\n", 2, 1)]
+    {
+        let project = Project::repository(&[
+            ("pom.xml", &super::boot_module::pom("3.3.4", &[])),
+            (path, &format!("{spring}{bare}")),
+        ]);
+
+        let run =
+            project.run_line(&format!("check --client 3.9.1 --role producer --require idempotent {path}"));
+        run.assert_status(status);
+        assert!(
+            crate::project::unwrapped(&(run.out + &run.err))
+                .contains(&format!("Checked {producers} producer")),
+            "{bare}"
+        );
+    }
+}

@@ -37,7 +37,7 @@ impl ParsedFile<'_> {
             Some(applied) => applied,
             None => lookup.settings_for(input, notices)?,
         };
-        if !is_requested && lookup.has_role_flag() {
+        if !is_requested && lookup.role_flag().is_some() {
             // `--role` describes the requested files only.
             Arc::make_mut(&mut applied).role = None;
         }

@@ -25,6 +25,7 @@ use crate::{
     input::assembly::{EditorTexts, Files},
     input::document::Document,
     input::layout::SourceSet,
+    kafka::Role,
     workspace::build_files::{DeclaredRelease, Detected, Detector},
     workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
 };
@@ -212,8 +213,8 @@ impl Lookup {
             || self.project_of(input).is_ok_and(|project| project.excluded(Path::new(&input.shown)).is_some())
     }
 
-    pub(crate) fn has_role_flag(&self) -> bool {
-        self.overrides.role.is_some()
+    pub(crate) const fn role_flag(&self) -> Option<Role> {
+        self.overrides.role
     }
 
     pub(crate) fn project_of(&self, input: &Input) -> Result<Arc<Project>, Error> {

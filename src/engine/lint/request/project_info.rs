@@ -21,6 +21,7 @@ use crate::{
     input::client::FileSpan,
     input::document::DeclaredReleases,
     input::overlays::varying_mention,
+    kafka::Role,
     workspace::{build_files::Detector, project::Settings},
 };
 
@@ -112,18 +113,16 @@ impl ProjectInfo for Lookup {
         applied.is_ok_and(|applied| is_complete_for_requirements(&applied, file))
     }
 
-    fn has_given_role(&self, file: &Path) -> bool {
-        if self.has_role_flag() {
+    fn given_role(&self, file: &Path) -> Option<Role> {
+        if let Some(role) = self.role_flag() {
             // The flag describes only the requested files. A run on standard input has no roots.
-            return self.roots.is_empty() || self.is_requested(file);
+            return (self.roots.is_empty() || self.is_requested(file)).then_some(role);
         }
-        let Some(project) = file.parent().and_then(|directory| self.project(directory).ok()) else {
-            return false;
-        };
 
+        let Settings { role, pipelines, .. } = self.project(file.parent()?).ok()?.settings(file);
         // A pipeline only selects some of the clients that a framework creates.
-        let Settings { role, pipelines, .. } = project.settings(file);
-        role.value.is_some() && pipelines.iter().all(|pipeline| pipeline.by != role.by)
+        let is_from_pipeline = pipelines.iter().any(|pipeline| pipeline.by == role.by);
+        if is_from_pipeline { None } else { role.value }
     }
 
     fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
