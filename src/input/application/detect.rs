@@ -86,8 +86,8 @@ pub(super) fn configures_kafka(file: &ConfigFile) -> bool {
 
 pub(super) fn has_prefix(file: &ConfigFile, prefixes: &[&str]) -> bool {
     file.document.entries().any(|entry| {
-        let unprefixed = entry.key.split_once('.').filter(|(profile, _)| profile.starts_with('%'));
-        let name = unprefixed.map_or(entry.key, |(_, name)| name);
+        let after_profile = entry.key.strip_prefix('%').and_then(|key| key.split_once('.'));
+        let name = after_profile.map_or(entry.key, |(_, name)| name);
         let initial = name.bytes().find(|byte| !b"-_".contains(byte)).map(|byte| byte.to_ascii_lowercase());
         prefixes
             .iter()

@@ -45,6 +45,14 @@ impl FileUse {
             return Self::Framework;
         }
 
+        let has_framework_key = file.entries().any(|entry| is_framework_key(entry.key));
+        // An application can get all of its Kafka settings from the shared files of a config server.
+        let may_be_served =
+            matches!(loading, Loading::Seen(_)) && file.entries().any(|entry| is_spring_property(entry.key));
+        if !has_framework_key && !may_be_served {
+            return Self::PlainClient;
+        }
+
         let bare = without_placeholder_values(bare, file);
         let has_client = match loading {
             Loading::Seen(_) => bare.iter().copied().any(is_only_for_clients),
@@ -58,12 +66,8 @@ impl FileUse {
             && (is_named_for("producer", file) || !is_named_for("consumer", file))
             && file.last(key::RETRIES.name()).is_some_and(|entry| entry.value.trim() == "0");
 
-        if !file.entries().any(|entry| is_framework_key(entry.key)) {
-            // An application can get all of its Kafka settings from the shared files of a config server.
-            let is_of_application = matches!(loading, Loading::Seen(_))
-                && file.entries().any(|entry| is_spring_property(entry.key))
-                && !bare.contains(&key::BOOTSTRAP_SERVERS)
-                && !may_have_weak_client;
+        if !has_framework_key {
+            let is_of_application = !bare.contains(&key::BOOTSTRAP_SERVERS) && !may_have_weak_client;
             return if is_of_application && !has_client { Self::Framework } else { Self::PlainClient };
         }
 

@@ -25,6 +25,10 @@ impl<'p> SourceSet<'p> {
     /// Returns the source set whose code or resources contain `directory`. Other directories in `src` may be packages:
     /// `src/it/java` is a source set, but `src/it/acme` is an Italian package.
     pub(crate) fn containing(directory: &'p Path) -> Option<Self> {
+        if !may_be_in_src(directory) {
+            return None;
+        }
+
         // The name may have a suffix, as in `scala-2.13` and `java11`.
         let is_language = |directory: &&Path| {
             LANGUAGES.contains(
@@ -37,6 +41,10 @@ impl<'p> SourceSet<'p> {
     /// Returns the enclosing `src/main` or test source set. Unlike [`Self::containing`], it also covers directories
     /// such as `src/main/docker`.
     pub(crate) fn main_or_test_above(directory: &'p Path, files: &Files) -> Option<Self> {
+        if !may_be_in_src(directory) {
+            return None;
+        }
+
         let standard = directory
             .ancestors()
             .filter(|above| above.ends_with("main") || above.ends_with("test"))
@@ -106,4 +114,9 @@ pub(crate) fn split_words(name: &str) -> impl Iterator<Item = &str> {
             (!word.is_empty()).then_some(word)
         })
     })
+}
+
+/// Rules out most directories without splitting their paths, which is slow.
+fn may_be_in_src(directory: &Path) -> bool {
+    directory.as_os_str().as_encoded_bytes().windows(3).any(|part| part == b"src")
 }
