@@ -2,8 +2,8 @@
 //!
 //! `cargo bench --profile dist --bench speed -- [BINARY…] [DIRECTORY…]`
 //!
-//! Each binary gets a column; the default is this build, and `.ci/build-release` builds the released one. The
-//! directories are checked one by one, and their times are summed. They need `rg`.
+//! Each binary gets a column; the default is this build, and `.ci/build-release` builds the released one. Further
+//! binaries are also compared with the first. The directories are checked one by one, and their times are summed. They need `rg`.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a benchmark prints, and may panic")]
 
 use std::{
@@ -74,6 +74,7 @@ fn main() { read(".".as_ref()) }
 "#;
 
 const CHECK_DIRECTORY: &[&str] = &["check", ".", "--format", "json", "--fail-on", "never"];
+const CHECK_AS_TEXT: &[&str] = &["check", ".", "--fail-on", "never"];
 
 /// A program and its arguments.
 type Program<'a> = (&'a Path, &'a [&'a str]);
@@ -109,10 +110,19 @@ fn main() {
         let times = sum_median_cpu_times(&programs, directories, runs);
         print!("{title:<48}{:>9.1} ms", times[0] * 1e3);
         times[1..].iter().for_each(|time| print!("{:>8.2}x", time / times[0]));
+        times[2..].iter().for_each(|time| print!("{:>8.2} of the first", time / times[1]));
         println!();
     };
     compare("one file, against an empty program", (&empty, &[]), check_file, &[single], 301);
-    compare("generated files, against reading them", (&reading, &[]), CHECK_DIRECTORY, &[generated], 15);
+    let generated = [generated];
+    compare(
+        "generated files as JSON, against reading them",
+        (&reading, &[]),
+        CHECK_DIRECTORY,
+        &generated,
+        15,
+    );
+    compare("generated files as text, against reading them", (&reading, &[]), CHECK_AS_TEXT, &generated, 15);
     compare_gates(&binaries, temporary.path());
     if !directories.is_empty() {
         let search: Program<'_> = ("rg".as_ref(), &["-il", "kafka", "."]);
