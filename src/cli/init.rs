@@ -59,6 +59,12 @@ pub(super) fn run(terminal: &mut Terminal) -> Result<Status, CliError> {
         "created {FILE_NAME}; {} found{release}",
         pluralize(survey.roles_by_file().len(), "client configuration")
     ));
+    // Without a client no release was looked up, although a build may name one.
+    if survey.client.is_none() && !survey.files.is_empty() {
+        terminal.note(&format!(
+            "the client release is unknown, so the check for 3.0.0 is off; next, set `client` in {FILE_NAME}"
+        ));
+    }
     Ok(Status::Clean)
 }
 

@@ -187,6 +187,23 @@ fn init_lists_the_detected_releases() {
 }
 
 #[test]
+fn init_asks_for_the_release_only_if_it_finds_none() {
+    let step = "next, set `client` in ackward.toml";
+    let producer = ("producer.properties", PRODUCER);
+
+    let run = Project::repository(&[producer]).run(&["init"]);
+    run.assert_status(0);
+    assert!(run.err.contains(step), "{}", run.err);
+
+    let pom = pom("<artifactId>kafka-clients</artifactId><version>3.9.1</version>");
+    let run = Project::repository(&[("pom.xml", &pom), producer]).run(&["init"]);
+    assert!(run.err.contains("kafka-clients 3.9.1") && !run.err.contains(step), "{}", run.err);
+
+    let run = Project::repository(&[("pom.xml", &pom)]).run(&["init"]);
+    assert!(!run.err.contains(step), "{}", run.err);
+}
+
+#[test]
 fn a_configured_release_that_the_build_does_not_use_gets_a_warning() {
     let run = |client: &str, version: &str, file: (&str, &str), line: &str| {
         let pom = pom(&format!("<artifactId>kafka-clients</artifactId><version>{version}</version>"));
