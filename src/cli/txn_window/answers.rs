@@ -139,7 +139,7 @@ impl<'a> Answers<'a> {
         for &input in InputName::VARIANTS {
             match self.query.request.sources.get(input) {
                 Some(typed) if typed.origin == Origin::Prompt => {
-                    sources.replace(input, typed.value, Origin::Prompt)
+                    sources.replace(input, typed.value, Origin::Prompt);
                 }
                 None if input == InputName::Visibility => sources.withdraw(input),
                 _ => {}
