@@ -221,13 +221,11 @@ fn the_bare_keys_of_a_module_form_a_client_of_the_stated_role_only_with_a_delive
             (path, &format!("{spring}{bare}")),
         ]);
 
-        let run =
-            project.run_line(&format!("check --client 3.9.1 --role producer --require idempotent {path}"));
-        run.assert_status(status);
-        assert!(
-            crate::project::unwrapped(&(run.out + &run.err))
-                .contains(&format!("Checked {producers} producer")),
-            "{bare}"
-        );
+        let flags = format!("--client 3.9.1 --role producer {path}");
+        project.run_line(&format!("check {flags} --require idempotent")).assert_status(status);
+
+        let report = project.json(&format!("guarantees {flags}"));
+        let roles: Vec<_> = report["clients"].as_array().unwrap().iter().map(|row| &row["role"]).collect();
+        assert_eq!(roles, vec!["producer"; producers], "{bare}");
     }
 }
