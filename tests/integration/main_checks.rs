@@ -203,6 +203,20 @@ fn a_spring_key_hides_nothing_in_a_file_whose_client_is_stated() {
     );
 }
 
+#[test]
+fn a_spring_key_hides_nothing_in_a_declared_file_without_an_address() {
+    for line in ["", "spring.application.name=dues", "spring.kafka.producer.acks=all"] {
+        let project = Project::repository(&[
+            ("ackward.toml", "[[properties]]\nfiles = ['dues.properties']\n"),
+            ("dues.properties", &format!("retries=0\n{line}\n")),
+        ]);
+
+        let report = project.run_line("check --client 3.9.1 --format concise").out;
+        assert!(report.contains("idempotence-silently-off-by-retries"), "{line}: {report}");
+        project.run_line("check --client 3.9.1 --require idempotent").assert_status(1);
+    }
+}
+
 /// Whether a report has a warning or an error at a line, or a gap for that line's file.
 fn has_finding_or_gap(report: &serde_json::Value, path: &str, line: usize) -> bool {
     let in_file = |field: &str| {

@@ -95,7 +95,7 @@ pub(crate) fn is_framework_key(name: &str) -> bool {
 
 /// Whether a key is for Spring itself. A plain client passes keys such as `spring.json.trusted.packages` to its
 /// deserializer.
-fn is_spring_property(name: &str) -> bool {
+pub(crate) fn is_spring_property(name: &str) -> bool {
     name.starts_with("spring.") && !SERIALIZER_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 

@@ -25,7 +25,9 @@ pub(crate) use self::{
         as_application, bind_applications, bind_env_file, clients_with_neighbours, container_from_entries,
     },
     environment::ModuleEnvironment,
-    mixed_files::{FileUse, Loading, is_framework_key, is_only_for_clients, possible_client_keys},
+    mixed_files::{
+        FileUse, Loading, is_framework_key, is_only_for_clients, is_spring_property, possible_client_keys,
+    },
     module::Application,
     name::{application_name, written_names},
     served::config_repository_of,

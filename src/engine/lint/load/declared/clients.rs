@@ -21,7 +21,7 @@ use crate::{
         },
     },
     input::{
-        application::is_framework_key,
+        application::{is_framework_key, is_spring_property},
         assembly::{Assembly, Files},
         client::{
             ClientLayer, DeclaredClient, DeclaredFile, LayerOrigin, LayerSetting, LayeredClient, VaryingKey,
@@ -170,7 +170,7 @@ impl ClientBuilder<'_> {
         }
 
         for layer in layers {
-            layer.settings.retain(|own| !is_framework_key(&own.key));
+            layer.settings.retain(|own| !is_framework_key(&own.key) && !is_spring_property(&own.key));
         }
     }
 
