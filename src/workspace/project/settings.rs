@@ -163,6 +163,11 @@ impl Project {
 }
 
 impl Settings {
+    /// Whether a pipeline gives the file its role, rather than a flag or an override.
+    pub(crate) fn has_role_from_pipeline(&self) -> bool {
+        self.pipelines.iter().any(|pipeline| pipeline.by == self.role.by)
+    }
+
     fn apply_layer(&mut self, layer: &Layer) {
         let config = &layer.config;
         override_if_set(&mut self.client, config.client.as_ref(), layer, Clone::clone);

@@ -140,9 +140,8 @@ impl FileSettings {
 
     /// Returns the role that a pipeline gives the file, if that pipeline compares any clients.
     pub(crate) fn role_in_pipeline(&self) -> Option<Role> {
-        let Settings { role, pipelines, .. } = &self.settings;
-        let is_from_pipeline = pipelines.iter().any(|pipeline| pipeline.by == role.by);
-        role.value.filter(|_| is_from_pipeline && self.compares_all_pipeline_clients())
+        let is_compared = self.settings.has_role_from_pipeline() && self.compares_all_pipeline_clients();
+        if is_compared { self.settings.role.value } else { None }
     }
 
     /// Returns the file whose build gives the release to the clients of `file`.

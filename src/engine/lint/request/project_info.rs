@@ -22,7 +22,7 @@ use crate::{
     input::document::DeclaredReleases,
     input::overlays::varying_mention,
     kafka::Role,
-    workspace::{build_files::Detector, project::Settings},
+    workspace::build_files::Detector,
 };
 
 /// These methods ignore errors, which are reported when the file's settings are looked up.
@@ -119,10 +119,9 @@ impl ProjectInfo for Lookup {
             return (self.roots.is_empty() || self.is_requested(file)).then_some(role);
         }
 
-        let Settings { role, pipelines, .. } = self.project(file.parent()?).ok()?.settings(file);
+        let settings = self.project(file.parent()?).ok()?.settings(file);
         // A pipeline only selects some of the clients that a framework creates.
-        let is_from_pipeline = pipelines.iter().any(|pipeline| pipeline.by == role.by);
-        if is_from_pipeline { None } else { role.value }
+        if settings.has_role_from_pipeline() { None } else { settings.role.value }
     }
 
     fn declared_service(&self, file: &Path) -> Option<Arc<DeclaredService>> {
