@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::{
     analysis::{
         finding::FileId,
-        rows::{ListedClient, list_clients},
+        rows::{ListedClient, RowDetail, list_clients},
         rule::{CheckTarget, File},
     },
     base::source::escaped,
@@ -46,7 +46,10 @@ pub(super) fn list(task: &Task, document: &Document) -> Vec<ClientGuarantees> {
         is_role_given: task.applied.role.is_some(),
         ..CheckTarget::new(&file, task.applied.clients)
     };
-    list_clients(&target, &Context::default().options(task)).into_iter().map(client_row).collect()
+    list_clients(&target, &Context::default().options(task), RowDetail::Guarantees)
+        .into_iter()
+        .map(client_row)
+        .collect()
 }
 
 fn client_row(client: ListedClient) -> ClientGuarantees {

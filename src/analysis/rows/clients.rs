@@ -119,6 +119,15 @@ pub(crate) struct ListedClient {
     pub(crate) unread: Option<String>,
 }
 
+/// The fields of a [`ListedClient`] that a caller needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RowDetail {
+    /// Enough to show or count the row. Its `lines`, `own_ids`, `settings_hash` and `distinctive_settings` stay empty.
+    Guarantees,
+    /// All fields, for a comparison of revisions or a window.
+    Full,
+}
+
 /// A setting whose value is the default of a placeholder.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct PlaceholderDefault {
@@ -320,6 +329,23 @@ impl ListedClient {
         self.cell(guarantee).map_or(VersionSet::NONE, |listed| listed.lacking_on)
     }
 
+    /// Fills in the fields that only [`RowDetail::Full`] has.
+    fn add_written_settings(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
+        let mut sum = 0_u64;
+        for entry in client.document.entries() {
+            let hash = FixedState::default().hash_one((entry.key, entry.value));
+            sum = sum.wrapping_add(hash);
+            let is_common =
+                entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
+            self.distinctive_settings.extend((!is_common).then_some(hash));
+        }
+        self.settings_hash = Some(sum);
+
+        self.own_ids =
+            id_entries(client).filter_map(|entry| Some(entry.known_value()?.trim().into())).collect();
+        self.lines = DecidingLines::of(client, written);
+    }
+
     /// Merges in the same client as resolved on another release. A guarantee that differs between releases
     /// becomes unknown.
     fn add_release(
@@ -437,7 +463,7 @@ impl<'a> ResolvablePart<'a> {
         site.into_iter().chain(spans).filter(|span| !span.is_empty()).find(is_local)
     }
 
-    fn listed_clients(&self) -> Vec<ListedClient> {
+    fn listed_clients(&self, detail: RowDetail) -> Vec<ListedClient> {
         let document = self.input.document;
         let evidence = policy::client_evidence_level(&self.input);
         if self.has_unknown_role() {
@@ -469,23 +495,13 @@ impl<'a> ResolvablePart<'a> {
             new.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
             let group =
                 client.effective.setting(key::GROUP_ID).filter(|group| matches!(group.value, Value::Text(_)));
-            let hashes =
-                document.entries().map(|entry| FixedState::default().hash_one((entry.key, entry.value)));
-            let mut sum = 0_u64;
-            for (entry, hash) in document.entries().zip(hashes) {
-                sum = sum.wrapping_add(hash);
-                let is_common =
-                    entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
-                new.distinctive_settings.extend((!is_common).then_some(hash));
-            }
-            new.own_ids =
-                id_entries(client).filter_map(|entry| Some(entry.known_value()?.trim().into())).collect();
             new.keys.push(self.key(Some(client)));
             new.placeholder_defaults = placeholder_defaults(document);
             new.declared = document.client().and_then(|client| client.declared.clone());
             new.project_facts = ProjectFacts::of(document);
-            new.lines = DecidingLines::of(client, written.as_ref());
-            new.settings_hash = Some(sum);
+            if detail == RowDetail::Full {
+                new.add_written_settings(client, written.as_ref());
+            }
             new.failing_on = release_if_failing(client);
             new.failing_line = failing_line(client);
             let reset = |client: &ResolvedClient<'_>| {
@@ -543,11 +559,15 @@ pub(crate) fn for_each_resolved_client(
 }
 
 /// Lists the producers and consumers of a file, with their guarantees.
-pub(crate) fn list_clients(target: &CheckTarget<'_>, options: &Options) -> Vec<ListedClient> {
+pub(crate) fn list_clients(
+    target: &CheckTarget<'_>,
+    options: &Options,
+    detail: RowDetail,
+) -> Vec<ListedClient> {
     ResolvablePart::all(target, options)
         .iter()
         .flat_map(|part| {
-            part.listed_clients().into_iter().map(|client| ListedClient { part: part.index, ..client })
+            part.listed_clients(detail).into_iter().map(|client| ListedClient { part: part.index, ..client })
         })
         .collect()
 }

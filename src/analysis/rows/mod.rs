@@ -10,7 +10,7 @@ mod requirement;
 mod uncommitted_reads;
 
 pub(crate) use self::{
-    clients::{ListedClient, editable_parts, for_each_resolved_client, list_clients},
+    clients::{ListedClient, RowDetail, editable_parts, for_each_resolved_client, list_clients},
     constructions::{merge_branches, rows_to_show},
     listed_guarantee::ListedGuarantee,
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},

@@ -50,6 +50,7 @@ fn successions(scope: Scope) -> Vec<String> {
     let check = Check { scope, ..Check::default() };
     let mut request = FileRequest::new(Arc::new(Disk), &check.scope, &mut NoNotices).unwrap();
     request.lookup.gate.lists_clients = true;
+    request.lookup.gate.has_base = true;
     let (pass, _) = check.first_pass(&request, &mut NoNotices).unwrap();
     let history = History::open(&check.scope, &check.brokers, &request).unwrap();
     let old = history.check(&history.git.base("HEAD").unwrap(), &pass.run, &mut NoNotices).unwrap();

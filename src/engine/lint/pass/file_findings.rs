@@ -21,6 +21,7 @@ use crate::{
             loaded::{Interest, LoadedFile},
             services,
         },
+        request::lookup::GateOptions,
         rules::context::{self, Context},
     },
     input::document::{Document, describe_environments},
@@ -62,7 +63,7 @@ pub(super) fn apply_file_settings(
     files: &[LoadedFile],
     context: &Context,
     has_all_profiles: bool,
-    detail: Detail,
+    gate: &GateOptions,
 ) -> FileFindings {
     let file = &files[index];
     if file.interest == Interest::Excluded {
@@ -90,7 +91,7 @@ pub(super) fn apply_file_settings(
             let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
             finding.message = format!("{}{start}in {names}{end}", finding.message);
         }
-        if detail == Detail::Full {
+        if gate.detail == Detail::Full {
             advice.clauses.extend(explain_severity(&finding, lowered, &settings));
         }
         table.advice().set(advice, &mut finding);
@@ -107,8 +108,10 @@ pub(super) fn apply_file_settings(
             unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
         let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
         let causes = Causes { patches, problems };
-        subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
-        subjects.record_corrected_group(&finding, &corrections);
+        if gate.has_base {
+            subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+            subjects.record_corrected_group(&finding, &corrections);
+        }
         if let Some(mut shortfall) = shortfall {
             shortfall.is_strict = applied.project.has_strict_requirements();
             shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);

@@ -138,8 +138,7 @@ pub(crate) fn collect(
                 found.violation.anchor_requirement(&files[found.client.file].parts()[found.client.part]);
             }
         }
-        let mut findings =
-            apply_file_settings(found, index, files, context, has_all_profiles, lookup.gate.detail);
+        let mut findings = apply_file_settings(found, index, files, context, has_all_profiles, &lookup.gate);
         findings.evidence.partly_checked = (!partly_checked.is_empty()).then(|| Arc::clone(&partly_checked));
         findings.evidence.public =
             public.iter().filter(|(file, _)| file.0 == index).map(|(_, span)| *span).collect();

@@ -13,7 +13,7 @@ use crate::engine::lint::{load::rendering::locations, request::rendering::render
 use crate::{
     analysis::finding::{FileId, Finding},
     analysis::report::{NotChecked, Report, ReportedFile},
-    analysis::rows::ListedClient,
+    analysis::rows::{ListedClient, RowDetail},
     analysis::rule::Evaluation,
     base::source::slash_path,
     base::version::VersionSet,
@@ -94,7 +94,7 @@ pub(crate) struct Pass {
     pub(crate) owners: Vec<FileId>,
     /// The clients with their guarantees. Empty unless `lists_clients` is set.
     pub(crate) clients: Vec<ListedClient>,
-    /// The subjects of the findings in each file, if `lists_clients` is set.
+    /// The subjects of the findings in each file. Empty unless the run has a base revision.
     pub(crate) subjects: std::collections::HashMap<FileId, super::subjects::Subjects>,
     /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
     /// point at one.
@@ -179,12 +179,13 @@ impl Pass {
         let mut skipped = SkippedInputs::default();
         let name = |client: ClientId| &inventory.files[client.file].task.input.shown;
         skipped.not_checked.extend(gaps.into_iter().map(|(client, gap)| NotChecked::new(name(client), gap)));
-        let clients = if request.lookup.gate.lists_clients {
-            gate::list_all_clients(&inventory, context)
+        let gate = &request.lookup.gate;
+        let clients = if gate.lists_clients {
+            let detail = if gate.has_base { RowDetail::Full } else { RowDetail::Guarantees };
+            gate::list_all_clients(&inventory, context, detail)
         } else {
             Vec::new()
         };
-        let gate = &request.lookup.gate;
         let readers_at_risk = (!gate.has_base)
             .then(|| ReadersAtRisk::find(&clients, &boundary, &inventory, &request.lookup))
             .flatten();

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::{
     analysis::{
         report::Secrets,
-        rows::{ListedClient, for_each_resolved_client},
+        rows::{ListedClient, RowDetail, for_each_resolved_client},
     },
     base::vfs::Disk,
     engine::lint::{
@@ -33,7 +33,7 @@ pub(crate) fn inspect_clients<T>(
     let files = inventory.files.iter();
     for file in files.filter(|file| file.interest != Interest::Excluded && file.affected.contains(&true)) {
         let first = rows.len();
-        rows.extend(list_file_clients(file, &context));
+        rows.extend(list_file_clients(file, &context, RowDetail::Guarantees));
         results.resize_with(rows.len(), Vec::new);
         if rows[first..].iter().all(|row| row.role.is_none()) {
             continue;

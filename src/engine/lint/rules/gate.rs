@@ -18,7 +18,7 @@ use crate::{
     analysis::{
         finding::{FileId, Finding},
         rows::{
-            ListedClient, PartRequirements, Requirement, assumed_guarantees, check_requirements,
+            ListedClient, PartRequirements, Requirement, RowDetail, assumed_guarantees, check_requirements,
             list_clients, merge_branches,
         },
         rule::{
@@ -298,11 +298,15 @@ pub(crate) fn is_test(file: &LoadedFile, context: &Context) -> bool {
 }
 
 /// Lists the clients that the requested files affect, including unreadable ones, sorted by path.
-pub(crate) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
+pub(crate) fn list_all_clients(
+    inventory: &Inventory,
+    context: &Context,
+    detail: RowDetail,
+) -> Vec<ListedClient> {
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
     let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
     files.sort_by_key(|file| &file.task.input.shown);
-    let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context)));
+    let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context, detail)));
     let rows = rows.into_iter().flatten().collect();
     let rows = redundant_rows::mark(rows, inventory);
     if inventory.renders.is_enabled {
@@ -312,19 +316,28 @@ pub(crate) fn list_all_clients(inventory: &Inventory, context: &Context) -> Vec<
 }
 
 /// Lists the clients of a file that the requested files affect, and its unreadable ones.
-pub(crate) fn list_file_clients(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
-    list_parts(file, context, |part| file.affected[part])
+pub(crate) fn list_file_clients(
+    file: &LoadedFile,
+    context: &Context,
+    detail: RowDetail,
+) -> Vec<ListedClient> {
+    list_parts(file, context, detail, |part| file.affected[part])
 }
 
 pub(crate) fn list_every_client(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
-    list_parts(file, context, |_| true)
+    list_parts(file, context, RowDetail::Full, |_| true)
 }
 
-fn list_parts(file: &LoadedFile, context: &Context, is_listed: impl Fn(usize) -> bool) -> Vec<ListedClient> {
+fn list_parts(
+    file: &LoadedFile,
+    context: &Context,
+    detail: RowDetail,
+    is_listed: impl Fn(usize) -> bool,
+) -> Vec<ListedClient> {
     let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
     let mut clients = Vec::new();
     if file.is_checked() {
-        clients = list_clients(&target, &context.options(&file.task));
+        clients = list_clients(&target, &context.options(&file.task), detail);
         for client in &mut clients {
             let applied = &file.task.applied;
             let part = &file.parts()[client.part];
