@@ -1,20 +1,29 @@
 //! Merges the rows of a constructor call in source code, which has one row for each branch and caller, into clients.
 
+use std::borrow::Cow;
+
 use super::{clients::ListedClient, listed_guarantee::ListedGuarantee};
 use crate::input::client::EvidenceLevel;
 
 /// Merges the branches of each call.
 pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
-    merge(clients, "in one branch", |a, b| {
+    let merged = merge(clients.into_iter().map(Cow::Owned), "in one branch", |a, b| {
         a.name == b.name && a.call.as_ref().map(|call| call.number) == b.call.as_ref().map(|call| call.number)
-    })
+    });
+    merged.into_iter().map(Cow::into_owned).collect()
 }
 
 /// Drops redundant rows, and merges the calls of a construction unless their known settings differ. Revisions are
 /// compared before this step, because each caller can lose a guarantee separately.
-pub(crate) fn rows_to_show(mut calls: Vec<ListedClient>) -> Vec<ListedClient> {
-    calls.retain(|row| !row.is_redundant);
-    merge(calls, "for one caller", |a, b| {
+pub(crate) fn rows_to_show(calls: Vec<ListedClient>) -> Vec<ListedClient> {
+    merge_callers(calls.into_iter().map(Cow::Owned)).into_iter().map(Cow::into_owned).collect()
+}
+
+/// Like [`rows_to_show`], but copies a borrowed row only to merge it.
+pub(crate) fn merge_callers<'a>(
+    calls: impl Iterator<Item = Cow<'a, ListedClient>>,
+) -> Vec<Cow<'a, ListedClient>> {
+    merge(calls.filter(|row| !row.is_redundant), "for one caller", |a, b| {
         a.call.iter().zip(&b.call).all(|(a, b)| !a.contradicts(b))
             && a.guarantees.iter().zip(&b.guarantees).all(|(a, b)| is_compatible(a, b))
     })
@@ -22,18 +31,20 @@ pub(crate) fn rows_to_show(mut calls: Vec<ListedClient>) -> Vec<ListedClient> {
 
 /// Merges the clients of one construction that satisfy `is_same`. If a guarantee differs between them, `scope` is
 /// appended to its reason, as in "for one caller".
-fn merge(
-    clients: Vec<ListedClient>,
+fn merge<'a>(
+    clients: impl Iterator<Item = Cow<'a, ListedClient>>,
     scope: &str,
     is_same: fn(&ListedClient, &ListedClient) -> bool,
-) -> Vec<ListedClient> {
-    let mut merged: Vec<ListedClient> = Vec::new();
+) -> Vec<Cow<'a, ListedClient>> {
+    // Rows are large, so growing the list would cost more than merging them.
+    let (_, max_count) = clients.size_hint();
+    let mut merged: Vec<Cow<'a, ListedClient>> = Vec::with_capacity(max_count.unwrap_or(0));
     for client in clients {
         let is_match = |known: &ListedClient| is_same_construction(known, &client) && is_same(known, &client);
         let in_file =
             merged.iter_mut().rev().take_while(|known| client.call.is_some() && known.path == client.path);
         match in_file.filter(|known| is_match(known)).last() {
-            Some(known) => absorb(known, client, scope),
+            Some(known) => absorb(known.to_mut(), client.into_owned(), scope),
             None => merged.push(client),
         }
     }

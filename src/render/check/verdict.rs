@@ -1,6 +1,6 @@
 //! The closing summary of the text output: the findings, the clients checked, and anything omitted.
 
-use std::{collections::HashSet, path::Path};
+use std::{borrow::Cow, collections::HashSet, path::Path};
 
 use super::{
     client_counts::describe_roles,
@@ -12,7 +12,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{NotChecked, Report, ReportedFile},
-        rows::{ListedClient, rows_to_show},
+        rows::{ListedClient, merge_callers},
         rule::definition::PolicyFlag,
     },
     base::{
@@ -149,7 +149,7 @@ impl RunVerdict<'_> {
     }
 
     fn format_result(&self) -> String {
-        let mut rows = rows_to_show(self.clients.to_vec());
+        let mut rows = merge_callers(self.clients.iter().map(Cow::Borrowed));
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
         let found = match files {
@@ -160,7 +160,7 @@ impl RunVerdict<'_> {
         let Some(first) = rows.first() else { return self.format_result_without_clients(&found, files) };
         let is_unproved =
             self.displayed.iter().any(|finding| finding.rule == rule_id::REQUIREMENT_NOT_PROVED);
-        let mut checked = describe_roles(&distinct_clients(&rows), is_unproved);
+        let mut checked = describe_roles(&distinct_clients(rows.iter().map(Cow::as_ref)), is_unproved);
         if !first.releases.is_empty()
             && rows.iter().all(|row| !row.is_release_assumed && row.releases == first.releases)
         {

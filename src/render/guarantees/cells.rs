@@ -70,7 +70,9 @@ pub(super) fn library_and_release(releases: VersionSet) -> Option<(String, Strin
 /// Returns one row for each client, so that totals count clients and not environments. It is a row that fails to
 /// start, or else the one with the least idempotence, because a total must not promise more than every environment
 /// provides.
-pub(crate) fn distinct_clients(rows: &[ListedClient]) -> Vec<&ListedClient> {
+pub(crate) fn distinct_clients<'a>(
+    rows: impl IntoIterator<Item = &'a ListedClient>,
+) -> Vec<&'a ListedClient> {
     let rank = |row: &&ListedClient| {
         let idempotence = match row.has_guarantee(DeliveryGuarantee::Idempotent) {
             Some(false) => 1,
@@ -84,6 +86,6 @@ pub(crate) fn distinct_clients(rows: &[ListedClient]) -> Vec<&ListedClient> {
             !lacks(DeliveryGuarantee::AcksAll) && !lacks(DeliveryGuarantee::ManualCommit),
         )
     };
-    let clients = group_by_key(rows.iter().map(|row| (row.id(), row))).into_iter();
+    let clients = group_by_key(rows.into_iter().map(|row| (row.id(), row))).into_iter();
     clients.filter_map(|(_, rows)| rows.into_iter().min_by_key(rank)).collect()
 }

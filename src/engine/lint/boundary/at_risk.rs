@@ -1,6 +1,7 @@
 //! Finds the consumers that read aborted records by default, in a run that also has a writer.
 
 use std::{
+    borrow::Cow,
     collections::{BTreeMap, HashSet},
     sync::Arc,
 };
@@ -11,7 +12,7 @@ use super::{
     rows::{Writer, WriterTest, clients_of, has_boundary_rule},
 };
 use crate::{
-    analysis::rows::{ListedClient, ListedGuarantee, Requirement, rows_to_show},
+    analysis::rows::{ListedClient, ListedGuarantee, Requirement, merge_callers},
     analysis::rule::{ConcernedClients, RemainingStep, rejects_override},
     base::{
         sort::{group_by_key, sorted_unique},
@@ -72,7 +73,7 @@ impl ReadersAtRisk {
         if writers.is_empty() || requires_read_committed(inventory, lookup) {
             return None;
         }
-        let shown = rows_to_show(rows.iter().filter(is_listed).cloned().collect());
+        let shown = merge_callers(rows.iter().filter(is_listed).map(Cow::Borrowed));
         let mut readers = uncompared_readers(&shown, boundary, inventory);
         let with_role = |role| rows.iter().filter(|row| row.role == Some(role)).collect::<Vec<_>>();
         let environments = Environments::of(&with_role(Role::Producer), &with_role(Role::Consumer));
@@ -153,7 +154,7 @@ fn are_for_other_stages(one: &ListedClient, other: &ListedClient) -> bool {
 
 /// Returns the readers at risk that no rule compared with a writer, in any of their environments.
 fn uncompared_readers<'a>(
-    rows: &'a [ListedClient],
+    rows: &'a [Cow<'_, ListedClient>],
     boundary: &BoundaryResults,
     inventory: &Inventory,
 ) -> Vec<&'a ListedClient> {
@@ -161,9 +162,10 @@ fn uncompared_readers<'a>(
         row.cell(ReadCommitted).is_some()
             && clients_of(row, inventory).any(|id| boundary.compared_readers.contains(&id))
     };
-    let compared: HashSet<_> = rows.iter().filter(is_compared).map(ListedClient::id).collect();
+    let rows = rows.iter().map(Cow::as_ref);
+    let compared: HashSet<_> = rows.clone().filter(is_compared).map(ListedClient::id).collect();
     let has_rule = |id: ClientId| has_boundary_rule(&inventory.files[id.file]);
-    let readers = rows.iter().filter(|row| lacks_read_committed_by_default(row));
+    let readers = rows.filter(|row| lacks_read_committed_by_default(row));
     readers.filter(|row| !compared.contains(&row.id()) && clients_of(row, inventory).any(has_rule)).collect()
 }
 
