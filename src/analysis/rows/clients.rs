@@ -30,6 +30,7 @@ use crate::{
     },
     kafka::{DeliveryGuarantee, Role, Value, key},
     model::effective::{Setting, StartupVerdict},
+    model::framework::FrameworkClientName,
     model::resolve::{ClientConfig, ResolvedClient},
 };
 
@@ -441,14 +442,16 @@ impl<'a> ResolvablePart<'a> {
         if self.input.document.client().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
             return;
         }
+
+        let is_listed = |inner: FrameworkClientName<'_>| {
+            inner.handles_application_records() || inner.writes_dead_letters()
+        };
         let releases: Vec<Version> = self.input.java_client_releases(self.input.releases).iter().collect();
         for config in &self.configs {
             for version in releases.iter().rev() {
-                config
-                    .resolve(*version)
-                    .iter()
-                    .filter(|client| client.handles_application_records() || client.writes_dead_letters())
-                    .for_each(|client| visit(config, client));
+                for client in &config.resolve_where(is_listed, *version) {
+                    visit(config, client);
+                }
             }
         }
     }

@@ -78,6 +78,17 @@ impl FrameworkClientName<'_> {
     pub fn qualified_name(&self) -> String {
         self.among.map_or_else(|| self.name.to_owned(), |among| format!("{among} {}", self.name))
     }
+
+    /// Whether the client handles the application's records, rather than the framework's internal state.
+    pub(crate) fn handles_application_records(&self) -> bool {
+        const INTERNAL: [&str; 6] = ["config-", "offset-", "status-", "restore-", "global-", "dead-letter-"];
+        !INTERNAL.iter().any(|purpose| self.name.contains(purpose))
+    }
+
+    /// Whether this is the producer of a sink connector that names a dead-letter topic.
+    pub(crate) fn writes_dead_letters(&self) -> bool {
+        (self.of, self.name) == ("connector", "dead-letter-producer")
+    }
 }
 
 /// An entry that a framework does not pass on to a client.

@@ -97,7 +97,16 @@ impl<'a> ClientConfig<'a> {
 
     /// Resolves every client of this configuration on one release.
     pub(crate) fn resolve(&self, version: Version) -> Vec<ResolvedClient<'_>> {
-        let mut clients = self.resolve_known_settings(None, version);
+        self.resolve_where(|_| true, version)
+    }
+
+    /// Like [`Self::resolve`], but skips the clients of a framework that are not wanted.
+    pub(crate) fn resolve_where(
+        &self,
+        is_wanted: fn(FrameworkClientName<'_>) -> bool,
+        version: Version,
+    ) -> Vec<ResolvedClient<'_>> {
+        let mut clients = self.resolve_known_settings_where(is_wanted, version);
         for client in &mut clients {
             self.mark_uncertain_values(client);
         }
@@ -150,6 +159,14 @@ impl<'a> ClientConfig<'a> {
         only: Option<FrameworkClientName<'_>>,
         version: Version,
     ) -> Vec<ResolvedClient<'_>> {
+        self.resolve_known_settings_where(|inner| only.is_none_or(|only| only.name == inner.name), version)
+    }
+
+    fn resolve_known_settings_where(
+        &self,
+        is_wanted: impl Fn(FrameworkClientName<'_>) -> bool,
+        version: Version,
+    ) -> Vec<ResolvedClient<'_>> {
         let resolved = |inner, ignored, effective| ResolvedClient {
             document: self.document,
             inner,
@@ -163,10 +180,12 @@ impl<'a> ClientConfig<'a> {
         let Some(instance) = framework.instantiate(version, self.complete) else { return Vec::new() };
         let among = framework.qualifier().or(self.connector);
         let joined = self.on_worker.as_ref().and_then(|joined| joined.instantiate(version, self.complete));
-        let clients =
-            instance.clients.iter().filter(|client| only.is_none_or(|only| only.name == client.name));
-        let clients = clients.filter_map(|client| {
+        let clients = instance.clients.iter().filter_map(|client| {
             let name = FrameworkClientName { among, name: client.name, of: client.of };
+            if !is_wanted(name) {
+                return None;
+            }
+
             let on_worker = joined.as_ref().and_then(|joined| {
                 let same = joined.clients.iter().find(|other| other.name == client.name)?;
                 Some(joined.resolve_in_isolation(same)?.with_earlier_refusals(instance.refusals.iter()))

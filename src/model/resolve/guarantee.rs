@@ -172,13 +172,7 @@ impl ResolvedClient<'_> {
 
     /// Whether this client handles the application's records, rather than a framework's internal state.
     pub(crate) fn handles_application_records(&self) -> bool {
-        const INTERNAL: [&str; 6] = ["config-", "offset-", "status-", "restore-", "global-", "dead-letter-"];
-        self.inner.is_none_or(|inner| !INTERNAL.iter().any(|purpose| inner.name.contains(purpose)))
-    }
-
-    /// Whether this is the producer of a sink connector that names a dead-letter topic.
-    pub(crate) fn writes_dead_letters(&self) -> bool {
-        self.inner.is_some_and(|inner| (inner.of, inner.name) == ("connector", "dead-letter-producer"))
+        self.inner.is_none_or(|inner| inner.handles_application_records())
     }
 
     /// Whether an open layer counts for this client's answers. An outside source does not count for the written ones.
