@@ -191,6 +191,20 @@ mod tests {
     use super::*;
     use crate::{base::source::Source, input::properties};
 
+    /// `split_by_prefix` relies on this. Some keys end in another, as `sasl.login.retry.backoff.ms` does.
+    #[test]
+    fn no_client_key_counts_as_prefixed() {
+        let count_prefixed = |name: &str| {
+            let document = properties::read(Source::new("a.properties", format!("{name}=1").into_bytes()));
+            prefixed_keys(&document).count()
+        };
+
+        assert_eq!(count_prefixed("orders.retry.backoff.ms"), 1);
+        for key in KeyId::all() {
+            assert_eq!(count_prefixed(key.name()), 0, "{}", key.name());
+        }
+    }
+
     #[test]
     fn detects_prefix_shared_by_nearly_all_keys() {
         let detect = |text: &str| {

@@ -50,6 +50,11 @@ pub(crate) fn split_by_prefix(
     if !is_open || file.syntax() != Syntax::Properties || !file.parts().is_empty() {
         return None;
     }
+    // Most files have only Kafka's own keys, and so no prefix to search for.
+    if file.entries().all(|entry| KeyId::named(entry.key).is_some()) {
+        return None;
+    }
+
     let reads_all = inputs.contains(InputKind::EveryPrefix);
     let respelled = reads_all.then(|| with_dotted_keys(file, whole)).flatten();
     let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
