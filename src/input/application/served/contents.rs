@@ -50,7 +50,7 @@ pub(super) fn first_client_key(path: &Path, files: &Files) -> Option<KeyId> {
     let source = files.scan(path).ok().filter(|text| !is_yaml(path) && !text.contains_any(&["spring."]))?;
     // The line after a backslash may be part of a value.
     let mut lines = str::from_utf8(source.bytes()).ok()?.split('\\').next()?.lines();
-    lines.find_map(|line| KeyId::named(line.split_once('=')?.0.trim_ascii()))
+    lines.find_map(|line| KeyId::named(line.split_once(['=', ':'])?.0.trim_ascii()))
 }
 
 pub(super) fn is_spring_file(path: &Path, files: &Files) -> bool {

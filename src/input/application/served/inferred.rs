@@ -72,18 +72,22 @@ pub(super) fn repository(directory: &Path, files: &Files) -> Option<Arc<ConfigRe
         if repository.files.keys().all(|path| CLIENT_FILES.contains(&file_name(path))) {
             return None;
         }
+        names::add_applications(&mut repository);
+        if repository.applications.is_empty() && repository.locations.iter().any(|at| at.profile.is_some()) {
+            repository.applications.insert("application".into(), repository.files.keys().next()?.clone());
+        }
+        let is_spring = repository.files.keys().any(|path| suggests_config_server(path, files));
+        if !is_spring || repository.applications.is_empty() {
+            return None;
+        }
+
         repository.doubt = if has_rival_directories(&repository.locations) {
             Some("may search the directories in any order (set `search-paths` in `[config-server]`)")
         } else {
             has_shared_directory(directory, &root, files)
                 .then_some("may also search a shared directory (set `search-paths` in `[config-server]`)")
         };
-        names::add_applications(&mut repository);
-        if repository.applications.is_empty() && repository.locations.iter().any(|at| at.profile.is_some()) {
-            repository.applications.insert("application".into(), repository.files.keys().next()?.clone());
-        }
-        let is_spring = repository.files.keys().any(|path| suggests_config_server(path, files));
-        (is_spring && !repository.applications.is_empty()).then(|| Arc::new(repository))
+        Some(Arc::new(repository))
     };
     files.cached(directory, || Inferred(infer())).0.clone()
 }
