@@ -179,15 +179,20 @@ impl Secrets {
     /// Marks the continuation lines of a multi-line secret, such as a pasted PEM key, which the parser reads
     /// as further keys.
     fn scan_stray_lines(&mut self, document: &Document) {
+        if document.entries().all(is_plain_setting) {
+            return;
+        }
+
         let mut follows_secret = false;
         let mut is_unfinished = false;
         for entry in document.entries() {
             let is_known = || KeyId::named_in_any_family(entry.key).next().is_some();
             let is_setting = || {
-                let is_assignment = matches!(entry.separator, Separator::Equals | Separator::Colon);
                 has_setting_name(entry)
                     && looks_like_name(entry.key.as_bytes())
-                    && (is_assignment || entry.key.contains('[') || !is_unfinished && entry.key.contains('.'))
+                    && (is_assignment(entry)
+                        || entry.key.contains('[')
+                        || !is_unfinished && entry.key.contains('.'))
             };
             if follows_secret && !is_known() && !is_setting() {
                 self.add(entry.span(), entry.key);
@@ -309,6 +314,16 @@ pub(super) fn has_setting_name(entry: Entry<'_>) -> bool {
     KeyId::named(entry.key).is_some()
         || has_value
         || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes())
+}
+
+/// Whether an entry is a setting even if it follows a secret.
+fn is_plain_setting(entry: Entry<'_>) -> bool {
+    KeyId::named(entry.key).is_some()
+        || is_assignment(entry) && has_setting_name(entry) && looks_like_name(entry.key.as_bytes())
+}
+
+fn is_assignment(entry: Entry<'_>) -> bool {
+    matches!(entry.separator, Separator::Equals | Separator::Colon)
 }
 
 /// Whether a key may have a value joined to it: the entry has no value, or the key has characters that are
