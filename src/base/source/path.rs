@@ -61,12 +61,15 @@ pub fn slash_path(path: &Path) -> String {
 /// Returns the last component of a path, or an empty string if it is not valid Unicode. Faster than
 /// [`Path::file_name`] for normalised paths.
 pub(crate) fn file_name(path: &Path) -> &str {
+    str::from_utf8(file_name_bytes(path)).unwrap_or_default()
+}
+
+/// Returns the last component of a path, without the cost of validating it.
+pub(crate) fn file_name_bytes(path: &Path) -> &[u8] {
     let bytes = path.as_os_str().as_encoded_bytes();
     match memchr::memrchr2(b'/', MAIN_SEPARATOR as u8, bytes).map(|separator| &bytes[separator + 1..]) {
-        None | Some(b"" | b"." | b"..") => {
-            path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
-        }
-        Some(name) => str::from_utf8(name).unwrap_or_default(),
+        None | Some(b"" | b"." | b"..") => path.file_name().unwrap_or_default().as_encoded_bytes(),
+        Some(name) => name,
     }
 }
 

@@ -10,6 +10,7 @@ use std::{
 use foldhash::HashMap;
 
 use super::interface::{DirEntry, FileKind, FileSystem};
+use crate::base::source::file_name_bytes;
 
 /// The longest listing that is searched for other spellings of a name. Beyond it, a system call is cheaper.
 const MAX_SCANNED: usize = 128;
@@ -48,17 +49,19 @@ impl ListingCache {
                 Presence::Unknown
             };
         };
+
         // The disk may ignore case and normalise Unicode.
-        let may_be_alias =
-            |entry: &DirEntry| entry.name().eq_ignore_ascii_case(name) || !entry.name().is_ascii();
-        match entries.binary_search_by(|entry| entry.name().cmp(name)).map(|index| entries[index].kind) {
+        let may_be_alias = |entry: &DirEntry| {
+            let listed = file_name_bytes(&entry.path);
+            listed.eq_ignore_ascii_case(name.as_bytes()) || !listed.is_ascii()
+        };
+        let position = entries.binary_search_by_key(&name.as_bytes(), |entry| file_name_bytes(&entry.path));
+        match position.map(|index| entries[index].kind) {
             // A link to a directory, or a broken one.
             Ok(FileKind::Other) => Presence::Unknown,
             Ok(kind) => Presence::Present(kind),
             Err(_) if entries.len() > MAX_SCANNED => Presence::Unknown,
-            Err(_) if entries.iter().any(|entry| entry.name().is_empty() || may_be_alias(entry)) => {
-                Presence::Unknown
-            }
+            Err(_) if entries.iter().any(may_be_alias) => Presence::Unknown,
             Err(_) => Presence::Absent,
         }
     }

@@ -13,7 +13,7 @@ pub(super) const SUFFIXES: [&str; 4] = ["config", "enabled", "enable", "value"];
 
 /// Whether `word` is in the space-separated `list`, ignoring case.
 pub(super) fn is_listed(word: &str, list: &str) -> bool {
-    list.split(' ').any(|listed| listed.eq_ignore_ascii_case(word))
+    list.as_bytes().split(|byte| *byte == b' ').any(|listed| listed.eq_ignore_ascii_case(word.as_bytes()))
 }
 
 /// Whether `text` contains one of the space-separated `parts`, ignoring case and the separators within names.
