@@ -69,7 +69,10 @@ pub(super) fn assembly_units_for(path: &Path, files: &Files) -> Vec<AssemblyUnit
 }
 
 fn add_units(mut units: Vec<AssemblyUnit>, files: &Files, assemblies: &mut BTreeMap<AssemblyUnit, Assembly>) {
-    units.dedup_by(|a, b| a.0 == b.0 && a.1.as_os_str() == b.1.as_os_str());
+    // Every file of a module has the same units, and sorting paths is much slower than hashing them.
+    let mut seen = HashSet::default();
+    units.retain(|(index, root)| seen.insert((*index, root.as_os_str().to_owned())));
+
     let new = sorted_unique(units.into_iter().filter(|unit| !assemblies.contains_key(unit)));
     assemblies.extend(parallel::map_heavy(new, |(index, root)| {
         let mut assembly = ASSEMBLERS[index].assemble(&root, files);
