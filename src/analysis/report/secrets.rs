@@ -179,6 +179,7 @@ impl Secrets {
     /// Marks the continuation lines of a multi-line secret, such as a pasted PEM key, which the parser reads
     /// as further keys.
     fn scan_stray_lines(&mut self, document: &Document) {
+        // Most files have no line that could continue a secret.
         if document.entries().all(is_plain_setting) {
             return;
         }
@@ -187,14 +188,12 @@ impl Secrets {
         let mut is_unfinished = false;
         for entry in document.entries() {
             let is_known = || KeyId::named_in_any_family(entry.key).next().is_some();
-            let is_setting = || {
+            let is_setting_without_sign = || {
                 has_setting_name(entry)
                     && looks_like_name(entry.key.as_bytes())
-                    && (is_assignment(entry)
-                        || entry.key.contains('[')
-                        || !is_unfinished && entry.key.contains('.'))
+                    && (entry.key.contains('[') || !is_unfinished && entry.key.contains('.'))
             };
-            if follows_secret && !is_known() && !is_setting() {
+            if follows_secret && !is_plain_setting(entry) && !is_known() && !is_setting_without_sign() {
                 self.add(entry.span(), entry.key);
                 self.add_text(entry.value);
             } else {
@@ -318,12 +317,9 @@ pub(super) fn has_setting_name(entry: Entry<'_>) -> bool {
 
 /// Whether an entry is a setting even if it follows a secret.
 fn is_plain_setting(entry: Entry<'_>) -> bool {
+    let is_assignment = matches!(entry.separator, Separator::Equals | Separator::Colon);
     KeyId::named(entry.key).is_some()
-        || is_assignment(entry) && has_setting_name(entry) && looks_like_name(entry.key.as_bytes())
-}
-
-fn is_assignment(entry: Entry<'_>) -> bool {
-    matches!(entry.separator, Separator::Equals | Separator::Colon)
+        || is_assignment && has_setting_name(entry) && looks_like_name(entry.key.as_bytes())
 }
 
 /// Whether a key may have a value joined to it: the entry has no value, or the key has characters that are

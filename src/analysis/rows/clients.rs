@@ -125,7 +125,7 @@ pub(crate) struct ListedClient {
 pub(crate) enum RowDetail {
     /// Enough to show or count the row. Its `lines`, `own_ids`, `settings_hash` and `distinctive_settings` stay empty.
     Guarantees,
-    /// All fields, for a comparison of revisions or a window.
+    /// All fields, for comparing revisions or sizing a transaction timeout.
     Full,
 }
 
@@ -331,7 +331,7 @@ impl ListedClient {
     }
 
     /// Fills in the fields that only [`RowDetail::Full`] has.
-    fn add_written_settings(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
+    fn add_full_detail(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
         let mut sum = 0_u64;
         for entry in client.document.entries() {
             let hash = FixedState::default().hash_one((entry.key, entry.value));
@@ -503,7 +503,7 @@ impl<'a> ResolvablePart<'a> {
             new.declared = document.client().and_then(|client| client.declared.clone());
             new.project_facts = ProjectFacts::of(document);
             if detail == RowDetail::Full {
-                new.add_written_settings(client, written.as_ref());
+                new.add_full_detail(client, written.as_ref());
             }
             new.failing_on = release_if_failing(client);
             new.failing_line = failing_line(client);

@@ -16,11 +16,11 @@ pub(crate) fn merge_branches(clients: Vec<ListedClient>) -> Vec<ListedClient> {
 /// Drops redundant rows, and merges the calls of a construction unless their known settings differ. Revisions are
 /// compared before this step, because each caller can lose a guarantee separately.
 pub(crate) fn rows_to_show(calls: Vec<ListedClient>) -> Vec<ListedClient> {
-    merge_callers(calls.into_iter().map(Cow::Owned)).into_iter().map(Cow::into_owned).collect()
+    borrowed_rows_to_show(calls.into_iter().map(Cow::Owned)).into_iter().map(Cow::into_owned).collect()
 }
 
 /// Like [`rows_to_show`], but copies a borrowed row only to merge it.
-pub(crate) fn merge_callers<'a>(
+pub(crate) fn borrowed_rows_to_show<'a>(
     calls: impl Iterator<Item = Cow<'a, ListedClient>>,
 ) -> Vec<Cow<'a, ListedClient>> {
     merge(calls.filter(|row| !row.is_redundant), "for one caller", |a, b| {

@@ -11,7 +11,7 @@ mod uncommitted_reads;
 
 pub(crate) use self::{
     clients::{ListedClient, RowDetail, editable_parts, for_each_resolved_client, list_clients},
-    constructions::{merge_branches, merge_callers, rows_to_show},
+    constructions::{borrowed_rows_to_show, merge_branches, rows_to_show},
     listed_guarantee::ListedGuarantee,
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
     uncommitted_reads::report_uncommitted_reads,

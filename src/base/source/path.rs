@@ -64,7 +64,7 @@ pub(crate) fn file_name(path: &Path) -> &str {
     str::from_utf8(file_name_bytes(path)).unwrap_or_default()
 }
 
-/// Returns the last component of a path, without the cost of validating it.
+/// Returns the last component of a path, without checking that it is UTF-8.
 pub(crate) fn file_name_bytes(path: &Path) -> &[u8] {
     let bytes = path.as_os_str().as_encoded_bytes();
     match memchr::memrchr2(b'/', MAIN_SEPARATOR as u8, bytes).map(|separator| &bytes[separator + 1..]) {

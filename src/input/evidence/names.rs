@@ -13,6 +13,7 @@ pub(super) const SUFFIXES: [&str; 4] = ["config", "enabled", "enable", "value"];
 
 /// Whether `word` is in the space-separated `list`, ignoring case.
 pub(super) fn is_listed(word: &str, list: &str) -> bool {
+    // This runs for every file name, and short words are split faster as bytes.
     list.as_bytes().split(|byte| *byte == b' ').any(|listed| listed.eq_ignore_ascii_case(word.as_bytes()))
 }
 

@@ -100,7 +100,7 @@ impl<'a> ClientConfig<'a> {
         self.resolve_where(|_| true, version)
     }
 
-    /// Like [`Self::resolve`], but skips the clients of a framework that are not wanted.
+    /// Like [`Self::resolve`], but skips a framework's clients for which `is_wanted` is false.
     pub(crate) fn resolve_where(
         &self,
         is_wanted: fn(FrameworkClientName<'_>) -> bool,

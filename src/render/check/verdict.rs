@@ -12,7 +12,7 @@ use crate::{
     analysis::{
         finding::Finding,
         report::{NotChecked, Report, ReportedFile},
-        rows::{ListedClient, merge_callers},
+        rows::{ListedClient, borrowed_rows_to_show},
         rule::definition::PolicyFlag,
     },
     base::{
@@ -149,7 +149,7 @@ impl RunVerdict<'_> {
     }
 
     fn format_result(&self) -> String {
-        let mut rows = merge_callers(self.clients.iter().map(Cow::Borrowed));
+        let mut rows = borrowed_rows_to_show(self.clients.iter().map(Cow::Borrowed));
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
         let found = match files {

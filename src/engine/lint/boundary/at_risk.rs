@@ -12,7 +12,7 @@ use super::{
     rows::{Writer, WriterTest, clients_of, has_boundary_rule},
 };
 use crate::{
-    analysis::rows::{ListedClient, ListedGuarantee, Requirement, merge_callers},
+    analysis::rows::{ListedClient, ListedGuarantee, Requirement, borrowed_rows_to_show},
     analysis::rule::{ConcernedClients, RemainingStep, rejects_override},
     base::{
         sort::{group_by_key, sorted_unique},
@@ -73,7 +73,7 @@ impl ReadersAtRisk {
         if writers.is_empty() || requires_read_committed(inventory, lookup) {
             return None;
         }
-        let shown = merge_callers(rows.iter().filter(is_listed).map(Cow::Borrowed));
+        let shown = borrowed_rows_to_show(rows.iter().filter(is_listed).map(Cow::Borrowed));
         let mut readers = uncompared_readers(&shown, boundary, inventory);
         let with_role = |role| rows.iter().filter(|row| row.role == Some(role)).collect::<Vec<_>>();
         let environments = Environments::of(&with_role(Role::Producer), &with_role(Role::Consumer));

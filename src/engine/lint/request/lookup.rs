@@ -76,7 +76,8 @@ pub(crate) struct GateOptions {
     pub(crate) tracked_only: bool,
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
-    /// Whether only the findings that a base revision lacks are reported.
+    /// Whether only the findings that a base revision lacks are reported. Only then do rows and findings carry the
+    /// facts that a comparison needs.
     pub(crate) has_base: bool,
     pub(crate) detail: Detail,
     /// Whether the output itself says which clients have an assumed release, so that no note needs to.

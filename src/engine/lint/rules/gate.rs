@@ -324,6 +324,7 @@ pub(crate) fn list_file_clients(
     list_parts(file, context, detail, |part| file.affected[part])
 }
 
+/// Lists all clients of a file. The rows are full, because sizing a timeout reads their `lines`.
 pub(crate) fn list_every_client(file: &LoadedFile, context: &Context) -> Vec<ListedClient> {
     list_parts(file, context, RowDetail::Full, |_| true)
 }
