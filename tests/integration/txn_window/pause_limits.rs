@@ -89,11 +89,14 @@ fn a_line_that_environments_share_gets_the_value_that_is_enough_for_all() {
 fn a_session_is_advised_only_if_the_projects_broker_or_event_hubs_accepts_it() {
     let broker =
         "process.roles=broker\ntransaction.max.timeout.ms=800000\ngroup.max.session.timeout.ms=120000\n";
+    let only_session = "process.roles=broker\ngroup.max.session.timeout.ms=120000\n";
     let event_hubs = "shop.servicebus.windows.net:9093";
 
     for (address, server, pause, expected) in [
         ("k:9092", broker, "100s", "120000"),
         ("k:9092", broker, "101s", "null"),
+        ("k:9092", only_session, "100s", "120000"),
+        ("k:9092", only_session, "101s", "null"),
         (event_hubs, "", "280s", "300000"),
         (event_hubs, "", "281s", "null"),
     ] {

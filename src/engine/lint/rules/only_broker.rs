@@ -30,7 +30,12 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
             && !lookup.is_excluded_or_test(&normalize_path(input.path(here)))
     });
     let read = |input| files::read_in(file_system, input, here).ok();
-    inputs.iter().filter_map(read).find(sets_transaction_limit)?;
+    // Callers need only these limits, and most projects set none.
+    inputs
+        .iter()
+        .filter_map(read)
+        .find(|source| sets_transaction_limit(source) || sets_session_limit(source))?;
+
     let brokers = parallel::map(inputs.iter().collect(), |input| {
         let source = read(input)?;
         Some((reader::is_compose(&source), shared_settings(&reader::read(source))?))
@@ -46,7 +51,7 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
     })
 }
 
-/// Whether a file may set a broker's limit on transactions. Callers need only those, and most projects set none.
+/// Whether a file may set a broker's limit on transactions.
 pub(crate) fn sets_transaction_limit(source: &Source) -> bool {
     source.contains_any(&[
         "transaction.max",
@@ -56,6 +61,15 @@ pub(crate) fn sets_transaction_limit(source: &Source) -> bool {
         "transaction_max",
         "transaction_abort",
     ])
+}
+
+/// Whether a file may set a broker's limit on the session of a consumer, under any group protocol.
+fn sets_session_limit(source: &Source) -> bool {
+    let names = ["group.max.session", "group.consumer.session", "group.streams.session"];
+    names.into_iter().any(|name| {
+        let with_underscores = name.replace('.', "_");
+        source.contains_any(&[name, &with_underscores, &with_underscores.to_uppercase()])
+    })
 }
 
 /// Whether a file defines brokers.
