@@ -32,16 +32,16 @@ use crate::{
      ceiling                   min(visibility − sweep, broker max)\n  \
      value                     headroom × floor, rounded up\n  \
      critical commit interval  ceiling ÷ headroom − latency − pause\n\n\
-     The pause is --restart. Only Flink resumes a transaction after a restart.\n\n\
+     --pause and --restart are one flag. Only Flink resumes a transaction after a restart.\n\n\
      The critical commit interval is the longest that keeps the headroom. Text and Markdown give it without \
      --commit-interval.\n\n\
      A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override everything else. The \
      timeout in a client's files counts before a saved one; of other inputs, the stricter counts.\n\nExit status: 0 for any \
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
      invalid or lacks the requested headroom, or if the inputs leave no such timeout. While inputs are missing, it is 1 only if the files prove a problem.\n\n  ackward txn-window .\n  ackward txn-window \
-     --commit-interval 30s --commit-latency 12s \\\n    --restart 180s --visibility 480s\n  ackward txn-window \
-     producer.properties --commit-interval 30s \\\n    --commit-latency 12s --restart 3m --save\n  ackward txn-window \
-     --for streams --streams app.properties \\\n    --commit-latency 2s --restart 5s --check")]
+     --commit-interval 30s --commit-latency 12s \\\n    --pause 180s --visibility 480s\n  ackward txn-window \
+     producer.properties --commit-interval 30s \\\n    --commit-latency 12s --pause 3m --save\n  ackward txn-window \
+     --for streams --streams app.properties \\\n    --commit-latency 2s --pause 5s --check")]
 #[expect(clippy::struct_excessive_bools, reason = "independent flags")]
 pub struct WindowArgs {
     #[command(flatten)]
