@@ -136,9 +136,10 @@ fn compare_gates(binaries: &[PathBuf], temporary: &Path) {
     let compare = |title: &str, [reference, args]: [&[&str]; 2], directory: &Path| {
         let programs: Vec<_> =
             binaries.iter().flat_map(|path| [(&**path, reference), (&**path, args)]).collect();
-        let times = sum_median_cpu_times(&programs, &[directory.into()], 7);
+        let times = sum_median_cpu_times(&programs, &[directory.into()], 9);
         print!("{title:<48}{:>9.1} ms", times[0] * 1e3);
         times.chunks(2).for_each(|pair| print!("{:>8.2}x", pair[1] / pair[0]));
+        times[2..].chunks(2).for_each(|pair| print!("{:>8.2} of the first", pair[1] / times[1]));
         println!();
     };
     let modules = temporary.join("modules");
