@@ -53,20 +53,17 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
 
 /// Whether a file may set a broker's limit on transactions.
 pub(crate) fn sets_transaction_limit(source: &Source) -> bool {
-    source.contains_any(&[
-        "transaction.max",
-        "transaction.abort",
-        "TRANSACTION_MAX",
-        "TRANSACTION_ABORT",
-        "transaction_max",
-        "transaction_abort",
-    ])
+    mentions_any_setting(source, &["transaction.max", "transaction.abort"])
 }
 
 /// Whether a file may set a broker's limit on the session of a consumer, under any group protocol.
 fn sets_session_limit(source: &Source) -> bool {
-    let names = ["group.max.session", "group.consumer.session", "group.streams.session"];
-    names.into_iter().any(|name| {
+    mentions_any_setting(source, &["group.max.session", "group.consumer.session", "group.streams.session"])
+}
+
+/// Whether a file has one of these dotted names, as a property or as a variable in lower or upper case.
+fn mentions_any_setting(source: &Source, names: &[&str]) -> bool {
+    names.iter().any(|name| {
         let with_underscores = name.replace('.', "_");
         source.contains_any(&[name, &with_underscores, &with_underscores.to_uppercase()])
     })
