@@ -5,14 +5,16 @@ mod constructions;
 pub(crate) mod deciding_lines;
 pub(crate) mod delivery_mode;
 mod listed_guarantee;
+mod listing;
 mod required_edit;
 mod requirement;
 mod uncommitted_reads;
 
 pub(crate) use self::{
-    clients::{ListedClient, RowDetail, editable_parts, for_each_resolved_client, list_clients},
+    clients::ListedClient,
     constructions::{borrowed_rows_to_show, merge_branches, rows_to_show},
     listed_guarantee::ListedGuarantee,
+    listing::{RowDetail, editable_parts, for_each_resolved_client, list_clients},
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
     uncommitted_reads::report_uncommitted_reads,
 };

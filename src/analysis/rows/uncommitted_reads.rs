@@ -1,7 +1,8 @@
 //! Builds the finding of a pipeline's consumer whose row lacks `read-committed`.
 
 use super::{
-    clients::{ListedClient, ResolvablePart},
+    clients::ListedClient,
+    listing::ResolvablePart,
     requirement::{Remedy, find_guarantee_remedy, prefix_for_new_keys},
 };
 use crate::{

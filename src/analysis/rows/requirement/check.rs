@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     analysis::finding::Finding,
-    analysis::rows::clients::{ResolvablePart, UNKNOWN_ROLE},
+    analysis::rows::listing::{ResolvablePart, UNKNOWN_ROLE},
     analysis::rule::{
         evaluation::{ClientKey, Evaluation},
         options::Options,

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, InnerClient},
-    analysis::rows::clients::ResolvablePart,
+    analysis::rows::listing::ResolvablePart,
     analysis::rule::{
         definition::{Argument, FileRule, Variant},
         engine_finding::engine_finding,

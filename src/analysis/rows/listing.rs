@@ -1,0 +1,287 @@
+//! Resolves the clients of a file for the inventory of guarantees and for requirements.
+
+use std::hash::BuildHasher;
+
+use foldhash::quality::FixedState;
+
+use super::{
+    clients::{ListedClient, PlaceholderDefault, join_names},
+    deciding_lines::{DecidingLines, id_entries},
+    listed_guarantee::ListedGuarantee,
+};
+use crate::{
+    analysis::rule::{
+        evaluation::ClientKey, input::RuleInput, options::Options, policy, project_facts::ProjectFacts,
+        target::CheckTarget,
+    },
+    base::{
+        sort::sorted_unique,
+        source::Span,
+        version::{Version, VersionSet},
+    },
+    input::{
+        client::{EvidenceLevel, FileSpan, LayeredClient},
+        document::Document,
+    },
+    kafka::{DeliveryGuarantee, Role, Value, key},
+    model::effective::{Setting, StartupVerdict},
+    model::framework::FrameworkClientName,
+    model::resolve::{ClientConfig, ResolvedClient},
+};
+
+/// The fields of a [`ListedClient`] that a caller needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RowDetail {
+    /// Enough to show or count the row. Its `lines`, `own_ids`, `settings_hash` and `distinctive_settings` stay empty.
+    Guarantees,
+    /// All fields, for comparing revisions or sizing a transaction timeout.
+    Full,
+}
+
+/// Parts of the keys that describe a cluster or a data format rather than one client.
+const COMMON_KEYS: [&str; 6] = ["bootstrap", "sasl.", "schema.", "security.", "serializer", "ssl."];
+
+/// The reason reported for a file whose keys are valid for every kind of client.
+pub(super) const UNKNOWN_ROLE: &str = "its role is unknown";
+
+impl ListedClient {
+    /// Fills in the fields that only [`RowDetail::Full`] has.
+    fn add_full_detail(&mut self, client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) {
+        let mut sum = 0_u64;
+        for entry in client.document.entries() {
+            let hash = FixedState::default().hash_one((entry.key, entry.value));
+            sum = sum.wrapping_add(hash);
+            let is_common =
+                entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
+            self.distinctive_settings.extend((!is_common).then_some(hash));
+        }
+        self.settings_hash = Some(sum);
+
+        self.own_ids =
+            id_entries(client).filter_map(|entry| Some(entry.known_value()?.trim().into())).collect();
+        self.lines = DecidingLines::of(client, written);
+    }
+
+    /// Merges in the same client as resolved on another release. A guarantee that differs between releases
+    /// becomes unknown.
+    fn add_release(
+        &mut self,
+        config: &ClientConfig<'_>,
+        client: &ResolvedClient<'_>,
+        written: Option<&ResolvedClient<'_>>,
+    ) {
+        let version = client.effective.version;
+        self.releases = self.releases.union(VersionSet::one(version));
+        self.failing_on = self.failing_on.union(release_if_failing(client));
+        self.failing_line = self.failing_line.take().or_else(|| failing_line(client));
+        self.guarantees.iter_mut().for_each(|listed| listed.add_release(config, client, written));
+    }
+}
+
+/// Returns whether a client's settings make it transactional, and its timeout.
+fn transaction_facts(ResolvedClient { effective, .. }: &ResolvedClient<'_>) -> (bool, Option<i64>) {
+    let has_id = effective.guarantees.transactional == Some(true)
+        || effective.withdrawn.contains(&DeliveryGuarantee::Transactional)
+            && effective.value(key::TRANSACTIONAL_ID) != Some(&Value::Null);
+    (has_id, effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number))
+}
+
+fn release_if_failing(client: &ResolvedClient<'_>) -> VersionSet {
+    let fails = client.effective.construction().verdict == StartupVerdict::Refuses;
+    fails.then_some(client.effective.version).into_iter().collect()
+}
+
+/// Returns the line of the setting that is certain to stop a client.
+fn failing_line(client: &ResolvedClient<'_>) -> Option<FileSpan> {
+    let construction = client.effective.construction();
+    if construction.verdict != StartupVerdict::Refuses {
+        return None;
+    }
+
+    let entry = client.entry(construction.refusal.as_ref()?.key?)?;
+    (!entry.span().is_empty()).then(|| entry.into())
+}
+
+/// A sub-document of a file, with the client configurations to resolve for it.
+pub(super) struct ResolvablePart<'a> {
+    path: &'a str,
+    pub(super) index: usize,
+    pub(super) input: RuleInput<'a>,
+    pub(super) configs: Vec<ClientConfig<'a>>,
+}
+
+impl<'a> ResolvablePart<'a> {
+    pub(super) fn all(target: &CheckTarget<'a>, options: &Options) -> Vec<Self> {
+        let file = &target.file;
+        let mut configs = ClientConfig::all(file.document, file.classification, options.complete).into_iter();
+        let parts = target.parts().enumerate().filter_map(|(index, part)| {
+            let count = configs.as_slice().iter().take_while(|config| config.part == index).count();
+            let configs = configs.by_ref().take(count).collect();
+            Some(Self {
+                path: file.document.source().name(),
+                index,
+                input: RuleInput::of(&part.with_declared_releases(options), options)?,
+                configs,
+            })
+        });
+        parts.collect()
+    }
+
+    /// Whether the kind of client that reads this part is unknown. This is never so for an application
+    /// framework, which creates every kind.
+    pub(super) fn has_unknown_role(&self) -> bool {
+        self.input.is_undecided
+            && !self.input.is_application()
+            && self.input.document.client().is_none_or(|client| !client.is_unused)
+    }
+
+    /// Returns the key of one of the part's clients, or of the whole part if its role is unknown.
+    pub(super) fn key(&self, client: Option<&ResolvedClient<'_>>) -> ClientKey {
+        let path = self.path.to_owned();
+        let part = self.index;
+        match client.filter(|_| !self.has_unknown_role()) {
+            Some(client) => ClientKey::Read {
+                path,
+                part,
+                role: client.effective.role,
+                inner: client.inner.map(|inner| inner.qualified_name()),
+            },
+            None => ClientKey::Undecided { path, part },
+        }
+    }
+
+    /// Calls `visit` for each client that the service creates, on each release, the newest release first.
+    pub(super) fn for_each_client(&self, mut visit: impl FnMut(&ClientConfig<'a>, &ResolvedClient<'_>)) {
+        let is_hypothetical =
+            |client: &LayeredClient| client.call.as_ref().is_some_and(|call| call.is_hypothetical);
+        if self.input.document.client().is_some_and(|client| client.is_unused || is_hypothetical(client)) {
+            return;
+        }
+
+        let is_listed = |inner: FrameworkClientName<'_>| {
+            inner.handles_application_records() || inner.writes_dead_letters()
+        };
+        let releases: Vec<Version> = self.input.java_client_releases(self.input.releases).iter().collect();
+        for config in &self.configs {
+            for version in releases.iter().rev() {
+                for client in &config.resolve_where(is_listed, *version) {
+                    visit(config, client);
+                }
+            }
+        }
+    }
+
+    /// Returns the span in the part's file that best represents the client with `role`.
+    fn client_span(&self, role: Role) -> Option<Span> {
+        let document = self.input.document;
+        let is_local = |span: &Span| document.locate(*span).0.name() == document.source().name();
+        let specific = self.input.entry_specific_to(role).map(|entry| document.entry(entry).span());
+        let spans = specific.into_iter().chain(document.entries().map(|entry| entry.span()));
+        let site = document.client().and_then(|client| client.site);
+        site.into_iter().chain(spans).filter(|span| !span.is_empty()).find(is_local)
+    }
+
+    fn listed_clients(&self, detail: RowDetail) -> Vec<ListedClient> {
+        let document = self.input.document;
+        let evidence = policy::client_evidence_level(&self.input);
+        if self.has_unknown_role() {
+            let client = ListedClient::unresolved(
+                document,
+                self.client_span(Role::Admin),
+                UNKNOWN_ROLE.into(),
+                evidence,
+            );
+            return vec![ListedClient { keys: vec![self.key(None)], ..client }];
+        }
+        let mut listed: Vec<ListedClient> = Vec::new();
+        self.for_each_client(|config, client| {
+            let role = client.effective.role;
+            let version = client.effective.version;
+            let as_written = config.as_written();
+            let written = as_written.as_ref().and_then(|config| config.resolve_client(client.inner, version));
+            let mut new = ListedClient::new(document, self.client_span(role), evidence);
+            new.inner = client.inner.map(|inner| inner.qualified_name());
+            new.name = new.name.into_iter().chain(new.inner.clone()).reduce(join_names);
+            if let Some(known) =
+                listed.iter_mut().find(|known| (known.role, &known.name) == (Some(role), &new.name))
+            {
+                return known.add_release(config, client, written.as_ref());
+            }
+            new.guarantees = DeliveryGuarantee::for_role(role)
+                .map(|guarantee| ListedGuarantee::new(guarantee, config, client, written.as_ref()))
+                .collect();
+            new.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
+            let group =
+                client.effective.setting(key::GROUP_ID).filter(|group| matches!(group.value, Value::Text(_)));
+            new.keys.push(self.key(Some(client)));
+            new.placeholder_defaults = placeholder_defaults(document);
+            new.declared = document.client().and_then(|client| client.declared.clone());
+            new.project_facts = ProjectFacts::of(document);
+            if detail == RowDetail::Full {
+                new.add_full_detail(client, written.as_ref());
+            }
+            new.failing_on = release_if_failing(client);
+            new.failing_line = failing_line(client);
+            let reset = |client: &ResolvedClient<'_>| {
+                client.effective.setting(key::AUTO_OFFSET_RESET).map(Setting::display_value)
+            };
+            new.offset_reset = written.as_ref().map_or_else(|| reset(client), reset);
+            new.group = group.map(Setting::display_value);
+            (new.needs_window, new.transaction_timeout) =
+                written.as_ref().map_or_else(|| transaction_facts(client), transaction_facts);
+            new.role = Some(role);
+            new.releases = VersionSet::one(client.effective.version);
+            listed.extend(Some(new).filter(|new| !new.guarantees.is_empty()));
+        });
+        if listed.is_empty() && self.input.is_scala {
+            let reason = "it is for the Scala clients".into();
+            listed.push(ListedClient::unresolved(document, self.client_span(Role::Admin), reason, evidence));
+        }
+        listed
+    }
+}
+
+fn placeholder_defaults(document: &Document) -> Vec<PlaceholderDefault> {
+    let defaults = document.entries().filter_map(|entry| {
+        let provenance = entry.setting()?.provenance.as_ref().filter(|own| own.uses_default)?;
+        let (source, span) = document.locate(entry.span());
+        (document.last(entry.key)?.index == entry.index).then(|| PlaceholderDefault {
+            key: entry.key.into(),
+            variables: provenance.unset_names.clone(),
+            place: format!("{}:{}", source.name(), source.line_at(span.start)),
+        })
+    });
+    defaults.collect()
+}
+
+/// Returns the indices of the parts of a file that the finding policy allows edits to.
+pub(crate) fn editable_parts(target: &CheckTarget<'_>, options: &Options) -> Vec<usize> {
+    let parts = ResolvablePart::all(target, options).into_iter();
+    let observed = parts.filter(|part| policy::client_evidence_level(&part.input) == EvidenceLevel::Observed);
+    observed.map(|part| part.index).collect()
+}
+
+/// Calls `visit` with each client of a file on each release, and the index of its part.
+pub(crate) fn for_each_resolved_client(
+    target: &CheckTarget<'_>,
+    options: &Options,
+    mut visit: impl FnMut(usize, &ResolvedClient<'_>),
+) {
+    for part in ResolvablePart::all(target, options) {
+        part.for_each_client(|_, client| visit(part.index, client));
+    }
+}
+
+/// Lists the producers and consumers of a file, with their guarantees.
+pub(crate) fn list_clients(
+    target: &CheckTarget<'_>,
+    options: &Options,
+    detail: RowDetail,
+) -> Vec<ListedClient> {
+    ResolvablePart::all(target, options)
+        .iter()
+        .flat_map(|part| {
+            part.listed_clients(detail).into_iter().map(|client| ListedClient { part: part.index, ..client })
+        })
+        .collect()
+}
