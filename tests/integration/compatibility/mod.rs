@@ -284,6 +284,7 @@ fn a_released_pipeline_gives_the_same_window() {
         let pipeline = match commit {
             "a7bde36" => "ledger",
             "e1573ed" => "till",
+            "931d6af" => "relay",
             _ => "payments",
         };
         let released = serde_json::from_str(&release.fixture("txn-window.json")).unwrap();
