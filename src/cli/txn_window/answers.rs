@@ -86,6 +86,7 @@ impl<'a> Answers<'a> {
         self.sizing.said.transaction.get_or_insert_default().driver = driver;
 
         let Some(mut again) = self.read_files()?.into_iter().next() else { return Ok(query) };
+        again.is_one_of_several = query.is_one_of_several;
         again.request.pipeline = query.request.pipeline;
         again.request.vary.clone_from(&self.args.vary);
         if self.args.save {

@@ -10,7 +10,7 @@ use super::{
 use crate::{
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
-    engine::sizing::raised_limits,
+    engine::sizing::{Risk, raised_limits},
     kafka::key,
     render::txn_window::plan::{self, PlanView, SettingChange},
     txn_window::{advice::Solution, note::Note},
@@ -121,7 +121,7 @@ fn fits(proposal: &Proposal<'_>, parts: Parts) -> bool {
 }
 
 fn is_unsafe(proposal: &Proposal<'_>) -> bool {
-    proposal.timeouts.written.iter().any(|setting| setting.risk.is_some())
+    proposal.timeouts.written.iter().any(|setting| !setting.risks.is_empty())
 }
 
 fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Terminal) -> Result<(), CliError> {
@@ -165,7 +165,7 @@ fn setting_changes(proposal: &Proposal<'_>) -> Vec<SettingChange> {
             new: setting.timeout,
         });
     }
-    for edit in limits {
+    for edit in &limits.edits {
         for limit in &edit.limits {
             let Some(new) = limit.required else { continue };
             let file = edit.after.name().into();
@@ -193,7 +193,7 @@ fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
     }
 
     if let Some(reached) = &solution.pause_limits {
-        let mut planned = raised_limits(&reached.limits, &proposal.limits, query);
+        let mut planned = raised_limits(&reached.limits, &proposal.limits.edits, query);
         // The lines for librdkafka can include the timeout.
         if proposal.all_parts().timeout {
             planned.extend(
@@ -210,18 +210,23 @@ fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
 }
 
 fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
-    let Proposal { answers, solution, timeouts, .. } = proposal;
+    let Proposal { answers, solution, timeouts, limits, .. } = proposal;
     let mut warnings = Vec::new();
 
     // `--fix` reports its own refusals.
     if !answers.args.edits_timeout() {
         warnings.extend(timeouts.refusals.iter().cloned());
     }
+
+    let mut risks: Vec<_> = timeouts.written.iter().flat_map(|setting| &setting.risks).cloned().collect();
     // The price of a lower Flink timeout has a warning already.
-    if answers.query.lowering_warning(solution).is_none() {
-        let risks = timeouts.written.iter().filter_map(|setting| setting.risk);
-        warnings.extend(risks.map(|risk| format!("the new timeout is unsafe, because {}", risk.reason())));
+    if answers.query.lowering_warning(solution).is_some() {
+        risks.retain(|risk| *risk != Risk::FlinkLosesRecords);
     }
+    if !risks.is_empty() {
+        warnings.push(format!("the new timeout is unsafe, because {}", Risk::describe(&risks)));
+    }
+    warnings.extend(limits.refusals.iter().cloned());
 
     match save::describe_shortage(solution) {
         Some(shortage) if proposal.saving.is_some() => warnings.push(shortage),

@@ -12,7 +12,7 @@ use crate::{
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Notices, files, replace},
-        sizing::{CheckedWindow, EditPlan, Overview, SizedClient, Sizing},
+        sizing::{CheckedWindow, EditPlan, Overview, Risk, SizedClient, Sizing},
     },
     input::reader,
     render::{
@@ -130,8 +130,8 @@ pub(super) fn apply_plan(
     for (index, window) in windows.iter().enumerate() {
         let title = window.newest().request.pipeline.as_ref();
         let name = title.map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
-        if let Some(risk) = plan.withheld.get(&index) {
-            let reason = risk.reason();
+        if let Some(risks) = plan.withheld.get(&index) {
+            let reason = escaped(&Risk::describe(risks)).into_owned();
             terminal.warning(&format!(
                 "the timeout{name} was not changed, because {reason}; --unsafe-fixes changes it"
             ));

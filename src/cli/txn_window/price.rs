@@ -11,7 +11,7 @@ use crate::{
 pub(super) fn describe(proposal: &Proposal<'_>) -> String {
     let Proposal { solution, timeouts, limits, .. } = proposal;
     let answer = solution.answer();
-    if timeouts.written.is_empty() && limits.is_empty() {
+    if timeouts.written.is_empty() && limits.edits.is_empty() {
         return String::new();
     }
 
@@ -34,7 +34,7 @@ pub(super) fn describe(proposal: &Proposal<'_>) -> String {
 fn price_of_limits(proposal: &Proposal<'_>) -> Vec<String> {
     let request = &proposal.answers.query.request;
     let longest = |is_wanted: fn(&PauseLimit) -> bool| {
-        let limits = proposal.limits.iter().flat_map(|edit| &edit.limits);
+        let limits = proposal.limits.edits.iter().flat_map(|edit| &edit.limits);
         limits.filter(|limit| is_wanted(limit)).filter_map(|limit| limit.required).max()
     };
 
@@ -59,7 +59,7 @@ fn price_of_limits(proposal: &Proposal<'_>) -> Vec<String> {
 }
 
 fn without_limits(proposal: &Proposal<'_>) -> Option<String> {
-    if proposal.limits.is_empty() {
+    if proposal.limits.edits.is_empty() {
         return None;
     }
 

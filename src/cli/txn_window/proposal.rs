@@ -12,7 +12,7 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{files, replace},
-        sizing::{CheckedWindow, EditPlan, EditedFiles, LimitEdit, PlanOptions, Preview, Sizing, ToSave},
+        sizing::{CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, Sizing},
     },
     txn_window::advice::Solution,
 };
@@ -30,10 +30,8 @@ pub(super) struct Proposal<'a> {
     pub(super) solution: &'a Solution,
     pub(super) timeouts: EditPlan,
     /// The edits of the limits, which follow that of the timeout.
-    pub(super) limits: Vec<LimitEdit<'a>>,
+    pub(super) limits: LimitPlan<'a>,
     pub(super) saving: Option<Saving>,
-    /// Whether the client's file has other transactional clients, which must not get these inputs.
-    is_one_of_several: bool,
 }
 
 /// The change of `ackward.toml`.
@@ -51,11 +49,7 @@ pub(super) struct Written {
 }
 
 impl<'a> Proposal<'a> {
-    pub(super) fn new(
-        answers: &'a Answers<'a>,
-        solution: &'a Solution,
-        is_one_of_several: bool,
-    ) -> Result<Self, CliError> {
+    pub(super) fn new(answers: &'a Answers<'a>, solution: &'a Solution) -> Result<Self, CliError> {
         let Answers { args, sizing, query, .. } = answers;
         let offers_edits = !args.edits_timeout()
             && query.owner().is_some()
@@ -70,7 +64,7 @@ impl<'a> Proposal<'a> {
             timeouts = sizing.plan_timeouts(&[CheckedWindow::judge(slice::from_ref(query))], options)?;
         }
 
-        let mut limits = Vec::new();
+        let mut limits = LimitPlan::default();
         if let Some(reached) = &solution.pause_limits
             && offers_edits
             && solution.fits_with(timeouts.first_timeout())
@@ -78,7 +72,7 @@ impl<'a> Proposal<'a> {
             limits = sizing.plan_limits(&args.files.profile, query, &reached.limits, &timeouts)?;
         }
 
-        let mut proposal = Self { answers, solution, timeouts, limits, saving: None, is_one_of_several };
+        let mut proposal = Self { answers, solution, timeouts, limits, saving: None };
         if save::can_save(query) && !args.diff && !sizing.isolated && sizing.given.is_none() {
             proposal.saving = proposal.plan_saving()?;
         }
@@ -106,10 +100,10 @@ impl<'a> Proposal<'a> {
 
     fn saving_for(&self, sizing: Sizing) -> Result<Option<Saving>, CliError> {
         let files = &self.answers.args.files;
-        let client = ToSave { query: &self.answers.query, is_one_of_several: self.is_one_of_several };
 
-        let config =
-            sizing.preview_save(&[client], files.pipeline.as_deref(), !files.profile.is_empty())?.pop();
+        let config = sizing
+            .preview_save(&[&self.answers.query], files.pipeline.as_deref(), !files.profile.is_empty())?
+            .pop();
         Ok(config.map(|config| Saving { sizing, config }))
     }
 
@@ -121,7 +115,7 @@ impl<'a> Proposal<'a> {
     pub(super) fn all_parts(&self) -> Parts {
         Parts {
             timeout: !self.timeouts.files.is_empty(),
-            limits: !self.limits.is_empty(),
+            limits: !self.limits.edits.is_empty(),
             inputs: self.saving.is_some(),
         }
     }
@@ -130,7 +124,7 @@ impl<'a> Proposal<'a> {
     fn edited_files(&self, parts: Parts) -> EditedFiles {
         let mut edited = if parts.timeout { self.timeouts.files.clone() } else { EditedFiles::new() };
         if parts.limits {
-            for LimitEdit { before, after, .. } in &self.limits {
+            for LimitEdit { before, after, .. } in &self.limits.edits {
                 edited.entry(after.name().into()).or_insert_with(|| [before.clone(), before.clone()])[1] =
                     after.clone();
             }
@@ -180,7 +174,7 @@ impl<'a> Proposal<'a> {
         if let Some(saving) = &self.saving
             && parts.inputs
         {
-            for saved in save::write(args, &saving.sizing, &windows, self.is_one_of_several)? {
+            for saved in save::write(args, &saving.sizing, &windows)? {
                 written.files.push(saved.path);
                 written.pipeline = Some(saved.name);
             }

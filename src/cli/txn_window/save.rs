@@ -10,9 +10,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
-        sizing::{
-            CheckedWindow, Failure, Query, SavedPipeline, SizedClient, Sizing, ToSave, takes_precedence,
-        },
+        sizing::{CheckedWindow, Failure, Query, SavedPipeline, SizedClient, Sizing, takes_precedence},
     },
     kafka::key,
     render::{escaped, join_and},
@@ -71,7 +69,7 @@ pub(super) fn write_for_flag(
     }
     require_client(windows)?;
 
-    let saved = write(args, sizing, windows, false)?;
+    let saved = write(args, sizing, windows)?;
     for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));
@@ -87,16 +85,13 @@ pub(super) fn require_client(windows: &[CheckedWindow<'_>]) -> Result<(), CliErr
     Err(CliError::Unread(NO_CLIENT.into()))
 }
 
-/// Writes the inputs of the windows to `ackward.toml`. `is_one_of_several` says that the client's file has other
-/// transactional clients, which must not get these inputs.
+/// Writes the inputs of the windows to `ackward.toml`.
 pub(super) fn write(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
-    is_one_of_several: bool,
 ) -> Result<Vec<SavedPipeline>, CliError> {
-    let clients: Vec<_> =
-        windows.iter().map(|window| ToSave { query: window.newest(), is_one_of_several }).collect();
+    let clients: Vec<_> = windows.iter().map(CheckedWindow::newest).collect();
     Ok(sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?)
 }
 

@@ -22,12 +22,7 @@ use crate::{
     txn_window::advice::Solution,
 };
 
-/// Runs the dialogue. `is_one_of_several` says that the client's file has other transactional clients.
-pub(super) fn run(
-    mut answers: Answers<'_>,
-    is_one_of_several: bool,
-    prompter: &mut Prompter<'_>,
-) -> Result<Status, CliError> {
+pub(super) fn run(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Status, CliError> {
     let args = answers.args;
     let in_file = answers.query.writer().map(|writer| writer.input.shown.clone());
     let subject = answers.found.map(overview::title).or(in_file).unwrap_or_else(|| "a timeout".into());
@@ -46,11 +41,11 @@ pub(super) fn run(
             |solution: &Solution, terminal: &mut Terminal| prompt::show_report(solution, args, terminal);
         show(&solution, prompter.terminal)?;
         solution = prompt::change_inputs(&mut answers.query, solution, prompter, show)?;
-        return finish(&Proposal::new(&answers, &solution, false)?, Parts::default(), prompter);
+        return finish(&Proposal::new(&answers, &solution)?, Parts::default(), prompter);
     }
 
     loop {
-        let proposal = Proposal::new(&answers, &solution, is_one_of_several)?;
+        let proposal = Proposal::new(&answers, &solution)?;
         if let Some(parts) = confirmation::confirm(&proposal, prompter)? {
             return finish(&proposal, parts, prompter);
         }

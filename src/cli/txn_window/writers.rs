@@ -44,8 +44,9 @@ pub(super) fn prompt_for_client(
     let mut answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
     let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));
     answers.driver_in_code = loaders.find_map(|loader| loader.newest().request.driver);
+    answers.query.is_one_of_several = clients.iter().any(shares_file);
 
-    session::run(answers, clients.iter().any(shares_file), &mut prompter)
+    session::run(answers, &mut prompter)
 }
 
 /// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.

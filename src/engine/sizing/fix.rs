@@ -10,7 +10,7 @@ use crate::{
         Listing, NoNotices,
         window::{
             CheckedWindow, EditPlan, Participant, Planner, Query, Selection, SizedClient, SizingError,
-            limit_edits::{self, LimitEdit},
+            limit_edits::{self, LimitPlan},
             select,
         },
     },
@@ -49,7 +49,7 @@ impl Sizing {
         let saved: Vec<_> = saved.iter().map(SizedClient::judge).collect();
 
         let sizer = self.sizer(profiles)?;
-        let mut plan = Planner::new(&sizer, to_fix.iter().chain(&saved)).plan(to_fix, accepts_risk)?;
+        let mut plan = Planner::new(&sizer, &Vec::from_iter(to_fix), &saved).plan(to_fix, accepts_risk)?;
         self.drop_edits_that_cause_errors(&mut plan, &queries)?;
         Ok(plan)
     }
@@ -61,16 +61,19 @@ impl Sizing {
         query: &'a Query,
         limits: &'a [PauseLimit],
         timeouts: &EditPlan,
-    ) -> Result<Vec<LimitEdit<'a>>, SizingError> {
+    ) -> Result<LimitPlan<'a>, SizingError> {
         let earlier: Vec<_> = timeouts.files.values().map(|[_, new]| new).collect();
+        let LimitPlan { edits, refusals } =
+            limit_edits::find(&self.sizer(profiles)?, query, limits, &timeouts.files)?;
+
         let mut harmless = Vec::new();
-        for edit in limit_edits::find(&self.sizer(profiles)?, query, limits, &timeouts.files)? {
+        for edit in edits {
             let preview = Preview::new(self, &[query], &[&edit.after]);
             if preview.first_new_finding(&earlier, &[&edit.after], Severity::Warning)?.is_none() {
                 harmless.push(edit);
             }
         }
-        Ok(harmless)
+        Ok(LimitPlan { edits: harmless, refusals })
     }
 
     /// Sizes the saved windows of all clients that share a file with these writers, as `check` would.

@@ -35,15 +35,15 @@ pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
     super::lint::window::{
-        Acceptance, CheckedWindow, EditPlan, EditedFiles, Overview, SizedClient, WindowStatus,
-        limit_edits::{LimitEdit, raised_limits},
+        Acceptance, CheckedWindow, EditPlan, EditedFiles, Overview, Risk, SizedClient, WindowStatus,
+        limit_edits::{LimitEdit, LimitPlan, raised_limits},
         separate_consumers::SeparateConsumer,
         takes_precedence,
     },
     fix::PlanOptions,
     outcome::Failure,
     preview::Preview,
-    save::{SavedPipeline, ToSave},
+    save::SavedPipeline,
     survey::Survey,
     windows::{ClientWindow, client_windows},
 };

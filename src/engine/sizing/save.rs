@@ -28,13 +28,6 @@ use crate::{
     },
 };
 
-/// A client whose inputs are to be saved.
-pub(crate) struct ToSave<'a> {
-    pub(crate) query: &'a Query,
-    /// Whether the client's file has other transactional clients, which must not get these inputs.
-    pub(crate) is_one_of_several: bool,
-}
-
 /// A pipeline that was written.
 pub(crate) struct SavedPipeline {
     /// The display path of its `ackward.toml`.
@@ -66,7 +59,7 @@ impl Sizing {
     /// that the user chose an environment, so that the others must not get these inputs.
     pub(crate) fn save(
         &self,
-        clients: &[ToSave<'_>],
+        clients: &[&Query],
         name: Option<&str>,
         has_profile: bool,
     ) -> Result<Vec<SavedPipeline>, SizingError> {
@@ -87,7 +80,7 @@ impl Sizing {
     /// Returns the new text of each `ackward.toml` that [`Self::save`] would change.
     pub(crate) fn preview_save(
         &self,
-        clients: &[ToSave<'_>],
+        clients: &[&Query],
         name: Option<&str>,
         has_profile: bool,
     ) -> Result<Vec<Source>, SizingError> {
@@ -115,16 +108,15 @@ impl Sizing {
     /// Plans one pipeline for each client that no earlier one covers.
     fn targets(
         &self,
-        clients: &[ToSave<'_>],
+        clients: &[&Query],
         name: Option<&str>,
         has_profile: bool,
     ) -> Result<Vec<Target>, SizingError> {
-        let mut clients: Vec<_> = clients.iter().collect();
+        let mut clients: Vec<_> = clients.to_vec();
         // A base file comes before its profiles, so that one pipeline covers them all.
-        clients.sort_by_key(|client| client.query.writer().map_or(0, |writer| self.files_of(writer).len()));
+        clients.sort_by_key(|query| query.writer().map_or(0, |writer| self.files_of(writer).len()));
         let mut targets: Vec<Target> = Vec::new();
-        for client in clients {
-            let query = client.query;
+        for query in clients {
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
             let covering = targets.iter_mut().find(|known| match &query.pipeline {
                 Some(own) => own.name == known.edit.name && own.config_file().as_ref() == Some(&known.config),
@@ -136,7 +128,7 @@ impl Sizing {
             if let Some(known) = covering {
                 known.keep_needed_inputs(&self.typed_inputs(query, &|path| slash_path(path)));
             } else {
-                targets.push(self.target(client, self.writer_file(query, has_profile), name, &targets)?);
+                targets.push(self.target(query, self.writer_file(query, has_profile), name, &targets)?);
             }
         }
         Ok(targets)
@@ -168,19 +160,18 @@ impl Sizing {
     /// Finds the client's pipeline, or plans a new one whose name differs from those in `planned`.
     fn target(
         &self,
-        client: &ToSave<'_>,
+        query: &Query,
         file: PathBuf,
         name: Option<&str>,
         planned: &[Target],
     ) -> Result<Target, SizingError> {
-        let query = client.query;
         let sizer = self.sizer(&[])?;
         let writer = query.writer();
         let directory = file.parent().unwrap_or(&self.here);
         let project = sizer.lookup.project(directory)?;
         let declared: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
         let is_reusable = |located: &&LocatedPipeline| {
-            !client.is_one_of_several
+            !query.is_one_of_several
                 && located.pipeline.transaction.is_none()
                 && located.pipeline.writers().map(|(_, path)| located.absolute(path)).eq([file.clone()])
                 && name.is_none_or(|name| name == located.name)
@@ -210,7 +201,7 @@ impl Sizing {
             let numbered = (2..=usize::MAX).map(|number| format!("{base}-{number}"));
             edit.name =
                 [base.clone()].into_iter().chain(numbered).find(|name| !is_taken(name)).unwrap_or(base);
-            id = (client.is_one_of_several || self.role_would_change(writer, &file)?)
+            id = (query.is_one_of_several || self.role_would_change(writer, &file)?)
                 .then(|| query.client_id())
                 .flatten();
         }

@@ -33,7 +33,8 @@ fn a_connector_gets_advice_even_if_another_client_lacks_inputs() {
 
 #[test]
 fn fix_sets_the_longest_timeout_on_the_worker_if_overrides_are_forbidden() {
-    let named = "--worker worker.properties --connector a.properties";
+    // The worker's line also reaches the connector that is not named.
+    let named = "--worker worker.properties --connector a.properties --unsafe-fixes";
     for (policy, paths) in [("None", "."), ("None", named), ("Allowlist", ".")] {
         let worker = format!("{WORKER}connector.client.config.override.policy={policy}\n");
         let project = Project::repository(&[
@@ -50,6 +51,21 @@ fn fix_sets_the_longest_timeout_on_the_worker_if_overrides_are_forbidden() {
         );
         assert_eq!((run.status, project.read("a.properties")), (0, connector("a", 60_000)));
     }
+}
+
+#[test]
+fn a_line_on_the_worker_is_unsafe_if_a_connector_that_was_not_sized_gets_it() {
+    let worker = format!("{WORKER}connector.client.config.override.policy=None\n");
+    let project =
+        Project::repository(&[("worker.properties", &worker), ("a.properties", &connector("a", 60_000))]);
+    let flags = format!("--worker worker.properties --connector a.properties {INPUTS} --diff");
+    run_in(&project, &flags).assert_status(0);
+
+    project.write("b.properties", connector("b", 10_000));
+    let run = run_in(&project, &flags);
+    assert!(
+        run.status == 1 && unwrapped(&run.err).contains("the connector in b.properties would get it too")
+    );
 }
 
 #[test]

@@ -30,6 +30,10 @@ mod pause_name;
 mod prompt;
 #[cfg(unix)]
 mod prompt_limits;
+#[cfg(unix)]
+mod reach;
+#[cfg(unix)]
+mod reach_law;
 mod remedies;
 mod repairs;
 mod save;

@@ -102,11 +102,11 @@ pub(crate) fn load_clients(
     load_requested(&FileRequest::for_inputs(lookup, inputs), notices)
 }
 
-/// Like [`load_clients`], with all other clients of their files, such as a branch in code that does not load `input`.
-pub(crate) fn load_with_other_branches(mut lookup: Lookup, input: Input) -> Result<Loaded, Error> {
+/// Like [`load_clients`], with all other clients of their files, such as a branch in code that loads none of the `inputs`.
+pub(crate) fn load_with_other_branches(mut lookup: Lookup, inputs: Vec<Input>) -> Result<Loaded, Error> {
     // Each environment's edit is tried in turn, so assembling them all for each would take quadratic time.
     lookup.gate.skips_other_environments = true;
-    load(&FileRequest::for_inputs(lookup, vec![input]), true, &mut NoNotices)
+    load(&FileRequest::for_inputs(lookup, inputs), true, &mut NoNotices)
 }
 
 pub(crate) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -> Result<Loaded, Error> {

@@ -189,7 +189,8 @@ impl SavedWindows {
         results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));
 
         checked.sort_by_cached_key(|saved| Planner::order_of(&saved.window));
-        let planner = Planner::new(sizer, checked.iter().map(|saved| &saved.window));
+        let windows: Vec<_> = checked.iter().map(|saved| &saved.window).collect();
+        let planner = Planner::new(sizer, &windows, &[]);
         results.violations.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));
         results
     }

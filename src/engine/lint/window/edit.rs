@@ -2,45 +2,55 @@
 //!
 //! Each edit is tried in memory. It counts only if the reloaded client has the new value.
 
-use std::{cell::RefCell, collections::HashMap, path::Path, rc::Rc};
+use std::{cell::RefCell, collections::HashMap, rc::Rc};
 
 use super::{
     code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
     error::SizingError,
-    participant::{Participant, ParticipantKey},
+    participant::Participant,
     query::Query,
-    reload::{EditedFiles, apply, reload},
+    reach::{Reach, Reloader},
+    reload::{EditedFiles, apply},
     sizer::Sizer,
+    transactional::TransactionUse,
 };
 use crate::{
     analysis::fix::SideEffect,
     base::{source::Source, version::Version},
-    engine::lint::files::Input,
     input::{
-        config_source::profiles_at,
         document::{Change, NewEntry},
         reader,
     },
-    kafka::{Role, Value, key},
+    kafka::{Value, key},
     txn_window::millis::Millis,
 };
 
 const REFERENCED: &str = "another setting refers to its value and would change too";
 const SEVERAL: &str = "several clients share this configuration";
 
-/// The clients of one role that a file contributes to, with the timeout of each branch.
-type Timeouts = HashMap<ParticipantKey, Vec<(Participant, Option<Millis>)>>;
+/// Keeps the reach of each edit, because the windows of one file try the same edits. It is valid until one is accepted.
+pub(super) struct Trials<'a> {
+    reloader: Reloader<'a>,
+    by_text: RefCell<HashMap<(String, Vec<u8>), Rc<Reach>>>,
+}
 
-/// Keeps the result of each reload, because the windows of one file try the same edits. It is valid until one is accepted.
-#[derive(Default)]
-pub(super) struct ReloadCache(RefCell<HashMap<ReloadKey, Rc<Timeouts>>>);
+impl<'a> Trials<'a> {
+    pub(super) fn new(sizer: &'a Sizer<'a>, edited: &EditedFiles) -> Self {
+        Self { reloader: Reloader::new(sizer, edited), by_text: RefCell::default() }
+    }
 
-#[derive(PartialEq, Eq, Hash)]
-struct ReloadKey {
-    input: String,
-    role: Role,
-    release: Version,
-    changed: Option<(String, Vec<u8>)>,
+    fn reach(&self, owner: &Participant, changed: &Source) -> Result<Rc<Reach>, SizingError> {
+        let key = (changed.name().to_owned(), changed.bytes().to_vec());
+        if let Some(known) = self.by_text.borrow().get(&key)
+            && !known.branches_of(owner).is_empty()
+        {
+            return Ok(Rc::clone(known));
+        }
+
+        let reach = Rc::new(self.reloader.reach(&[owner], &[changed])?);
+        self.by_text.borrow_mut().insert(key, Rc::clone(&reach));
+        Ok(reach)
+    }
 }
 
 /// An edit that gives its client the new timeout.
@@ -49,15 +59,12 @@ pub(super) struct TriedEdit {
     pub(super) change: Change,
     pub(super) changed: Source,
     pub(super) timeout: Millis,
-    /// The clients whose timeout it changes, its own among them, with their old values.
-    pub(super) reached: Vec<(Participant, Option<Millis>)>,
+    pub(super) reach: Rc<Reach>,
 }
 
 pub(super) struct TimeoutWriter<'a> {
     sizer: &'a Sizer<'a>,
-    cache: &'a ReloadCache,
-    edited: &'a EditedFiles,
-    query: &'a Query,
+    trials: &'a Trials<'a>,
     /// The client that sets the timeout, as it is after the earlier edits.
     pub(super) owner: Participant,
     release: Version,
@@ -66,36 +73,39 @@ pub(super) struct TimeoutWriter<'a> {
 impl<'a> TimeoutWriter<'a> {
     pub(super) fn new(
         sizer: &'a Sizer<'a>,
-        cache: &'a ReloadCache,
-        edited: &'a EditedFiles,
-        query: &'a Query,
+        trials: &'a Trials<'a>,
+        edited: &EditedFiles,
+        query: &Query,
         owner: &Participant,
     ) -> Result<Self, SizingError> {
-        let mut writer =
-            Self { sizer, cache, edited, query, owner: owner.clone(), release: query.request.client };
+        let mut writer = Self { sizer, trials, owner: owner.clone(), release: query.request.client };
 
         // Earlier edits have moved the lines of their files.
-        if owner.sources().any(|source| edited.contains_key(source.name())) {
-            let clients = writer.timeouts(&owner.input, None)?;
-            if let Some(branches) = clients.get(&owner.key()) {
-                writer.owner = branches[0].0.clone();
-            }
+        if owner.sources().any(|source| edited.contains_key(source.name()))
+            && let Some(branches) = trials.reloader.readers(&[owner], &[])?.get(&owner.key())
+        {
+            writer.owner = branches[0].clone();
         }
         Ok(writer)
     }
 
-    /// Returns the reason why no edit may give the client this timeout.
-    pub(super) fn obstacle(&self, timeout: Millis) -> Option<String> {
+    /// Returns the reason why no edit may give the client a timeout.
+    pub(super) fn obstacle(&self) -> Option<String> {
         if self.owner.document.decoded_as_utf16().is_some() {
             return Some("the file is UTF-16, so the client reads none of its keys; save it as UTF-8".into());
         }
 
-        let is_for_connector = self.owner.role == Role::ConnectWorker
-            && self.query.participants.iter().any(|one| one.role == Role::Connector);
-        if is_for_connector && self.owner.timeout(self.release) > Some(timeout) {
-            return Some("the edit would shorten the timeout of all connectors of this worker".into());
-        }
-        self.declared_obstacle(&self.owner)
+        let declared = self.owner.document.declared()?;
+        let entry = self.owner.timeout_entry(self.release)?;
+        let mut later = declared.files.iter().rev().take_while(|one| !one.is_own).map(|one| one.file.name());
+        let name = later.find(|name| entry.source().name() == *name)?;
+        Some(format!("the shared file {name} is loaded later, and would override it"))
+    }
+
+    /// Whether the client's timeout would be a new line in a file that its code loads.
+    pub(super) fn adds_to_loaded_file(&self, edit: &TriedEdit) -> bool {
+        self.owner.timeout_entry(self.release).is_none()
+            && self.owner.last_loaded_file().is_some_and(|file| file.name() == edit.source.name())
     }
 
     /// Tries the [possible edit](Self::possible_edits) at index `place`. The inner error is the reason why it does harm, or
@@ -104,109 +114,40 @@ impl<'a> TimeoutWriter<'a> {
         &self,
         place: usize,
         timeout: Millis,
-    ) -> Result<Result<TriedEdit, Option<&'static str>>, SizingError> {
+    ) -> Result<Result<TriedEdit, Option<String>>, SizingError> {
         let Some((source, change)) = self.possible_edits(timeout).into_iter().nth(place) else {
             return Ok(Err(None));
         };
         let changed = match apply(&source, change.clone()) {
             Some(Ok(changed)) => changed,
-            Some(Err(SideEffect::Reference(_))) => return Ok(Err(Some(REFERENCED))),
+            Some(Err(SideEffect::Reference(_))) => return Ok(Err(Some(REFERENCED.into()))),
             _ => return Ok(Err(None)),
         };
-        if let Some(reason) = self.unloaded_readers(&changed, change.span.start + change.text.len()) {
-            return Ok(Err(Some(reason)));
+        let end = change.span.start + change.text.len();
+        if let Some(others) = Reloader::unloaded_readers(&self.owner, self.sizer, &changed, end) {
+            return Ok(Err(Some(format!("the edit would also change {others}"))));
         }
 
-        let key = self.owner.key();
-        let input = self.input_with_all_readers(&source);
-        let before = self.timeouts(&input, None)?;
-        let after = self.timeouts(&input, Some(&changed))?;
-        let Some(old) = before.get(&key) else { return Ok(Err(Some(SEVERAL))) };
+        let reach = self.trials.reach(&self.owner, &changed)?;
+        let mut branches = reach.branches_of(&self.owner);
+        // A branch that does not ask for transactions needs no timeout.
+        let writes = |old| TransactionUse::of_settings(old, Some(self.release)) == TransactionUse::Configured;
+        if branches.iter().any(|(old, _)| writes(old)) {
+            branches.retain(|(old, _)| writes(old));
+        }
 
         // The branches and containers of one client have the same id, and one edit has to reach them all.
-        let id = |one: &Participant| one.document.identity().id(Some(Role::Producer), None);
-        if old.iter().any(|(one, _)| id(one) != id(&old[0].0)) {
-            return Ok(Err(Some(SEVERAL)));
+        let Some((first, _)) = branches.first() else { return Ok(Err(Some(SEVERAL.into()))) };
+        if branches.iter().any(|(old, _)| old.stable_id() != first.stable_id()) {
+            return Ok(Err(Some(SEVERAL.into())));
         }
-        let new = after.get(&key).map_or(&[][..], Vec::as_slice);
-        if new.len() != old.len() || !new.iter().all(|(one, _)| self.has_timeout(one, timeout)) {
-            return Ok(Err(None));
-        }
-        if old.iter().zip(new).any(|((old, _), (new, _))| self.changes_another_setting(old, new)) {
-            return Ok(Err(Some(REFERENCED)));
-        }
-
-        let mut reached = Vec::new();
-        // A test has no window, and its timeout does no harm.
-        let is_test = |client: &Participant| client.document.client().is_some_and(|own| own.is_test);
-        for (key, branches) in
-            before.iter().filter(|(other, branches)| **other == key || !is_test(&branches[0].0))
-        {
-            let now = |index: usize| after.get(key)?.get(index)?.1;
-            let changed = branches.iter().enumerate().find(|(index, (_, was))| now(*index) != *was);
-            reached.extend(changed.map(|(_, branch)| branch.clone()));
-        }
-        Ok(Ok(TriedEdit { source, change, changed, timeout, reached }))
-    }
-
-    /// Returns the reason why an edit that ends at offset `end` would reach clients that this run has not loaded.
-    fn unloaded_readers(&self, changed: &Source, end: usize) -> Option<&'static str> {
-        let client = self.owner.document.client()?;
-        if client.shared_files.iter().any(|file| file.name() == changed.name()) {
-            return Some("the edit would also change the other services of the config server");
-        }
-
-        let is_for_profile =
-            self.sizer.lookup.profiles.is_some() && self.owner.document.profile(None).is_some();
-        let is_in_profile = !profiles_at(changed, end).is_empty()
-            || client.profiles.served_files.iter().any(|(name, _)| name == changed.name());
-        (is_for_profile && !is_in_profile).then_some("the edit would also change the other profiles")
-    }
-
-    /// Returns the file to reload after an edit of `source`. That file itself leads to all of its readers, unless it only
-    /// supplies a constant.
-    fn input_with_all_readers(&self, source: &Source) -> Input {
-        if source.name() != self.owner.input.shown && !reader::is_source_code(source.file_name()) {
-            let input = self.sizer.input(Path::new(source.name()));
-            if self.timeouts(&input, None).is_ok_and(|clients| clients.contains_key(&self.owner.key())) {
-                return input;
+        for (old, new) in branches {
+            let Some(new) = new.filter(|new| self.has_timeout(new, timeout)) else { return Ok(Err(None)) };
+            if self.changes_another_setting(old, new) {
+                return Ok(Err(Some(REFERENCED.into())));
             }
         }
-        self.owner.input.clone()
-    }
-
-    fn timeouts(&self, input: &Input, changed: Option<&Source>) -> Result<Rc<Timeouts>, SizingError> {
-        let key = ReloadKey {
-            input: input.shown.clone(),
-            role: self.owner.role,
-            release: self.release,
-            changed: changed.map(|source| (source.name().to_owned(), source.bytes().to_vec())),
-        };
-        if let Some(known) = self.cache.0.borrow().get(&key) {
-            return Ok(Rc::clone(known));
-        }
-
-        let mut clients = Timeouts::new();
-        for client in reload(self.sizer, &self.owner, input, self.edited, changed)? {
-            if client.role == self.owner.role {
-                let timeout = client.timeout(self.release);
-                clients.entry(client.key()).or_default().push((client, timeout));
-            }
-        }
-        Ok(Rc::clone(self.cache.0.borrow_mut().entry(key).or_insert(Rc::new(clients))))
-    }
-
-    /// Returns the reason why a declared client's timeout cannot go in its last own file.
-    fn declared_obstacle(&self, owner: &Participant) -> Option<String> {
-        let declared = owner.document.declared()?;
-        let entry = owner.timeout_entry(self.release);
-        let mut later = declared.files.iter().rev().take_while(|one| !one.is_own).map(|one| one.file.name());
-        if let Some(name) = later.find(|name| entry.is_some_and(|entry| entry.source().name() == *name)) {
-            return Some(format!("the shared file {name} is loaded later, and would override it"));
-        }
-        (self.sizer.lookup.profiles.is_some() && declared.shares_last_file).then(|| {
-            "the edit would also change the other environments; give this one a file of its own".into()
-        })
+        Ok(Ok(TriedEdit { source, change, changed, timeout, reach }))
     }
 
     /// Whether an edit changed a setting other than the timeout, such as one that refers to it through a

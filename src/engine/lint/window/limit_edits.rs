@@ -1,12 +1,13 @@
 //! Edits plain properties files to raise the client's limits that a pause reaches.
 //!
-//! Each file's edit is tried in memory. It is kept only if the reloaded clients have the new values.
+//! Each file's edit is tried in memory. It is kept only if the sized clients get the new values, and no other client does.
 
 use super::{
     error::SizingError,
     participant::Participant,
     query::Query,
-    reload::{EditedFiles, apply, reload},
+    reach::{Reach, Reloader, describe_clients},
+    reload::{EditedFiles, apply},
     sizer::Sizer,
 };
 use crate::{
@@ -19,6 +20,14 @@ use crate::{
     kafka::{Role, key},
     txn_window::{inputs::InputName, pause::PauseLimit},
 };
+
+/// The edits of a window's limits.
+#[derive(Default)]
+pub(crate) struct LimitPlan<'a> {
+    pub(crate) edits: Vec<LimitEdit<'a>>,
+    /// A message for each file that gets no edit because other clients read it.
+    pub(crate) refusals: Vec<String>,
+}
 
 /// The edit that raises all limits of one file.
 pub(crate) struct LimitEdit<'a> {
@@ -43,7 +52,7 @@ pub(crate) fn find<'a>(
     query: &'a Query,
     limits: &'a [PauseLimit],
     timeout_edits: &EditedFiles,
-) -> Result<Vec<LimitEdit<'a>>, SizingError> {
+) -> Result<LimitPlan<'a>, SizingError> {
     let mut uses = Vec::new();
     // The lines for librdkafka can include the timeout, which has its own edit.
     for limit in limits.iter().filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
@@ -51,9 +60,10 @@ pub(crate) fn find<'a>(
         uses.extend(clients.map(|client| (file_for_limits(client).name(), (client, limit))));
     }
 
-    let mut edits = Vec::new();
+    let reloader = Reloader::new(sizer, timeout_edits);
+    let mut plan = LimitPlan::default();
     for (name, uses) in group_by_key(uses) {
-        if !uses.iter().all(|(client, limit)| is_editable(client, sizer) && is_from_files(limit, query)) {
+        if !uses.iter().all(|(client, limit)| is_editable(client) && is_from_files(limit, query)) {
             continue;
         }
 
@@ -67,18 +77,31 @@ pub(crate) fn find<'a>(
             continue;
         };
 
-        // A loaded file leads to all code that loads it.
-        let input = if client.is_in_main_code() { sizer.input(name.as_ref()) } else { client.input.clone() };
-        let old = reload(sizer, client, &input, timeout_edits, None)?;
-        let new = reload(sizer, client, &input, timeout_edits, Some(&after))?;
-        if uses.iter().all(|(client, limit)| only_raises(limit, client, query, [&old, &new])) {
-            edits.push(LimitEdit { before, after, limits });
+        let clients: Vec<_> = uses.iter().map(|(client, _)| *client).collect();
+        let reach = reloader.reach(&clients, &[&after])?;
+        if !uses.iter().all(|(client, limit)| only_raises(limit, client, query, &reach)) {
+            continue;
+        }
+
+        let others = reach.other_clients(|client| is_sized(client, query));
+        let others = match Reloader::unloaded_readers(client, sizer, &after, 0) {
+            Some(unloaded) => unloaded.into(),
+            None => describe_clients(&others),
+        };
+        if others.is_empty() {
+            plan.edits.push(LimitEdit { before, after, limits });
+        } else {
+            plan.refusals.push(format!("{name} gets no limits, because they would also change {others}"));
         }
     }
 
     // The writer's own files come first.
-    edits.sort_by_key(|edit| !query.reads(edit.after.name()));
-    Ok(edits)
+    plan.edits.sort_by_key(|edit| !query.reads(edit.after.name()));
+    Ok(plan)
+}
+
+fn is_sized(client: &Participant, query: &Query) -> bool {
+    query.covers(client) || query.has_as_input(client)
 }
 
 /// Returns the `limits` that `edits` raise for every client that has them. In Streams, that can include a limit in code,
@@ -124,11 +147,10 @@ fn has_limit(client: &Participant, limit: &PauseLimit, query: &Query) -> bool {
     path.is_some() && path == limit.path
 }
 
-/// Whether a client's own file is a plain properties file, in which a line affects no unselected environment.
-fn is_editable(client: &Participant, sizer: &Sizer<'_>) -> bool {
-    let document = &client.document;
-    if let Some(declared) = document.declared() {
-        return sizer.lookup.profiles.is_none() || !declared.shares_last_file;
+/// Whether a client's limits go in a plain properties file.
+fn is_editable(client: &Participant) -> bool {
+    if client.document.declared().is_some() {
+        return true;
     }
 
     let file = file_for_limits(client);
@@ -161,19 +183,19 @@ fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
     apply(source, change?)?.ok()
 }
 
-/// Whether an edit gives `client` the required value, and lowers it for none of the file's `old` clients. Code that loads
-/// the file must not replace it with a lower one.
-fn only_raises(
-    limit: &PauseLimit,
-    client: &Participant,
-    query: &Query,
-    [old, new]: [&[Participant]; 2],
-) -> bool {
+/// Whether an edit gives `client` the required value, and lowers it for no sized client. Sized code that loads the file
+/// must not replace it with a lower one.
+fn only_raises(limit: &PauseLimit, client: &Participant, query: &Query, reach: &Reach) -> bool {
     let value = |one: &Participant| one.duration(query.request.client, limit.client, limit.id);
-    let new_value = |one: &Participant| value(new.iter().find(|other| other.key() == one.key())?);
+    let new_values = |one| reach.branches_of(one).into_iter().map(|(_, new)| new.and_then(value));
+    if new_values(client).next() != Some(limit.required) {
+        return false;
+    }
 
-    let mut in_code = new.iter().filter(|one| one.is_in_main_code()).filter_map(value);
-    new_value(client) == limit.required
-        && in_code.all(|own| Some(own) >= limit.required)
-        && old.iter().all(|one| new_value(one) >= value(one))
+    let file = file_for_limits(client);
+    let loaders =
+        reach.readers().filter(|one| one.is_in_main_code() && one.reads(file) && is_sized(one, query));
+    let mut changed = reach.changed.iter().filter(|one| is_sized(&one.before, query));
+    loaders.flat_map(new_values).flatten().all(|new| Some(new) >= limit.required)
+        && changed.all(|one| one.after.as_ref().and_then(value) >= value(&one.before))
 }

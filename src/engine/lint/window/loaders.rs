@@ -68,6 +68,18 @@ impl Participant {
             && self.document.client().is_some_and(LayeredClient::has_certain_offset_link)
     }
 
+    /// Whether code is seen to send the offsets of `consumer` in this producer's transactions.
+    pub(super) fn commits_offsets_of(&self, consumer: &Self) -> bool {
+        let [own, others] = [self, consumer].map(|one| {
+            one.document
+                .client()
+                .into_iter()
+                .flat_map(|client| &client.offset_links)
+                .filter(|link| link.is_certain)
+        });
+        own.into_iter().any(|link| others.clone().any(|other| other.route == link.route))
+    }
+
     /// Whether the values of this loader count instead of its file's. Otherwise both count: other code may load the file
     /// unseen, and a file's value is the best evidence if that in code is unknown.
     fn replaces_file(&self, release: Version) -> bool {

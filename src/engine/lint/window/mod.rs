@@ -28,6 +28,7 @@ mod plan;
 mod project_brokers;
 mod proved;
 mod query;
+mod reach;
 mod rejection;
 mod reload;
 mod requirements;
@@ -36,6 +37,7 @@ mod saved;
 mod select;
 #[cfg(feature = "system")]
 pub(crate) mod separate_consumers;
+mod sized_clients;
 mod sizer;
 mod supplied;
 mod transactional;
@@ -60,6 +62,7 @@ pub(crate) use {
     participant::Participant,
     plan::{EditPlan, Planner},
     reload::EditedFiles,
+    risk::Risk,
     supplied::takes_precedence,
     transactional::{TransactionUse, is_writer, participants, participants_of},
     verdict::{CheckedWindow, WindowStatus},

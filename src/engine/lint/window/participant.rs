@@ -42,11 +42,13 @@ pub(crate) struct Participant {
 
 /// Tells a client's configuration from the others, also after an edit. The branches of one client in code share it.
 /// A [`ClientIdentity`](crate::input::document::ClientIdentity) cannot, because it depends on the other files of a run.
-#[derive(Clone, PartialEq, Eq, Hash)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct ParticipantKey {
     role: Role,
     file: String,
     label: Option<String>,
+    /// Tells the clients of one function apart.
+    variable: Option<String>,
     connector: Option<String>,
 }
 
@@ -57,8 +59,30 @@ impl Participant {
             role: self.role,
             file: document.source().name().to_owned(),
             label: document.label(),
+            variable: document.client().and_then(|client| client.variable.clone()),
             connector: document.last("name").map(|name| name.value.to_owned()),
         }
+    }
+
+    /// Returns the id that the client has in all of its profiles and environments.
+    pub(super) fn stable_id(&self) -> String {
+        let identity = self.document.identity();
+        identity.without_location(&identity.id(Some(self.role), None))
+    }
+
+    /// Names the client for a message, as in `the consumer in application.yml (profile prod)`.
+    pub(super) fn describe(&self) -> String {
+        let kind = match self.role {
+            Role::Streams => "Streams application",
+            role => role.name(),
+        };
+        let label = match self.document.client() {
+            Some(client) if client.call.is_some() => client.variable.clone(),
+            _ => self.document.label(),
+        };
+
+        let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
+        format!("the {kind} in {}{label}", self.document.source().name())
     }
 
     pub(crate) fn new(role: Role, task: &Task, input: &Input, document: Arc<Document>) -> Self {
@@ -89,15 +113,7 @@ impl Participant {
     ) -> Result<Vec<Self>, SizingError> {
         let (files, _) =
             load_clients(lookup.with_overlay([source].into_iter()), vec![input.clone()], notices)?;
-        Ok(Self::of_files(files, input, source))
-    }
 
-    /// Returns the participants of the `files` that were loaded for `input`.
-    pub(super) fn of_files(
-        files: Vec<(Arc<Task>, Arc<Document>)>,
-        input: &Input,
-        source: &Source,
-    ) -> Vec<Self> {
         let mut participants = Vec::new();
         for (task, file) in files {
             let is_same_file = file.source().name() == source.name();
@@ -112,7 +128,7 @@ impl Participant {
                 participants.extend(roles.map(|role| Self::new(role, &task, input, client.shared_copy())));
             }
         }
-        participants
+        Ok(participants)
     }
 
     /// Sets the client releases to check. If `has_one_role` is true, also assigns this participant's role to
@@ -125,6 +141,10 @@ impl Participant {
     /// Returns the files that configure the participant, some of them more than once.
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
         self.document.client().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
+    }
+
+    pub(super) fn reads(&self, file: &Source) -> bool {
+        self.sources().any(|source| source.name() == file.name())
     }
 
     /// Whether this is a declared producer or Streams application, which is sized in each of its environments.

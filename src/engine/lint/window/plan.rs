@@ -2,17 +2,21 @@
 //!
 //! A line gets a value only if that value suits every window that uses the line, including those that pass.
 
-use std::{cell::RefCell, collections::HashMap, rc::Rc};
+use std::{
+    cell::RefCell,
+    collections::{HashMap, HashSet},
+    rc::Rc,
+};
 
 use super::{
-    edit::{ReloadCache, TimeoutWriter, TriedEdit},
+    edit::{TimeoutWriter, Trials, TriedEdit},
     error::SizingError,
     participant::{Participant, ParticipantKey},
     query::Query,
+    reach::describe_clients,
     reload::EditedFiles,
     risk::Risk,
     sizer::Sizer,
-    transactional::TransactionUse,
     verdict::CheckedWindow,
 };
 use crate::{
@@ -28,7 +32,7 @@ pub(crate) struct EditPlan {
     pub(crate) files: EditedFiles,
     pub(crate) written: Vec<WrittenSetting>,
     /// The windows that get no edit because it is unsafe, by their index.
-    pub(crate) withheld: HashMap<usize, Risk>,
+    pub(crate) withheld: HashMap<usize, Vec<Risk>>,
     /// A message for each other timeout that could not be written.
     pub(crate) refusals: Vec<String>,
 }
@@ -55,13 +59,16 @@ pub(crate) struct WrittenSetting {
     pub(crate) line: usize,
     pub(crate) timeout: Millis,
     pub(crate) assignment: String,
-    pub(crate) risk: Option<Risk>,
+    /// The reasons why the edit is unsafe.
+    pub(crate) risks: Vec<Risk>,
 }
 
 /// The edit for one window.
 pub(super) struct PlannedEdit {
     pub(super) edit: TriedEdit,
-    pub(super) risk: Option<Risk>,
+    pub(super) risks: Vec<Risk>,
+    /// Whether another place is better, because this one changes a client that needs no edit.
+    is_last_resort: bool,
 }
 
 /// A window's edit, or `None` if it needs none.
@@ -93,25 +100,37 @@ pub(crate) struct Planner<'a> {
     sizer: &'a Sizer<'a>,
     /// The windows that each client has to fit.
     windows: HashMap<ParticipantKey, Vec<&'a CheckedWindow<'a>>>,
-    cache: ReloadCache,
+    /// The clients whose timeout this run is asked to change.
+    to_change: HashSet<ParticipantKey>,
+    trials: Trials<'a>,
     plan: EditPlan,
     /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
     served: RefCell<HashMap<ParticipantKey, Rc<PlannedEdit>>>,
 }
 
 impl<'a> Planner<'a> {
-    /// `all` has the windows to fix, and every other saved window of their files.
-    pub(crate) fn new(sizer: &'a Sizer<'a>, all: impl IntoIterator<Item = &'a CheckedWindow<'a>>) -> Self {
+    /// `saved` has every other saved window of the files of the windows to fix.
+    pub(crate) fn new(
+        sizer: &'a Sizer<'a>,
+        to_fix: &[&'a CheckedWindow<'a>],
+        saved: &'a [CheckedWindow<'a>],
+    ) -> Self {
         let mut windows = HashMap::<_, Vec<_>>::new();
-        for window in all {
+        for window in to_fix.iter().copied().chain(saved) {
             for writer in window.newest().sized_writers() {
                 windows.entry(writer.key()).or_default().push(window);
             }
         }
+
+        let failing = to_fix.iter().filter(|window| window.new_timeout().is_some());
         Self {
             sizer,
             windows,
-            cache: ReloadCache::default(),
+            to_change: failing
+                .flat_map(|window| window.newest().sized_writers())
+                .map(Participant::key)
+                .collect(),
+            trials: Trials::new(sizer, &EditedFiles::new()),
             plan: EditPlan::default(),
             served: RefCell::default(),
         }
@@ -169,8 +188,9 @@ impl<'a> Planner<'a> {
         }
 
         let found = self.edit_for(window)?;
-        if !accepts_risk && let Some(risk) = risk_of(window, &found) {
-            self.plan.withheld.insert(index, risk);
+        let risks = risks_of(window, &found);
+        if !accepts_risk && !risks.is_empty() {
+            self.plan.withheld.insert(index, risks);
             return Ok(None);
         }
 
@@ -201,17 +221,17 @@ impl<'a> Planner<'a> {
                 + line_breaks(change.text.split(&timeout.get().to_string()).next().unwrap_or_default()),
             timeout,
             assignment: assignment(window, timeout),
-            risk: planned.risk,
+            risks: planned.risks.clone(),
         });
 
         self.record(planned);
         self.plan.files.entry(file).or_insert_with(|| [source.clone(), source.clone()])[1] = changed.clone();
-        self.cache = ReloadCache::default();
+        self.trials = Trials::new(self.sizer, &self.plan.files);
     }
 
     fn record(&self, planned: &Rc<PlannedEdit>) {
-        let reached = planned.edit.reached.iter();
-        self.served.borrow_mut().extend(reached.map(|(client, _)| (client.key(), Rc::clone(planned))));
+        let reached = planned.edit.reach.changed.iter();
+        self.served.borrow_mut().extend(reached.map(|client| (client.before.key(), Rc::clone(planned))));
     }
 
     /// Returns the edit of an earlier window that also makes this one fit.
@@ -228,7 +248,7 @@ impl<'a> Planner<'a> {
 
         let found = self.edit_for(window)?;
         if let Ok(Some(planned)) = &found
-            && planned.risk.is_none()
+            && planned.risks.is_empty()
         {
             self.record(planned);
         }
@@ -243,22 +263,18 @@ impl<'a> Planner<'a> {
         let Some(owner) = query.owner() else {
             return Ok(Err(Refusal::Other("there is no client file to write the timeout to".into())));
         };
-        let writer = TimeoutWriter::new(self.sizer, &self.cache, &self.plan.files, query, owner)?;
+        let writer = TimeoutWriter::new(self.sizer, &self.trials, &self.plan.files, query, owner)?;
         if writer.owner.timeout(query.request.client) == Some(advised) {
             return Ok(Ok(None));
         }
-        if let Some(reason) = writer.obstacle(advised) {
+        if let Some(reason) = writer.obstacle() {
             return Ok(Err(Refusal::Other(reason)));
         }
 
         let mut result = Err(Refusal::Other(NO_EDIT.into()));
         for place in 0..writer.possible_edits(advised).len() {
             match self.edit_at(&writer, query, place, advised)? {
-                Ok(edit)
-                    if !matches!(edit.risk, Some(Risk::ReachesUnsizedCode | Risk::ReachesUnsizedClient)) =>
-                {
-                    return Ok(Ok(Some(Rc::new(edit))));
-                }
+                Ok(edit) if !edit.is_last_resort => return Ok(Ok(Some(Rc::new(edit)))),
                 Ok(edit) if result.is_err() => result = Ok(Some(Rc::new(edit))),
                 Err(Some(refusal)) if result.is_err() => result = Err(refusal),
                 _ => {}
@@ -278,10 +294,11 @@ impl<'a> Planner<'a> {
     ) -> Result<Result<PlannedEdit, Option<Refusal>>, SizingError> {
         let mut edit = match writer.try_edit(place, advised)? {
             Ok(edit) => edit,
-            Err(reason) => return Ok(Err(reason.map(|reason| Refusal::Other(reason.into())))),
+            Err(reason) => return Ok(Err(reason.map(Refusal::Other))),
         };
 
-        let users: Vec<_> = edit.reached.iter().flat_map(|(client, _)| self.windows_of(client)).collect();
+        let users: Vec<_> =
+            edit.reach.changed.iter().flat_map(|client| self.windows_of(&client.before)).collect();
         let values = sorted_unique(users.iter().filter_map(|user| user.new_timeout()).chain([advised]));
         let Some(timeout) = values.into_iter().rfind(|value| users.iter().all(|user| user.accepts(*value)))
         else {
@@ -293,29 +310,40 @@ impl<'a> Planner<'a> {
             edit = other;
         }
 
-        let mut risk = users.iter().filter_map(|user| Risk::of(user, timeout)).min();
-        for (client, old) in &edit.reached {
-            // A file is no client of its own if it only supplies the settings of this one.
-            if !self.windows_of(client).is_empty()
-                || client.document.is_loaded_by(&writer.owner.document)
-                || !TransactionUse::of_settings(client, Some(query.request.client)).is_possible()
-            {
-                continue;
-            }
-            if Some(timeout) < *old {
-                let reason = "the edit would also shorten the timeout of another client or profile";
-                return Ok(Err(Some(Refusal::Other(reason.into()))));
-            }
-            if is_left_out(client, query) {
-                let in_code = client.is_in_main_code();
-                risk = risk.or(Some(if in_code {
-                    Risk::ReachesUnsizedCode
-                } else {
-                    Risk::ReachesUnsizedClient
-                }));
-            }
+        let mut risks = sorted_unique(users.iter().filter_map(|user| Risk::of(user, timeout)));
+        let is_covered = |client: &Participant| self.is_covered(client, query);
+        let is_lowered = |client: &Participant| client.timeout(query.request.client) > Some(timeout);
+
+        // A writer that the window covers may be a Flink sink, although the window is not one of Flink.
+        let without_window = edit.reach.other_clients(|client| !self.windows_of(client).is_empty());
+        if without_window.iter().any(|client| client.before.is_flink() && is_lowered(&client.before)) {
+            risks = sorted_unique(risks.into_iter().chain([Risk::FlinkLosesRecords]));
         }
-        Ok(Ok(PlannedEdit { edit, risk }))
+
+        let others: Vec<_> =
+            without_window.into_iter().filter(|client| !is_covered(&client.before)).collect();
+        let shortened: Vec<_> = others.iter().copied().filter(|client| is_lowered(&client.before)).collect();
+        if !shortened.is_empty() {
+            let reason =
+                format!("the edit would also shorten the timeout of {}", describe_clients(&shortened));
+            return Ok(Err(Some(Refusal::Other(reason))));
+        }
+        if !others.is_empty() {
+            risks.push(Risk::ChangesOtherClients(describe_clients(&others)));
+        }
+
+        // A line in code changes no other client, not even one whose saved window would accept the value.
+        let is_to_change =
+            |client: &Participant| self.to_change.contains(&client.key()) || is_covered(client);
+        let is_last_resort = !others.is_empty()
+            || writer.adds_to_loaded_file(&edit) && !edit.reach.other_clients(is_to_change).is_empty();
+        Ok(Ok(PlannedEdit { edit, risks, is_last_resort }))
+    }
+
+    /// Whether a client counts as sized with the writer of `query`. An `id` that `--save` has just written counts too.
+    fn is_covered(&self, client: &Participant, query: &Query) -> bool {
+        let windows = query.writer().map_or(&[][..], |writer| self.windows_of(writer));
+        windows.iter().all(|window| window.newest().covers(client))
     }
 
     fn windows_of(&self, client: &Participant) -> &[&'a CheckedWindow<'a>] {
@@ -323,24 +351,13 @@ impl<'a> Planner<'a> {
     }
 }
 
-/// Returns the risk of a window's edit. Without an edit, it is the risk of following the advice by hand.
-pub(super) fn risk_of(window: &CheckedWindow<'_>, found: &FoundEdit) -> Option<Risk> {
+/// Returns the risks of a window's edit. Without an edit, they are those of following the advice by hand.
+pub(super) fn risks_of(window: &CheckedWindow<'_>, found: &FoundEdit) -> Vec<Risk> {
     match found {
-        Ok(Some(edit)) => edit.risk,
-        Err(Refusal::Conflict(_)) => None,
-        _ => Risk::of(window, window.new_timeout()?),
+        Ok(Some(edit)) => edit.risks.clone(),
+        Err(Refusal::Conflict(_)) => Vec::new(),
+        _ => Vec::from_iter(window.new_timeout().and_then(|timeout| Risk::of(window, timeout))),
     }
-}
-
-/// Whether a writer without a window is outside what the user sized. Flags for a file are meant for all of its readers.
-fn is_left_out(client: &Participant, query: &Query) -> bool {
-    let Some(owner) = query.owner() else { return false };
-    let adds_to_loaded_file =
-        owner.last_loaded_file().is_some() && owner.timeout_entry(query.request.client).is_none();
-    let is_elsewhere = client.document.source().name() != owner.document.source().name()
-        || owner.document.declared().is_some();
-
-    adds_to_loaded_file || query.is_covered && is_elsewhere
 }
 
 fn assignment(window: &CheckedWindow<'_>, timeout: Millis) -> String {

@@ -40,6 +40,8 @@ pub(crate) struct Query {
     pub(crate) pipeline: Option<Arc<LocatedPipeline>>,
     /// Whether that pipeline's window covers the writer. Otherwise it only lends its inputs to a named file.
     pub(crate) is_covered: bool,
+    /// Whether the user chose this writer among several that read its file, so that the others must not get its inputs.
+    pub(crate) is_one_of_several: bool,
     /// The values that the files supply, even if another source overrides them.
     pub(crate) supplied: Vec<(InputName, Candidate)>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
@@ -56,6 +58,7 @@ impl From<Request> for Query {
             writer_variants: Vec::new(),
             pipeline: None,
             is_covered: false,
+            is_one_of_several: false,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
             brokers: BrokerFacts::default(),
@@ -85,12 +88,6 @@ impl Query {
     /// Returns the client or framework that writes in transactions. Its worker may own the timeout.
     pub(crate) fn writer(&self) -> Option<&Participant> {
         self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
-    }
-
-    /// Returns the clients that have to fit this window. A file and its only loader are one writer.
-    pub(super) fn sized_writers(&self) -> impl Iterator<Item = &Participant> {
-        let only_loader = self.owner().and_then(Participant::only_loader);
-        self.owner().into_iter().chain(&self.writer_variants).chain(only_loader)
     }
 
     /// Whether `other` is about the same writer, although its files may have been edited.

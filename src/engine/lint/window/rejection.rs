@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use super::{
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
     pipeline::LocatedPipeline,
-    plan::{Planner, Refusal, risk_of},
+    plan::{Planner, Refusal, risks_of},
     proved::{ProvedProblem, TimeoutBounds},
     query::Query,
+    risk::Risk,
     select::SizedClient,
     verdict::CheckedWindow,
 };
@@ -96,9 +97,10 @@ impl SavedClient<'_> {
             let step = Clause::Note(format!("{change}, because {}", answer.describe_shortage()));
             violation.advice.add_after_edit(step, &mut violation.finding);
         }
-        if let Some(risk) = found.and_then(|found| risk_of(&self.window, &found)) {
+        let risks = found.map(|found| risks_of(&self.window, &found)).unwrap_or_default();
+        if !risks.is_empty() {
             violation.finding.fix.iter_mut().for_each(|fix| fix.safe = false);
-            violation.advise(Clause::Caution(format!("but {}", risk.reason())));
+            violation.advise(Clause::Caution(format!("but {}", Risk::describe(&risks))));
         }
         Some(result)
     }

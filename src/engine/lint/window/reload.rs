@@ -1,8 +1,12 @@
 //! Loads clients again with edits that are not written yet.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{collections::BTreeMap, path::Path, sync::Arc};
 
-use super::{error::SizingError, participant::Participant, sizer::Sizer};
+use super::{
+    error::SizingError,
+    participant::{Participant, ParticipantKey},
+    sizer::Sizer,
+};
 use crate::{
     analysis::{
         finding::{Edit, FileId},
@@ -11,36 +15,58 @@ use crate::{
     base::source::Source,
     engine::lint::{files::Input, load::reading::load_with_other_branches},
     input::{document::Change, reader},
+    model::classify::classify,
 };
 
 /// The original and the edited contents of each changed file, by file name.
 pub(crate) type EditedFiles = BTreeMap<String, [Source; 2]>;
 
-/// Loads the clients that `input` contributes to, with the `edited` files and then `changed` applied. `client` is one of them.
+/// The clients of any role that read some files. A client in code has one participant for each of its branches.
+pub(super) type Readers = BTreeMap<ParticipantKey, Vec<Participant>>;
+
+/// Returns the files that lead to `clients` and to all readers of the `edited` files, sorted by name.
+pub(super) fn inputs_for(sizer: &Sizer<'_>, clients: &[&Participant], edited: &[&Source]) -> Vec<Input> {
+    let mut inputs: Vec<_> = clients.iter().map(|client| client.input.clone()).collect();
+    inputs.extend(edited.iter().map(|file| sizer.input(Path::new(file.name()))));
+
+    inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
+    inputs.dedup_by(|a, b| a.shown == b.shown);
+    inputs
+}
+
+/// Loads the readers of `inputs`, among which are the `clients`. The last of the `texts` with a file's name replaces it.
 pub(super) fn reload(
     sizer: &Sizer<'_>,
-    client: &Participant,
-    input: &Input,
-    edited: &EditedFiles,
-    changed: Option<&Source>,
-) -> Result<Vec<Participant>, SizingError> {
-    let texts = || edited.values().map(|[_, new]| new).chain(changed);
-    let source = match texts().rfind(|source| source.name() == input.shown) {
-        Some(source) => source.clone(),
-        None => sizer.read(input)?,
-    };
+    clients: &[&Participant],
+    inputs: &[Input],
+    texts: &[&Source],
+) -> Result<Readers, SizingError> {
+    let lookup = sizer.lookup.with_overlay(texts.iter().copied());
+    let (files, _) = load_with_other_branches(lookup, inputs.to_vec())?;
 
-    let (files, _) =
-        load_with_other_branches(sizer.lookup.with_overlay(texts().chain([&source])), input.clone())?;
-    let mut clients = Participant::of_files(files, input, &source);
-    // A flag may have given the file a role that its content does not show.
-    if !client.document.is_part()
-        && *input == client.input
-        && clients.iter().all(|one| one.role != client.role)
-    {
-        clients.push(Participant { document: Arc::new(reader::read(source)), ..client.clone() });
+    let mut readers = Readers::new();
+    for (task, file) in files {
+        for (document, classification) in classify(&file).zip_parts(&file) {
+            for role in classification.roles() {
+                let reader = Participant::new(role, &task, &task.input, document.shared_copy());
+                readers.entry(reader.key()).or_default().push(reader);
+            }
+        }
     }
-    Ok(clients)
+
+    // A flag or a pipeline may have given a file a role that its content does not show.
+    for &client in clients {
+        if client.document.is_part() || readers.contains_key(&client.key()) {
+            continue;
+        }
+        let text = texts.iter().rfind(|text| text.name() == client.input.shown);
+        let document = match text {
+            Some(&text) => Arc::new(reader::read(text.clone())),
+            None => Arc::clone(&client.document),
+        };
+        readers.insert(client.key(), vec![Participant { document, ..client.clone() }]);
+    }
+    Ok(readers)
 }
 
 /// Applies a change to `source`. The inner result is an error if another setting would change too.

@@ -7,13 +7,13 @@ use crate::{
 };
 
 /// The more serious risks come first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Risk {
     FlinkLosesRecords,
     MayBeFlink,
     OtherBrokersMayReject,
-    ReachesUnsizedCode,
-    ReachesUnsizedClient,
+    /// Has the names of the clients that the user did not size.
+    ChangesOtherClients(String),
 }
 
 impl Risk {
@@ -37,16 +37,21 @@ impl Risk {
         relies_on_local_broker.then_some(Self::OtherBrokersMayReject)
     }
 
-    pub(crate) const fn reason(self) -> &'static str {
+    /// Joins the reasons of an edit's risks.
+    pub(crate) fn describe(risks: &[Self]) -> String {
+        risks.iter().map(Self::reason).collect::<Vec<_>>().join(", and ")
+    }
+
+    fn reason(&self) -> String {
         match self {
-            Self::FlinkLosesRecords => "Flink could then lose records",
+            Self::FlinkLosesRecords => "Flink could then lose records".into(),
             Self::MayBeFlink => {
                 "a Flink job that loads this file could then lose records (--for names the application)"
+                    .into()
             }
-            Self::OtherBrokersMayReject => "other brokers may reject it",
-            Self::ReachesUnsizedCode => "code that loads this file gets it too, and may need another window",
-            Self::ReachesUnsizedClient => {
-                "another client or profile gets it too, and may need another window"
+            Self::OtherBrokersMayReject => "other brokers may reject it".into(),
+            Self::ChangesOtherClients(names) => {
+                format!("{names} would get it too, and may need another window")
             }
         }
     }

@@ -1,0 +1,66 @@
+//! Tells the clients that the user sized from the others. Only those may get a new value from an edit.
+
+use super::{participant::Participant, query::Query, transactional::TransactionUse};
+use crate::kafka::Role;
+
+impl Query {
+    /// Returns the clients that have to fit this window. A file and its only loader are one writer, and so are a connector
+    /// and its worker.
+    pub(super) fn sized_writers(&self) -> impl Iterator<Item = &Participant> {
+        let only_loader = self.owner().and_then(Participant::only_loader);
+        let connector =
+            self.writer().filter(|writer| self.owner().is_some_and(|owner| owner.role != writer.role));
+        self.owner().into_iter().chain(connector).chain(&self.writer_variants).chain(only_loader)
+    }
+
+    /// Whether the window covers a writer, or would once it is saved.
+    pub(super) fn covers(&self, client: &Participant) -> bool {
+        if self.sized_writers().any(|writer| writer.key() == client.key()) {
+            return true;
+        }
+        let Some(writer) = self.writer() else { return false };
+
+        // A window covers the profiles and environments that read its file.
+        if client.role == writer.role && client.stable_id() == writer.stable_id() {
+            return client.reads(writer.document.source());
+        }
+
+        self.covers_all_loaders()
+            && client.role == writer.role
+            && writer.document.is_loaded_by(&client.document)
+            && TransactionUse::of_settings(client, Some(self.request.client)) == TransactionUse::Configured
+    }
+
+    /// Whether a plain file stands for all writers that load it. It does unless an `id` or the dialogue chose one.
+    fn covers_all_loaders(&self) -> bool {
+        !self.is_one_of_several && self.pipeline.as_ref().is_none_or(|located| located.client_id.is_none())
+    }
+
+    /// Whether a client is a consumer whose offsets the transactions commit.
+    #[cfg(feature = "system")]
+    pub(super) fn has_as_input(&self, client: &Participant) -> bool {
+        if client.role != Role::Consumer {
+            return false;
+        }
+
+        self.consumers().any(|input| {
+            input.key() == client.key()
+                || input.document.is_loaded_by(&client.document) && self.is_input_among_loaders(input, client)
+        })
+    }
+
+    /// Whether `loader` is the input, of all consumers that load the input's `file`.
+    #[cfg(feature = "system")]
+    fn is_input_among_loaders(&self, file: &Participant, loader: &Participant) -> bool {
+        let Some(first) = file.loaders.first() else { return false };
+        if !first.is_known_input() {
+            let [own, other] =
+                [first, loader].map(|one| one.document.last("group.id").map(|entry| entry.value));
+            return own == other;
+        }
+
+        let mut writers = self.owner().into_iter().flat_map(|owner| owner.loaders.iter().chain([owner]));
+        writers.any(|writer| self.covers(writer) && writer.commits_offsets_of(loader))
+            || file.loaders.iter().all(|input| input.key() == loader.key())
+    }
+}

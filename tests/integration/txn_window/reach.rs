@@ -1,0 +1,213 @@
+//! Whom an edit changes: where it goes if several clients read a file, and which of them the output names.
+
+use super::{FITTING, all_text, prompt::accept_defaults, prompt_limits::INPUTS, run_in};
+use crate::{poms::pom, project::Project};
+
+pub(super) const SHARED: &str = "src/main/resources/kafka.properties";
+pub(super) const TILL: &str = "src/main/java/Till.java";
+const SHORT: &str = "transaction.timeout.ms=60000\n";
+const WINDOW: &str = "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '12s'\npause = '3m'\nvisibility = '8m'\n";
+
+/// Returns statements that load the shared file, add `settings`, and create the client `name`.
+pub(super) fn client(name: &str, class: &str, settings: &[(&str, &str)]) -> String {
+    let puts = settings.iter().map(|(key, value)| format!("{name}Settings.put(\"{key}\", \"{value}\");\n"));
+    let arguments = match class {
+        "KafkaStreams" => format!("(topology, {name}Settings)"),
+        _ => format!("<>({name}Settings, keys, values)"),
+    };
+    format!(
+        "var {name}Settings = new java.util.Properties();\n\
+         {name}Settings.load(getClass().getResourceAsStream(\"/kafka.properties\"));\n\
+         {}var {name} = new {class}{arguments};\n",
+        puts.collect::<Vec<_>>().concat()
+    )
+}
+
+pub(super) fn writer(id: &str) -> String {
+    client("out", "KafkaProducer", &[("transactional.id", id)])
+}
+
+/// Creates a module whose shared file has `lines`, with a class for each of the `(name, statements)`.
+pub(super) fn module(lines: &str, classes: &[(&str, &str)]) -> Project {
+    let shared = format!("bootstrap.servers=k:9092\n{lines}");
+    let project = Project::repository(&[("pom.xml", &pom("kafka-streams")), (SHARED, &shared)]);
+    for (name, statements) in classes {
+        let code = format!(
+            "import org.apache.kafka.clients.consumer.*;\nimport org.apache.kafka.clients.producer.*;\n\
+             import org.apache.kafka.streams.*;\nclass {name} {{ void run() throws Exception {{\n{statements}}} }}\n"
+        );
+        project.write(&format!("src/main/java/{name}.java"), code);
+    }
+    project
+}
+
+pub(super) fn saved_window(name: &str, file: &str) -> String {
+    format!("[[pipeline]]\nname = '{name}'\nproducer = '{file}'\n{WINDOW}")
+}
+
+#[test]
+fn a_new_timeout_goes_in_the_code_if_the_file_would_change_another_client() {
+    let streams = |guarantee| {
+        client("app", "KafkaStreams", &[("application.id", "totals"), ("processing.guarantee", guarantee)])
+    };
+    let with_own_timeout =
+        client("out", "KafkaProducer", &[("transactional.id", "b"), ("transaction.timeout.ms", "5000")]);
+
+    for (other, is_in_file) in [
+        (streams("exactly_once_v2"), false),
+        (streams("at_least_once"), true),
+        (writer("audit"), false),
+        (with_own_timeout, true),
+        (client("out", "KafkaProducer", &[]), true),
+        (client("in", "KafkaConsumer", &[("group.id", "books")]), true),
+    ] {
+        let project = module("", &[("Till", &writer("till")), ("Other", &other)]);
+
+        run_in(&project, &format!("{TILL} {FITTING} --fix")).assert_status(0);
+        assert_eq!(project.read(SHARED).contains("450000"), is_in_file, "{other}");
+        assert_eq!(project.read(TILL).contains("450000"), !is_in_file, "{other}");
+    }
+}
+
+#[test]
+fn a_new_timeout_leaves_a_saved_window_alone_unless_that_is_fixed_too() {
+    for (selection, is_in_file) in [("--pipeline till", false), ("", true)] {
+        let project = module("", &[("Till", &writer("till")), ("Audit", &writer("audit"))]);
+        let windows = saved_window("till", TILL) + &saved_window("audit", "src/main/java/Audit.java");
+        project.write("ackward.toml", windows);
+
+        run_in(&project, &format!("{selection} --fix")).assert_status(0);
+        assert_eq!(project.read(SHARED).contains("450000"), is_in_file, "{selection}");
+    }
+}
+
+#[test]
+fn a_written_timeout_that_another_client_uses_is_unsafe_in_every_command_and_names_it() {
+    let project = module(SHORT, &[("Till", &writer("till")), ("Audit", &writer("audit"))]);
+    let name = "the producer in src/main/java/Audit.java (out) would get it too";
+
+    let dialogue = accept_defaults(&project, &format!("{TILL} --for plain {INPUTS}"), "3m");
+    assert!(dialogue.contains(name), "{dialogue}");
+    for command in [
+        format!("txn-window {TILL} {FITTING}"),
+        format!("txn-window {TILL} {FITTING} --save"),
+        "check".into(),
+    ] {
+        let run = project.run_line(&format!("{command} --fix"));
+        run.assert_status(1);
+        assert!(all_text(&run).contains(name), "{command}: {}", all_text(&run));
+    }
+    assert!(project.read(SHARED).contains(SHORT));
+
+    run_in(&project, "--fix --unsafe-fixes").assert_status(0);
+    assert!(project.read(SHARED).contains("450000"));
+}
+
+#[test]
+fn no_flag_shortens_the_timeout_of_another_client() {
+    let line = "transaction.timeout.ms=800000\n";
+    let project = module(line, &[("Till", &writer("till")), ("Audit", &writer("audit"))]);
+
+    let run = run_in(&project, &format!("{TILL} --for plain {FITTING} --fix --unsafe-fixes"));
+    assert!(all_text(&run).contains("shorten the timeout of the producer in src/main/java/Audit.java"));
+    assert!(run.status == 1 && project.read(SHARED).contains(line));
+}
+
+#[test]
+fn naming_a_plain_file_selects_the_writers_of_its_role_that_load_it() {
+    let streams = client(
+        "app",
+        "KafkaStreams",
+        &[("application.id", "a"), ("processing.guarantee", "exactly_once_v2")],
+    );
+    let may_write = writer("x").replace(
+        "outSettings.put(\"transactional.id\", \"x\")",
+        "outSettings.remove(\"transactional.id\"); outSettings.putAll(Platform.extra())",
+    );
+
+    for (other, status) in [(writer("audit"), 0), (streams, 1), (may_write, 1)] {
+        let lines = format!("transactional.id=a\n{SHORT}");
+        let project = module(&lines, &[("Till", &writer("till")), ("Other", &other)]);
+
+        run_in(&project, &format!("--producer {SHARED} --for plain {FITTING} --fix")).assert_status(status);
+        assert_eq!(project.read(SHARED).contains("450000"), status == 0, "{other}");
+    }
+}
+
+#[test]
+fn a_file_that_the_dialogue_chooses_does_not_stand_for_its_loaders() {
+    let loader = client("out", "KafkaProducer", &[]);
+    let project = module("transactional.id=a\nacks=all\n", &[("Till", &loader), ("Audit", &loader)]);
+
+    let replies = [("size which client's timeout?", "3"), super::prompt_limits::PAUSE, ("write this?", "")];
+    let (_, output) = super::prompt::converse(&project, &format!(". --for plain {INPUTS}"), &replies);
+    assert!(output.contains("Sizing src/main/resources") && output.contains("is unsafe"), "{output}");
+    assert!(!project.read(SHARED).contains("450000"), "{output}");
+}
+
+#[test]
+fn a_window_that_is_not_saved_yet_covers_the_profiles_that_read_its_file() {
+    let timeout = "spring.kafka.producer.properties.transaction.timeout.ms";
+    let base = format!("{}{timeout}=900000\n", super::SPRING);
+    let project = Project::repository(&[
+        ("application.properties", &base),
+        ("application-prod.properties", "spring.kafka.producer.properties.linger.ms=5\n"),
+    ]);
+
+    let output = accept_defaults(&project, &format!("application.properties {INPUTS}"), "3m");
+    assert!(project.read("application.properties").contains("470000"), "{output}");
+}
+
+#[test]
+fn limits_that_would_change_another_client_stay_lines_to_paste() {
+    let input = client("in", "KafkaConsumer", &[("group.id", "till"), ("enable.auto.commit", "false")]);
+    let relay =
+        writer("till") + &input + "in.poll(1); out.sendOffsetsToTransaction(offsets, in.groupMetadata());\n";
+    let with_own_limits = [("max.block.ms", "1000"), ("delivery.timeout.ms", "100000")];
+
+    for (other, named) in [
+        (client("audit", "KafkaProducer", &[]), Some("the producer in src/main/java/Till.java (audit)")),
+        (
+            client("books", "KafkaConsumer", &[("group.id", "b")]),
+            Some("the consumer in src/main/java/Till.java (books)"),
+        ),
+        (client("audit", "KafkaProducer", &with_own_limits), None),
+    ] {
+        let project = module("", &[("Till", &(relay.clone() + &other))]);
+
+        let output = accept_defaults(&project, &format!(". --for loop {INPUTS}"), "3m");
+        assert_eq!(project.read(SHARED).contains("210000"), named.is_none(), "{output}");
+        assert_eq!(output.contains("set these lines yourself"), named.is_some(), "{output}");
+        assert!(named.is_none_or(|name| output.contains(&format!("would also change {name}"))), "{output}");
+    }
+}
+
+#[test]
+fn of_the_groups_that_load_the_consumers_file_only_one_is_the_input() {
+    for (other_group, is_written) in [("till", true), ("books", false)] {
+        let consumer = |group| client("in", "KafkaConsumer", &[("group.id", group)]);
+        let project = module(
+            "enable.auto.commit=false\n",
+            &[("Till", &consumer("till")), ("Books", &consumer(other_group))],
+        );
+        project.write("producer.properties", super::PRODUCER);
+
+        let flags = format!("producer.properties --consumer {SHARED} --for loop {INPUTS}");
+        let output = super::prompt::accept_all(&project, &flags, "3m");
+        assert_eq!(project.read(SHARED).contains("session.timeout.ms"), is_written, "{output}");
+    }
+}
+
+#[test]
+fn a_branch_without_exactly_once_does_not_keep_the_other_from_its_edit() {
+    let code = "import org.apache.flink.connector.base.DeliveryGuarantee;\nimport org.apache.flink.connector.kafka.sink.*;\n\
+        class Sinks { static KafkaSink<String> to(String prefix) {\n\
+        KafkaSinkBuilder<String> sink = KafkaSink.<String>builder().setBootstrapServers(\"k:9092\");\n\
+        if (prefix != null) {\nsink.setProperty(\"transaction.timeout.ms\", \"900000\")\n\
+        .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE).setTransactionalIdPrefix(prefix);\n}\n\
+        return sink.build();\n} }\n";
+    let project = Project::repository(&[("Sinks.java", code)]);
+
+    run_in(&project, &format!(". {FITTING} --fix --unsafe-fixes")).assert_status(0);
+    assert_eq!(project.read("Sinks.java"), code.replace("900000", "470000"));
+}
