@@ -92,7 +92,7 @@ pub(super) fn cover_project(
     pipelines: &mut Vec<Vec<Query>>,
     terminal: &mut Terminal,
 ) -> Result<bool, CliError> {
-    let here = || may_search_working_dir(sizing).then(|| ".".into());
+    let here = || sizing.may_search_working_dir().then(|| ".".into());
     let Some(directory) = sizing.project_directory()?.or_else(here) else { return Ok(false) };
     let Survey { clients, failures, undecided, is_complete, .. } =
         sizing.with_paths(vec![directory]).survey(&args.files.profile, &mut NoNotices)?;
@@ -131,12 +131,6 @@ pub(super) fn cover_project(
         unchecked.push(".".as_ref());
     }
     fails_on_unchecked(args, sizing, &unchecked, true)
-}
-
-/// Whether to search the current directory when there is no path argument.
-pub(super) fn may_search_working_dir(sizing: &Sizing) -> bool {
-    let contains_home = std::env::home_dir().is_some_and(|home| home.starts_with(&sizing.here));
-    !sizing.isolated && (!contains_home || sizing.here.join(".git").exists())
 }
 
 pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut Terminal) {

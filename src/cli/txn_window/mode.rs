@@ -2,10 +2,7 @@
 
 use std::io::{self, IsTerminal};
 
-use super::{
-    args::{WindowArgs, WindowFormat},
-    gate,
-};
+use super::args::{WindowArgs, WindowFormat};
 use crate::{
     base::source::file_name,
     cli::{CliError, Terminal},
@@ -25,11 +22,7 @@ pub(super) fn search_working_dir(
     terminal: &mut Terminal,
 ) -> Result<Option<(Sizing, Survey)>, CliError> {
     let has_pipeline = requested.iter().flatten().any(|query| query.request.pipeline.is_some());
-    if !sizing.is_empty()
-        || has_pipeline
-        || !should_offer_prompt(args)
-        || !gate::may_search_working_dir(sizing)
-    {
+    if !sizing.is_empty() || has_pipeline || !should_offer_prompt(args) || !sizing.may_search_working_dir() {
         return Ok(None);
     }
 

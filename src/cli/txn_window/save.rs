@@ -213,11 +213,15 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], ter
     let sized = &windows.iter().filter_map(CheckedWindow::deciding).collect::<Vec<_>>();
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
+    let doubt = sized.iter().find_map(|(_, solution)| solution.answer().unread.first());
+
     let mut text = match sizing.first_failure(poll_interval) {
         Ok(None) => {
             let steps: Vec<_> =
                 step_for_pause(sized).into_iter().chain(step_for_unreported_limit(sizing, sized)).collect();
-            if steps.is_empty() {
+            if let Some((_, note)) = doubt {
+                format!("the window is not confirmed: {}", note.line())
+            } else if steps.is_empty() {
                 "`ackward` now passes".into()
             } else {
                 let steps = steps.join("; also ");

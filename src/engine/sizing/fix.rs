@@ -49,7 +49,9 @@ impl Sizing {
         let saved: Vec<_> = saved.iter().map(SizedClient::judge).collect();
 
         let sizer = self.sizer(profiles)?;
-        let mut plan = Planner::new(&sizer, &Vec::from_iter(to_fix), &saved).plan(to_fix, accepts_risk)?;
+        let planner = Planner::new(&sizer, &Vec::from_iter(to_fix), &saved);
+        let overrides = self.timeout_overrides(&queries, profiles)?;
+        let mut plan = planner.with_overrides(overrides).plan(to_fix, accepts_risk)?;
         self.drop_edits_that_cause_errors(&mut plan, &queries)?;
         Ok(plan)
     }

@@ -10,6 +10,8 @@ mod fix;
 mod options;
 #[cfg(feature = "system")]
 mod outcome;
+#[cfg(feature = "system")]
+mod overrides;
 mod pipelines;
 #[cfg(feature = "system")]
 mod preview;

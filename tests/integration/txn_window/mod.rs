@@ -22,6 +22,8 @@ mod last_line;
 #[cfg(unix)]
 mod loaded_files;
 mod measurements;
+#[cfg(unix)]
+mod obstacles;
 mod overview;
 mod pairing;
 mod pause_limits;

@@ -64,6 +64,14 @@ impl Listing {
         (!saved.is_empty()).then(|| Self::load(&request, saved, &Brokers::default(), notices)).transpose()
     }
 
+    /// Lists the producers of a scope with the overrides of their timeouts, whether or not a window is saved.
+    #[cfg(feature = "system")]
+    pub(crate) fn with_overrides(scope: &Scope) -> Result<Self, Error> {
+        let mut request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
+        request.lookup.gate.checks_timeout = true;
+        Self::load(&request, SavedWindows::default(), &Brokers::default(), &mut NoNotices)
+    }
+
     /// Lists the producers of one file.
     pub(crate) fn of_file(path: PathBuf, lookup: &Lookup) -> Result<Self, Error> {
         let request = request_for(&[path], lookup);

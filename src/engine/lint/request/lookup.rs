@@ -91,6 +91,8 @@ pub(crate) struct GateOptions {
     pub(crate) finds_lines_of_yes: bool,
     /// Whether to leave out the environments of a declared client that load none of the requested files.
     pub(crate) skips_other_environments: bool,
+    /// Whether to search for overrides of the transaction timeout even if the project has no saved window.
+    pub(crate) checks_timeout: bool,
 }
 
 /// The results that a run has to produce.

@@ -156,7 +156,13 @@ impl ProjectInfo for Lookup {
 
     fn checked_keys(&self, file: &Path) -> Vec<&'static str> {
         let project = self.project(file.parent().unwrap_or(file));
-        project.map(|project| project.checked_keys(file)).unwrap_or_default()
+        let mut keys = project.map(|project| project.checked_keys(file)).unwrap_or_default();
+
+        let timeout = crate::kafka::key::TRANSACTION_TIMEOUT_MS.name();
+        if self.gate.checks_timeout && !keys.contains(&timeout) {
+            keys.push(timeout);
+        }
+        keys
     }
 
     fn is_excluded_or_test(&self, file: &Path) -> bool {

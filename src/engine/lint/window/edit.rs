@@ -89,19 +89,6 @@ impl<'a> TimeoutWriter<'a> {
         Ok(writer)
     }
 
-    /// Returns the reason why no edit may give the client a timeout.
-    pub(super) fn obstacle(&self) -> Option<String> {
-        if self.owner.document.decoded_as_utf16().is_some() {
-            return Some("the file is UTF-16, so the client reads none of its keys; save it as UTF-8".into());
-        }
-
-        let declared = self.owner.document.declared()?;
-        let entry = self.owner.timeout_entry(self.release)?;
-        let mut later = declared.files.iter().rev().take_while(|one| !one.is_own).map(|one| one.file.name());
-        let name = later.find(|name| entry.source().name() == *name)?;
-        Some(format!("the shared file {name} is loaded later, and would override it"))
-    }
-
     /// Whether the client's timeout would be a new line in a file that its code loads.
     pub(super) fn adds_to_loaded_file(&self, edit: &TriedEdit) -> bool {
         self.owner.timeout_entry(self.release).is_none()

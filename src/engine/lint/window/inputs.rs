@@ -93,6 +93,7 @@ impl Sizer<'_> {
                 other_consumers: other_consumers.clone(),
                 writer_variants: writer_variants.clone(),
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
+                evidence: client.map(|client| client.listed.evidence).unwrap_or_default(),
                 brokers: with_sessions.clone(),
                 ..request.into()
             };

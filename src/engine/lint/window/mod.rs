@@ -19,6 +19,7 @@ mod librdkafka;
 pub(crate) mod limit_edits;
 mod loaders;
 mod misfit;
+mod obstacles;
 mod offset_reset;
 mod overview;
 mod participant;
@@ -59,7 +60,7 @@ pub(crate) use {
 };
 pub(crate) use {
     overview::{Acceptance, Overview},
-    participant::Participant,
+    participant::{Participant, ParticipantKey},
     plan::{EditPlan, Planner},
     reload::EditedFiles,
     risk::Risk,

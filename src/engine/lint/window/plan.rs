@@ -11,6 +11,7 @@ use std::{
 use super::{
     edit::{TimeoutWriter, Trials, TriedEdit},
     error::SizingError,
+    obstacles::Obstacle,
     participant::{Participant, ParticipantKey},
     query::Query,
     reach::describe_clients,
@@ -21,6 +22,7 @@ use super::{
 };
 use crate::{
     base::{sort::sorted_unique, source::Source, text::join_and},
+    input::client::Override,
     txn_window::millis::Millis,
 };
 
@@ -78,6 +80,7 @@ pub(super) type FoundEdit = Result<Option<Rc<PlannedEdit>>, Refusal>;
 pub(super) enum Refusal {
     /// These pipelines use the line, and no advised value suits them all.
     Conflict(Vec<String>),
+    Obstacle(Obstacle),
     Other(String),
 }
 
@@ -91,6 +94,7 @@ impl Refusal {
                     join_and(names)
                 )
             }
+            Self::Obstacle(obstacle) => obstacle.reason().into(),
             Self::Other(reason) => reason.clone(),
         }
     }
@@ -102,6 +106,8 @@ pub(crate) struct Planner<'a> {
     windows: HashMap<ParticipantKey, Vec<&'a CheckedWindow<'a>>>,
     /// The clients whose timeout this run is asked to change.
     to_change: HashSet<ParticipantKey>,
+    /// The overrides of the timeout in files that the run did not load.
+    overrides: HashMap<ParticipantKey, Override>,
     trials: Trials<'a>,
     plan: EditPlan,
     /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
@@ -130,10 +136,15 @@ impl<'a> Planner<'a> {
                 .flat_map(|window| window.newest().sized_writers())
                 .map(Participant::key)
                 .collect(),
+            overrides: HashMap::new(),
             trials: Trials::new(sizer, &EditedFiles::new()),
             plan: EditPlan::default(),
             served: RefCell::default(),
         }
+    }
+
+    pub(crate) fn with_overrides(self, overrides: HashMap<ParticipantKey, Override>) -> Self {
+        Self { overrides, ..self }
     }
 
     /// Returns the key that orders windows for their edits. A base file comes before its profiles, which then need no line
@@ -257,18 +268,19 @@ impl<'a> Planner<'a> {
 
     /// Returns the first safe edit that suits all windows, or else the first unsafe one.
     fn edit_for(&self, window: &CheckedWindow<'_>) -> Result<FoundEdit, SizingError> {
-        let Some(((query, _), advised)) = window.deciding().zip(window.new_timeout()) else {
+        let Some(((query, solution), advised)) = window.deciding().zip(window.new_timeout()) else {
             return Ok(Ok(None));
         };
         let Some(owner) = query.owner() else {
             return Ok(Err(Refusal::Other("there is no client file to write the timeout to".into())));
         };
+        if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key())) {
+            return Ok(Err(Refusal::Obstacle(obstacle)));
+        }
+
         let writer = TimeoutWriter::new(self.sizer, &self.trials, &self.plan.files, query, owner)?;
         if writer.owner.timeout(query.request.client) == Some(advised) {
             return Ok(Ok(None));
-        }
-        if let Some(reason) = writer.obstacle() {
-            return Ok(Err(Refusal::Other(reason)));
         }
 
         let mut result = Err(Refusal::Other(NO_EDIT.into()));
@@ -355,7 +367,8 @@ impl<'a> Planner<'a> {
 pub(super) fn risks_of(window: &CheckedWindow<'_>, found: &FoundEdit) -> Vec<Risk> {
     match found {
         Ok(Some(edit)) => edit.risks.clone(),
-        Err(Refusal::Conflict(_)) => Vec::new(),
+        // `--unsafe-fixes` would not make these edits either.
+        Err(Refusal::Conflict(_) | Refusal::Obstacle(_)) => Vec::new(),
         _ => Vec::from_iter(window.new_timeout().and_then(|timeout| Risk::of(window, timeout))),
     }
 }

@@ -22,7 +22,12 @@ use crate::txn_window::{
     request::Request,
     sources::{Candidate, Origin},
 };
-use crate::{analysis::rule::BrokerFacts, base::version::Version, input::document::Host, kafka::Role};
+use crate::{
+    analysis::rule::BrokerFacts,
+    base::version::Version,
+    input::{client::EvidenceLevel, document::Host},
+    kafka::Role,
+};
 
 /// A solver request together with the clients and constraints that it was derived from.
 ///
@@ -42,6 +47,8 @@ pub(crate) struct Query {
     pub(crate) is_covered: bool,
     /// Whether the user chose this writer among several that read its file, so that the others must not get its inputs.
     pub(crate) is_one_of_several: bool,
+    /// The evidence that the writer gets the settings of its files.
+    pub(super) evidence: EvidenceLevel,
     /// The values that the files supply, even if another source overrides them.
     pub(crate) supplied: Vec<(InputName, Candidate)>,
     /// Minimum values of inputs, which apply even if a flag specifies less.
@@ -59,6 +66,7 @@ impl From<Request> for Query {
             pipeline: None,
             is_covered: false,
             is_one_of_several: false,
+            evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
             brokers: BrokerFacts::default(),

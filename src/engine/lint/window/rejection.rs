@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
+    obstacles::Obstacle,
     pipeline::LocatedPipeline,
     plan::{Planner, Refusal, risks_of},
     proved::{ProvedProblem, TimeoutBounds},
@@ -25,10 +26,7 @@ use crate::{
     },
     base::{source::Span, version::VersionSet},
     engine::lint::load::{inventory::Inventory, loaded::ClientId},
-    input::{
-        client::{EvidenceLevel, ExactlyOnceSink},
-        document::Entry,
-    },
+    input::{client::ExactlyOnceSink, document::Entry},
     kafka::{DeliveryGuarantee, Role, key},
 };
 
@@ -57,12 +55,7 @@ impl SavedClient<'_> {
         let (query, solution) = rejected.clone().next_back()?;
         let answer = solution.answer();
 
-        let listed = &self.client.listed;
-        let is_editable = listed.evidence == EvidenceLevel::Observed
-            && listed.identity.rendered.is_none()
-            && answer.unread.is_empty()
-            && !solution.has_given_timeout();
-        let found = if is_editable { planner.fix_for(&self.window).ok() } else { None };
+        let found = planner.fix_for(&self.window).ok();
         let edit = found.iter().flatten().flatten().map(|planned| &planned.edit).next();
         let advised = edit.map(|edit| edit.timeout).or(self.window.new_timeout());
         let remedy = match &found {
@@ -96,6 +89,9 @@ impl SavedClient<'_> {
             let change = remedy.change(&answer.inputs, answer.driver);
             let step = Clause::Note(format!("{change}, because {}", answer.describe_shortage()));
             violation.advice.add_after_edit(step, &mut violation.finding);
+        }
+        if let Some(Err(Refusal::Obstacle(Obstacle::Replaced(reason)))) = &found {
+            violation.advise(Clause::Note(reason.clone()));
         }
         let risks = found.map(|found| risks_of(&self.window, &found)).unwrap_or_default();
         if !risks.is_empty() {

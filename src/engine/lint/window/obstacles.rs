@@ -1,0 +1,71 @@
+//! The reasons why no command edits a client's timeout, wherever the edit would go.
+
+use super::{participant::Participant, query::Query};
+use crate::{
+    input::client::{EvidenceLevel, Override},
+    kafka::key,
+    txn_window::advice::Solution,
+};
+
+pub(super) enum Obstacle {
+    /// A line of the project may decide the timeout instead, so following the advice by hand may not help either.
+    Replaced(String),
+    Other(String),
+}
+
+impl Obstacle {
+    /// `found_elsewhere` is an override of the owner in a file that its run did not load.
+    pub(super) fn of(query: &Query, solution: &Solution, found_elsewhere: Option<&Override>) -> Option<Self> {
+        let owner = query.owner()?;
+        if let Some(line) = owner.timeout_override().or(found_elsewhere) {
+            let place = format!("{}:{}", line.at.source.name(), line.at.line());
+            return Some(Self::Replaced(format!(
+                "{place} may override it, so change or remove that line too"
+            )));
+        }
+
+        if let Some((_, note)) = solution.answer().unread.first() {
+            return Some(Self::Other(note.line()));
+        }
+        if solution.has_given_timeout() {
+            return Some(Self::Other(
+                "the advice is for a timeout that was given, and not the client's own".into(),
+            ));
+        }
+        if query.evidence != EvidenceLevel::Observed {
+            let reason = query.evidence.reason().unwrap_or("the client belongs to a test");
+            return Some(Self::Other(format!("{reason}; set it yourself")));
+        }
+        if owner.document.identity().rendered.is_some() {
+            return Some(Self::Other(
+                "the client comes from a rendered chart or overlay; set it yourself".into(),
+            ));
+        }
+
+        owner.obstacle_in_files(query).map(Self::Other)
+    }
+
+    pub(super) fn reason(&self) -> &str {
+        let (Self::Replaced(reason) | Self::Other(reason)) = self;
+        reason
+    }
+}
+
+impl Participant {
+    /// Returns a line that may set the timeout instead of the client's files, such as a variable in a start script.
+    pub(crate) fn timeout_override(&self) -> Option<&Override> {
+        self.document.client()?.overrides.iter().find(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
+    }
+
+    fn obstacle_in_files(&self, query: &Query) -> Option<String> {
+        if self.document.decoded_as_utf16().is_some() {
+            return Some("the file is UTF-16, so the client reads none of its keys; save it as UTF-8".into());
+        }
+
+        let declared = self.document.declared()?;
+        let entry = self.timeout_entry(query.request.client)?;
+        let mut later = declared.files.iter().rev().take_while(|one| !one.is_own).map(|one| one.file.name());
+        let name = later.find(|name| entry.source().name() == *name)?;
+        Some(format!("the shared file {name} is loaded later, and would override it"))
+    }
+}
