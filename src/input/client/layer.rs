@@ -23,6 +23,8 @@ pub(crate) struct ClientLayer {
     pub(crate) reports_duplicates: bool,
     /// The source document, if it configures only this client. All of its syntax problems are then reported.
     pub(crate) document: Option<Arc<Document>>,
+    /// Whether code loads that document only in some of its branches.
+    pub(crate) is_conditional: bool,
 }
 
 impl ClientLayer {

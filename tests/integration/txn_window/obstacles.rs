@@ -1,6 +1,12 @@
 //! No command edits a timeout where the edit may have no effect in production.
 
-use super::{FITTING, SPRING, all_text, reach::saved_window, run_in};
+use super::{
+    FITTING, SPRING, all_text,
+    prompt::accept_defaults,
+    prompt_limits::{CONSUMER, INPUTS},
+    reach::{SHARED, TILL, module, saved_window, writer},
+    run_in,
+};
 use crate::{poms::BOOT_POM, project::Project};
 
 const APPLICATION: &str = "src/main/resources/application.properties";
@@ -76,4 +82,106 @@ fn what_check_leaves_out_is_left_out_before_the_window_is_saved() {
         assert_eq!(project.read("app.properties"), text);
         assert!(run.status == 1 && crate::project::unwrapped(&run.err).contains(reason), "{}", run.err);
     }
+}
+
+const LOCAL: &str = "src/main/resources/local.properties";
+
+/// Creates a writer that loads a second file with `lines`, if `condition` holds.
+fn with_local_file(condition: &str, lines: &str) -> Project {
+    let load =
+        format!("{condition} outSettings.load(getClass().getResourceAsStream(\"/local.properties\"));\n");
+    let project =
+        module("", &[("Till", &writer("till").replace("outSettings.put", &(load + "outSettings.put")))]);
+    project.write(LOCAL, format!("client.id=mine\n{lines}"));
+    project
+}
+
+#[test]
+fn new_lines_go_in_the_last_file_that_production_has() {
+    for (condition, ignore_file, patterns, expected) in [
+        ("", ".gitignore", "local.properties", SHARED),
+        ("", "src/.gitignore", "main/resources/l*", SHARED),
+        ("", ".git/info/exclude", "local.properties", SHARED),
+        ("if (Platform.isLocal())", ".gitignore", "", SHARED),
+        ("", ".gitignore", "local.*\n!local.properties", LOCAL),
+        ("", ".ignore", "local.properties", LOCAL),
+    ] {
+        let project = with_local_file(condition, "");
+        project.write(ignore_file, patterns);
+
+        let output = accept_defaults(&project, &format!("{TILL} --for plain {INPUTS}"), "3m");
+        for file in [SHARED, LOCAL] {
+            for value in ["450000", "210000"] {
+                assert_eq!(project.read(file).contains(value), file == expected, "{patterns}: {output}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_tracked_file_is_edited_although_a_pattern_matches_it() {
+    for is_tracked in [true, false] {
+        let project = Project::with(&[("conf/producer.properties", super::PRODUCER)]);
+        if is_tracked {
+            project.commit();
+        }
+        project.write(".gitignore", "conf/\n");
+
+        let run = run_in(&project, &format!("conf/producer.properties {FITTING} --fix"));
+        assert_eq!(project.read("conf/producer.properties").contains("450000"), is_tracked, "{}", run.err);
+        assert_eq!(
+            all_text(&run).contains("git ignores conf/producer.properties"),
+            !is_tracked,
+            "{}",
+            run.err
+        );
+    }
+}
+
+#[test]
+fn an_ignored_consumer_gets_no_limits() {
+    let project = Project::repository(&[
+        ("producer.properties", super::PRODUCER),
+        ("consumer.properties", CONSUMER),
+        (".gitignore", "consumer.properties"),
+    ]);
+
+    let output =
+        accept_defaults(&project, &format!("producer.properties consumer.properties {INPUTS}"), "3m");
+    assert!(output.contains("git ignores consumer.properties"), "{output}");
+    assert_eq!(project.read("consumer.properties"), CONSUMER);
+}
+
+#[test]
+fn a_timeout_in_an_ignored_file_is_named_and_never_passes() {
+    for path in [TILL, SHARED] {
+        for (timeout, status) in [(450_000, 2), (5_000, 1)] {
+            let line = format!("transaction.timeout.ms={timeout}\n");
+            let project = with_local_file("", &line);
+            project.write(".gitignore", "local.properties");
+            run_in(&project, &format!("{path} {FITTING} --check")).assert_status(status);
+
+            let text = all_text(&run_in(&project, &format!("{path} {FITTING} --save --fix")));
+            assert!(
+                text.contains("local.properties:2: git ignores") && !text.contains("now passes"),
+                "{text}"
+            );
+            assert!(project.read(LOCAL).ends_with(&line), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_timeout_in_a_conditional_file_is_named_and_the_other_branch_gets_its_line() {
+    let line = "transaction.timeout.ms=5000\n";
+    let project = with_local_file("if (Platform.isLocal())", line);
+
+    let run = run_in(&project, &format!("{TILL} {FITTING} --fix"));
+    let text = all_text(&run);
+    assert!(
+        text.contains("local.properties only under a condition") && !text.contains("now passes"),
+        "{text}"
+    );
+    assert!(run.status == 1 && project.read(LOCAL).ends_with(line), "{text}");
+    assert!(project.read(SHARED).contains("450000") && !project.read(TILL).contains("450000"), "{text}");
 }

@@ -10,7 +10,7 @@ use ignore::{
     gitignore::{Gitignore, GitignoreBuilder},
 };
 
-use crate::{base::source::normalize_path, base::vfs::FileSystem};
+use crate::{base::source::normalize_path, base::vfs::FileSystem, workspace::git::repository_root_in};
 
 /// The kinds of ignore file, from highest to lowest precedence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,22 +31,26 @@ impl IgnoreRules {
     /// Collects the ignore rules from a directory's parents and the user's git configuration. Ignore files
     /// that would exclude the whole directory are skipped, since the user requested it explicitly.
     pub(super) fn inherited_by(directory: &Path, file_system: &dyn FileSystem) -> Self {
+        let parents: Vec<&Path> = directory.ancestors().skip(1).collect();
+        let rules = parents
+            .into_iter()
+            .rev()
+            .fold(Self::of_user(directory, file_system), |rules, parent| rules.look_up(parent, file_system));
+        Self(rules.0.iter().filter(|(_, patterns)| !ignores_contents(patterns, directory)).cloned().collect())
+    }
+
+    /// Reads the user's own ignore file, whose patterns are relative to `directory`.
+    fn of_user(directory: &Path, file_system: &dyn FileSystem) -> Self {
         // As in git, the home directory comes from the environment only. A static binary cannot look it up safely.
         let has_home = cfg!(not(unix)) || std::env::var_os("HOME").is_some_and(|home| !home.is_empty());
         let user =
             (has_home && file_system.is_on_disk()).then(|| GitignoreBuilder::new(directory).build_global().0);
-        let parents: Vec<&Path> = directory.ancestors().skip(1).collect();
-        let rules = parents.into_iter().rev().fold(
-            Self::default().with_patterns(IgnoreFile::User, user),
-            |rules, parent| {
-                rules.enter_directory(
-                    parent,
-                    |name| file_system.kind(&parent.join(name)).is_some(),
-                    file_system,
-                )
-            },
-        );
-        Self(rules.0.iter().filter(|(_, patterns)| !ignores_contents(patterns, directory)).cloned().collect())
+        Self::default().with_patterns(IgnoreFile::User, user)
+    }
+
+    /// Adds the ignore files of a subdirectory that was not listed.
+    fn look_up(self, directory: &Path, file_system: &dyn FileSystem) -> Self {
+        self.enter_directory(directory, |name| file_system.kind(&directory.join(name)).is_some(), file_system)
     }
 
     /// Adds the ignore files of a subdirectory. `has_entry` tests whether the subdirectory contains a name.
@@ -81,6 +85,41 @@ impl IgnoreRules {
         files.insert(files.partition_point(|(other, _)| *other < kind), (kind, Arc::new(patterns)));
         Self(files.into())
     }
+}
+
+/// Whether git ignores the file at an absolute path, and does not track it. Outside a repository, only the `.gitignore` files
+/// from `working_dir` downwards count.
+pub(crate) fn is_ignored_by_git(file: &Path, working_dir: &Path, file_system: &dyn FileSystem) -> bool {
+    let Some(directory) = file.parent() else { return false };
+    let root = repository_root_in(file_system, directory);
+    let (top, mut rules) = match root.parent() {
+        Some(_) => (root, IgnoreRules::of_user(root, file_system)),
+        None => (working_dir, IgnoreRules::default()),
+    };
+    let Ok(relative) = file.strip_prefix(top) else { return false };
+
+    let mut path = top.to_owned();
+    for name in relative {
+        rules = rules.look_up(&path, file_system);
+        path.push(name);
+
+        let of_git = rules.0.iter().filter(|(kind, _)| *kind != IgnoreFile::Ignore);
+        if IgnoreRules(of_git.cloned().collect()).ignores(&path, path != file) {
+            return !is_tracked(file, directory);
+        }
+    }
+    false
+}
+
+#[cfg(feature = "system")]
+fn is_tracked(file: &Path, directory: &Path) -> bool {
+    crate::workspace::git::tracked_files(directory)
+        .is_ok_and(|tracked| tracked.iter().any(|path| path == file))
+}
+
+#[cfg(not(feature = "system"))]
+const fn is_tracked(_: &Path, _: &Path) -> bool {
+    false
 }
 
 /// Whether a pattern such as `rendered/*` matches everything in a directory.

@@ -6,7 +6,7 @@ mod deciding_files;
 pub(super) mod documents;
 pub(super) mod file_request;
 pub mod files;
-mod ignore_rules;
+pub(crate) mod ignore_rules;
 pub(crate) mod logs;
 pub(super) mod lookup;
 pub(super) mod patches;

@@ -2,7 +2,7 @@
 //!
 //! Each edit is tried in memory. It counts only if the reloaded client has the new value.
 
-use std::{cell::RefCell, collections::HashMap, rc::Rc};
+use std::{cell::RefCell, collections::HashMap, rc::Rc, sync::Arc};
 
 use super::{
     code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
@@ -84,7 +84,8 @@ impl<'a> TimeoutWriter<'a> {
         if owner.sources().any(|source| edited.contains_key(source.name()))
             && let Some(branches) = trials.reloader.readers(&[owner], &[])?.get(&owner.key())
         {
-            writer.owner = branches[0].clone();
+            let same = branches.iter().find(|branch| branch.conditional_files() == owner.conditional_files());
+            writer.owner.document = Arc::clone(&same.unwrap_or(&branches[0]).document);
         }
         Ok(writer)
     }
@@ -92,7 +93,7 @@ impl<'a> TimeoutWriter<'a> {
     /// Whether the client's timeout would be a new line in a file that its code loads.
     pub(super) fn adds_to_loaded_file(&self, edit: &TriedEdit) -> bool {
         self.owner.timeout_entry(self.release).is_none()
-            && self.owner.last_loaded_file().is_some_and(|file| file.name() == edit.source.name())
+            && self.owner.file_for_new_lines.as_ref().is_some_and(|file| file.name() == edit.source.name())
     }
 
     /// Tries the [possible edit](Self::possible_edits) at index `place`. The inner error is the reason why it does harm, or
@@ -105,6 +106,9 @@ impl<'a> TimeoutWriter<'a> {
         let Some((source, change)) = self.possible_edits(timeout).into_iter().nth(place) else {
             return Ok(Err(None));
         };
+        if let Some(reason) = self.sizer.why_optional(&source, &self.owner) {
+            return Ok(Err(Some(reason)));
+        }
         let changed = match apply(&source, change.clone()) {
             Some(Ok(changed)) => changed,
             Some(Err(SideEffect::Reference(_))) => return Ok(Err(Some(REFERENCED.into()))),
@@ -122,6 +126,11 @@ impl<'a> TimeoutWriter<'a> {
         if branches.iter().any(|(old, _)| writes(old)) {
             branches.retain(|(old, _)| writes(old));
         }
+
+        // A branch with a timeout from a conditional file has a window of its own, which names that file.
+        branches.retain(|(old, _)| {
+            old.timeout_entry(self.release).is_none_or(|entry| !old.loads_under_condition(entry.source()))
+        });
 
         // The branches and containers of one client have the same id, and one edit has to reach them all.
         let Some((first, _)) = branches.first() else { return Ok(Err(Some(SEVERAL.into()))) };
@@ -177,7 +186,7 @@ impl<'a> TimeoutWriter<'a> {
         let mut edits: Vec<_> = replaced.into_iter().chain(added).map(local).collect();
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
-            if let Some(file) = owner.last_loaded_file() {
+            if let Some(file) = &owner.file_for_new_lines {
                 let added = reader::read(file.clone()).with_entry(None, NewEntry::new(&key, &value));
                 edits.extend(added.map(|change| (file.clone(), change)));
             }

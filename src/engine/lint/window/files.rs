@@ -114,7 +114,14 @@ impl Sizer<'_> {
                 } else {
                     let applied = lookup.settings_for(&input, notices)?;
                     let document = Arc::clone(&file);
-                    Participant { role, applied, input: input.clone(), document, loaders: Vec::new() }
+                    Participant {
+                        role,
+                        applied,
+                        input: input.clone(),
+                        document,
+                        loaders: Vec::new(),
+                        file_for_new_lines: None,
+                    }
                 });
             }
             if is_shared && let Some(consumer) = participants.last() {

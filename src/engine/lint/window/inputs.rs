@@ -73,7 +73,10 @@ impl Sizer<'_> {
         let named = participants.len();
         let unknown_poll = client
             .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));
-        let writer_variants = client.map(transactional::writer_variants).unwrap_or_default();
+        let mut writer_variants = client.map(transactional::writer_variants).unwrap_or_default();
+        for client in participants.iter_mut().chain(&mut other_consumers).chain(&mut writer_variants) {
+            self.choose_file_for_new_lines(client);
+        }
 
         let query = |release| {
             let mut request = Request::new(release);
@@ -102,6 +105,7 @@ impl Sizer<'_> {
                 query.request.notes.extend(unknown_poll.clone());
             }
             values::add_inputs(&mut query.request, &participants[..named]);
+            self.doubt_ignored_timeout(&mut query);
             values::add_paired_consumer(&mut query.request, participants.get(named));
             if let Some(measured) = &measured {
                 measured.add_inputs(&mut query);

@@ -25,7 +25,7 @@ use crate::{
 #[derive(Default)]
 pub(crate) struct LimitPlan<'a> {
     pub(crate) edits: Vec<LimitEdit<'a>>,
-    /// A message for each file that gets no edit because other clients read it.
+    /// A message for each file that gets no edit because other clients read it, or because production may lack it.
     pub(crate) refusals: Vec<String>,
 }
 
@@ -68,6 +68,11 @@ pub(crate) fn find<'a>(
         }
 
         let (client, _) = uses[0];
+        if let Some(reason) = sizer.why_optional(file_for_limits(client), client) {
+            plan.refusals.push(format!("{name} gets no limits, because {reason}"));
+            continue;
+        }
+
         let mut limits: Vec<_> = uses.iter().map(|(_, limit)| *limit).collect();
         limits.dedup();
         let before = timeout_edits.get(name).map_or(file_for_limits(client), |[_, new]| new).clone();
@@ -127,7 +132,7 @@ pub(crate) fn raised_limits(
 
 /// Returns the file that takes a client's new limits.
 fn file_for_limits(client: &Participant) -> &Source {
-    client.last_loaded_file().unwrap_or(client.document.source())
+    client.file_for_new_lines.as_ref().unwrap_or(client.document.source())
 }
 
 fn all_clients(query: &Query) -> impl Iterator<Item = &Participant> {
@@ -154,7 +159,7 @@ fn is_editable(client: &Participant) -> bool {
     }
 
     let file = file_for_limits(client);
-    (client.has_plain_files() || client.last_loaded_file().is_some())
+    (client.has_plain_files() || client.file_for_new_lines.is_some())
         && reader::read(file.clone()).syntax() == Syntax::Properties
         && !is_application_file(file.file_name())
 }

@@ -21,6 +21,7 @@ mod loaders;
 mod misfit;
 mod obstacles;
 mod offset_reset;
+mod optional_files;
 mod overview;
 mod participant;
 mod pause_limits;

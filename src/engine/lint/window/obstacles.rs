@@ -1,6 +1,6 @@
 //! The reasons why no command edits a client's timeout, wherever the edit would go.
 
-use super::{participant::Participant, query::Query};
+use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     input::client::{EvidenceLevel, Override},
     kafka::key,
@@ -15,7 +15,12 @@ pub(super) enum Obstacle {
 
 impl Obstacle {
     /// `found_elsewhere` is an override of the owner in a file that its run did not load.
-    pub(super) fn of(query: &Query, solution: &Solution, found_elsewhere: Option<&Override>) -> Option<Self> {
+    pub(super) fn of(
+        query: &Query,
+        solution: &Solution,
+        found_elsewhere: Option<&Override>,
+        sizer: &Sizer<'_>,
+    ) -> Option<Self> {
         let owner = query.owner()?;
         if let Some(line) = owner.timeout_override().or(found_elsewhere) {
             let place = format!("{}:{}", line.at.source.name(), line.at.line());
@@ -26,6 +31,11 @@ impl Obstacle {
 
         if let Some((_, note)) = solution.answer().unread.first() {
             return Some(Self::Other(note.line()));
+        }
+        if let Some(entry) = owner.timeout_entry(query.request.client)
+            && let Some(reason) = sizer.why_optional(entry.source(), owner)
+        {
+            return Some(Self::Replaced(format!("{reason}; move its timeout to another file")));
         }
         if solution.has_given_timeout() {
             return Some(Self::Other(

@@ -16,7 +16,6 @@ use crate::{
     input::{
         client::LayeredClient,
         document::{Document, Entry, Host},
-        layout::is_properties,
         reader::is_source_code,
     },
     kafka::{KeyId, Role, Value, key},
@@ -38,6 +37,8 @@ pub(crate) struct Participant {
     pub(crate) document: Arc<Document>,
     /// The clients in code that load this plain file, and may replace its values.
     pub(super) loaders: Vec<Self>,
+    /// For a sized client in code, the plain file that takes its new lines, if it loads one.
+    pub(super) file_for_new_lines: Option<Source>,
 }
 
 /// Tells a client's configuration from the others, also after an edit. The branches of one client in code share it.
@@ -93,7 +94,7 @@ impl Participant {
             client_from: release.from,
             ..FileSettings::clone(&task.applied)
         });
-        Self { role, applied, input: input.clone(), document, loaders: Vec::new() }
+        Self { role, applied, input: input.clone(), document, loaders: Vec::new(), file_for_new_lines: None }
     }
 
     /// Returns a participant for each role of a configuration that was found through `input`.
@@ -262,12 +263,6 @@ impl Participant {
         self.resolve(release, |_, client| {
             client.effective.value(key::TRANSACTION_TIMEOUT_MS)?.as_number().map(Millis::new)
         })?
-    }
-
-    /// Returns the last plain file that a client in code is known to load.
-    pub(super) fn last_loaded_file(&self) -> Option<&Source> {
-        let client = self.document.client().filter(|client| client.is_in_main_code())?;
-        client.whole_files().last().filter(|file| is_properties(file.file_name()))
     }
 
     /// Returns the entry that sets the transaction timeout.

@@ -100,6 +100,13 @@ impl Refusal {
     }
 }
 
+/// A client, with the files that only this branch of its code loads.
+type Branch = (ParticipantKey, Vec<String>);
+
+fn branch_of(client: &Participant) -> Branch {
+    (client.key(), client.conditional_files())
+}
+
 pub(crate) struct Planner<'a> {
     sizer: &'a Sizer<'a>,
     /// The windows that each client has to fit.
@@ -111,7 +118,7 @@ pub(crate) struct Planner<'a> {
     trials: Trials<'a>,
     plan: EditPlan,
     /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
-    served: RefCell<HashMap<ParticipantKey, Rc<PlannedEdit>>>,
+    served: RefCell<HashMap<Branch, Rc<PlannedEdit>>>,
 }
 
 impl<'a> Planner<'a> {
@@ -242,12 +249,14 @@ impl<'a> Planner<'a> {
 
     fn record(&self, planned: &Rc<PlannedEdit>) {
         let reached = planned.edit.reach.changed.iter();
-        self.served.borrow_mut().extend(reached.map(|client| (client.before.key(), Rc::clone(planned))));
+        self.served
+            .borrow_mut()
+            .extend(reached.map(|client| (branch_of(&client.before), Rc::clone(planned))));
     }
 
     /// Returns the edit of an earlier window that also makes this one fit.
     fn serving_edit(&self, window: &CheckedWindow<'_>) -> Option<Rc<PlannedEdit>> {
-        let planned = self.served.borrow().get(&window.newest().owner()?.key()).cloned()?;
+        let planned = self.served.borrow().get(&branch_of(window.newest().owner()?)).cloned()?;
         (window.new_timeout().is_some() && window.accepts(planned.edit.timeout)).then_some(planned)
     }
 
@@ -274,7 +283,7 @@ impl<'a> Planner<'a> {
         let Some(owner) = query.owner() else {
             return Ok(Err(Refusal::Other("there is no client file to write the timeout to".into())));
         };
-        if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key())) {
+        if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key()), self.sizer) {
             return Ok(Err(Refusal::Obstacle(obstacle)));
         }
 

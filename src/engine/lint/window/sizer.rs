@@ -37,6 +37,8 @@ pub(crate) struct Sizer<'a> {
     pub(super) consumers: RefCell<HashMap<PathBuf, Participant>>,
     /// The declared consumers that load each file.
     pub(super) declared_consumers: HashMap<String, Vec<Participant>>,
+    /// Whether git ignores a file, by its display path.
+    pub(super) ignored_files: RefCell<HashMap<String, bool>>,
     files: OnceCell<Files>,
 }
 
@@ -50,6 +52,7 @@ impl<'a> Sizer<'a> {
             project_brokers: ProjectBrokers::default(),
             consumers: RefCell::default(),
             declared_consumers: HashMap::new(),
+            ignored_files: RefCell::default(),
             files: OnceCell::new(),
         }
     }

@@ -81,7 +81,10 @@ impl LayerBuilder<'_> {
                 LayerValue::Unknown,
                 "an object is passed in code",
             )]),
-            (ConfigStep::Resource(file), _) => ClientLayer::of(&properties::read(file.source.clone())),
+            (ConfigStep::Resource(file), _) => ClientLayer {
+                is_conditional: self.variations.is_conditional(step, self.code),
+                ..ClientLayer::of(&properties::read(file.source.clone()))
+            },
             (ConfigStep::Application(role, _), Some(scenario)) => {
                 return scenario.kafka_properties(client_kind_of(*role));
             }

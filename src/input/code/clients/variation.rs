@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use crate::input::{
     client::BranchVariation,
-    code::site::{CodeClient, Constant, Write},
+    code::site::{CodeClient, ConfigStep, Constant, Write},
 };
 
 /// The file and offset of a write's key.
@@ -12,7 +12,7 @@ type KeyOffset<'a> = (&'a str, usize);
 
 /// The values that each write has in the branches of one construction.
 pub(super) struct Variations<'a> {
-    branches: usize,
+    branches: &'a [CodeClient],
     /// Whether some branch sets a login that is only known at run time.
     pub(super) has_guarded_login: bool,
     values: HashMap<KeyOffset<'a>, Vec<&'a Constant>>,
@@ -27,7 +27,13 @@ impl<'a> Variations<'a> {
         let mut writes = branches.iter().flat_map(CodeClient::writes);
         let has_guarded_login =
             writes.any(|write| &*write.key == "sasl.jaas.config" && write.value.known_text().is_none());
-        Self { branches: branches.len(), has_guarded_login, values }
+        Self { branches, has_guarded_login, values }
+    }
+
+    /// Whether another branch of the call of `client` lacks a step. A branch that nothing in the project selects does not count.
+    pub(super) fn is_conditional(&self, step: &ConfigStep, client: &CodeClient) -> bool {
+        let mut others = self.branches.iter().filter(|other| other.is_same_call(client));
+        others.any(|other| !other.steps.contains(step) && !other.steps.contains(&ConfigStep::Hypothetical))
     }
 
     pub(super) fn variation_of(&self, write: &Write) -> Option<BranchVariation> {
@@ -35,7 +41,7 @@ impl<'a> Variations<'a> {
         if write.value.known_text().is_some() && values.iter().any(|value| value.known_text().is_none()) {
             return Some(BranchVariation::Fallback);
         }
-        (values.len() < self.branches || values.iter().any(|value| **value != write.value))
+        (values.len() < self.branches.len() || values.iter().any(|value| **value != write.value))
             .then_some(BranchVariation::Branch)
     }
 }

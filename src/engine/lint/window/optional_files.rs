@@ -1,0 +1,78 @@
+//! The files that production may lack: those that git ignores, and those that code loads only under a condition.
+//!
+//! Such a file gets no edit, and a timeout in an ignored one proves nothing.
+
+use super::{participant::Participant, query::Query, sizer::Sizer};
+use crate::{
+    base::source::{Source, normalize_path},
+    engine::lint::request::ignore_rules::is_ignored_by_git,
+    input::layout::is_properties,
+    txn_window::{inputs::InputName, note::Note},
+};
+
+impl Sizer<'_> {
+    pub(super) fn is_ignored(&self, file: &Source) -> bool {
+        let here = &self.lookup.here;
+        let check =
+            || is_ignored_by_git(&normalize_path(here.join(file.name())), here, &*self.lookup.file_system);
+
+        *self.ignored_files.borrow_mut().entry(file.name().into()).or_insert_with(check)
+    }
+
+    /// Records the file that takes the new lines of a client in code: the last one that it always loads, and that git does
+    /// not ignore.
+    pub(super) fn choose_file_for_new_lines(&self, client: &mut Participant) {
+        let file = client.always_loaded_files().rfind(|file| !self.is_ignored(file));
+        client.file_for_new_lines = file.filter(|file| is_properties(file.file_name())).cloned();
+    }
+
+    /// Makes the timeout uncertain if the writer, or code that loads its file, takes it from another file that git ignores.
+    pub(super) fn doubt_ignored_timeout(&self, query: &mut Query) {
+        let Some(owner) = query.owner() else { return };
+        let release = query.request.client;
+
+        let clients = owner.loaders.iter().chain([owner]);
+        let ignored = clients.filter_map(|client| client.timeout_entry(release)).find(|entry| {
+            entry.source().name() != owner.document.source().name() && self.is_ignored(entry.source())
+        });
+        let Some(entry) = ignored else { return };
+
+        let message =
+            "git ignores this file, so production may lack this timeout; move the line to another file";
+        let note = Note::warning(message).at(entry.source().name(), entry.line).about(InputName::Timeout);
+        query.request.unread.push((InputName::Timeout, note.clone()));
+        query.request.notes.push(note);
+    }
+
+    /// Returns the reason why `client` must not get a setting through `file`, if it is optional.
+    pub(super) fn why_optional(&self, file: &Source, client: &Participant) -> Option<String> {
+        let name = file.name();
+        if self.is_ignored(file) {
+            return Some(format!("git ignores {name}, so production may lack it"));
+        }
+        client.loads_under_condition(file).then(|| format!("the code loads {name} only under a condition"))
+    }
+}
+
+impl Participant {
+    /// Returns the files that a client in code loads in all of its branches, in the order of loading.
+    pub(super) fn always_loaded_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
+        let in_code = self.document.client().filter(|client| client.is_in_main_code());
+        let layers = in_code.into_iter().flat_map(|client| &client.layers);
+        layers
+            .filter(|layer| !layer.is_conditional)
+            .filter_map(|layer| Some(layer.document.as_ref()?.source()))
+    }
+
+    pub(super) fn loads_under_condition(&self, file: &Source) -> bool {
+        self.conditional_files().iter().any(|name| name == file.name())
+    }
+
+    /// Returns the names of the files that this branch of the code loads, and another does not.
+    pub(super) fn conditional_files(&self) -> Vec<String> {
+        let layers = self.document.client().into_iter().flat_map(|client| &client.layers);
+        let documents =
+            layers.filter(|layer| layer.is_conditional).filter_map(|layer| layer.document.as_ref());
+        documents.map(|document| document.source().name().to_owned()).collect()
+    }
+}
