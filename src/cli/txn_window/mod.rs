@@ -11,6 +11,7 @@ mod output;
 mod price;
 mod prompt;
 mod proposal;
+mod reports;
 mod save;
 mod session;
 mod solve;
@@ -21,6 +22,7 @@ use answers::Answers;
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
 use mode::{discover_clients, is_interactive, search_working_dir, should_offer_prompt};
+use reports::Reports;
 use solve::{merge_releases, require_solved, solve_without_interval};
 use terminal_input::Prompter;
 
@@ -58,13 +60,13 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
 }
 
 fn size_clients(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
-    if let Some(survey) = discover_clients(args, sizing, terminal)? {
-        return solve_discovered_clients(args, sizing, survey, terminal);
+    if let Some((survey, reports)) = discover_clients(args, sizing, terminal)? {
+        return solve_discovered_clients(args, sizing, survey, reports, terminal);
     }
 
     let mut requested = sizing.queries(&args.files.profile, terminal)?;
     if let Some((project, survey)) = search_working_dir(args, sizing, &requested, terminal)? {
-        return solve_discovered_clients(args, &project, survey, terminal);
+        return solve_discovered_clients(args, &project, survey, Reports::Each, terminal);
     }
 
     let checks_project = args.check && sizing.is_empty() && sizing.pipeline.is_none();
@@ -75,7 +77,7 @@ fn size_clients(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> 
         && args.inputs.timeout.is_none()
         && !requested.iter().flatten().any(Query::may_have_transactions);
 
-    let status = solve_all(args, sizing, requested, terminal)?;
+    let status = solve_all(args, sizing, requested, Reports::Each, terminal)?;
     if lacks_client {
         terminal.flush()?;
         terminal.warning(gate::NO_CLIENT);
@@ -112,6 +114,7 @@ fn solve_discovered_clients(
     args: &WindowArgs,
     sizing: &Sizing,
     survey: Survey,
+    reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let Survey { mut clients, failures, undecided, is_complete, .. } = survey;
@@ -140,7 +143,7 @@ fn solve_discovered_clients(
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
     // `--fix` edits the clients that have their inputs without asking about the others.
     let asks = should_offer_prompt(args) && (!args.fix || complete.is_empty());
-    let is_only = clients.len() == 1
+    let is_only = (clients.len() == 1 || reports == Reports::Worst)
         && is_interactive(args)
         && (args.edits_timeout() || args.format == WindowFormat::Svg);
     if !incomplete.is_empty() && (asks || is_only) {
@@ -153,8 +156,8 @@ fn solve_discovered_clients(
     // A search lists the clients that lack inputs, while a run without a path or with `--pipeline` exits with 2 for them.
     let status = if !clients.is_empty() && (args.needs_window() || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };
-        let status =
-            solve_all(args, sizing, queries.iter().map(|client| client.queries.clone()).collect(), terminal)?;
+        let queries = queries.iter().map(|client| client.queries.clone()).collect();
+        let status = solve_all(args, sizing, queries, reports, terminal)?;
         // Print the complete clients' results first, then fail for each client that could not be sized.
         errors.extend(incomplete.iter().filter_map(|client| require_solved(client.judge()).err()));
         if let Some(last) = errors.pop() {
@@ -165,7 +168,7 @@ fn solve_discovered_clients(
         }
         status
     } else {
-        output::list_clients(args, &clients, &undecided, terminal)?
+        output::list_clients(args, &clients, &undecided, reports, terminal)?
     };
     if clients.is_empty() && sizing.has_measured_inputs()? {
         terminal.note("to size a timeout from the flags alone, leave out the path");
@@ -182,6 +185,7 @@ fn solve_all(
     args: &WindowArgs,
     sizing: &Sizing,
     mut pipelines: Vec<Vec<Query>>,
+    reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     for query in pipelines.iter_mut().flatten() {
@@ -214,8 +218,9 @@ fn solve_all(
         partial.extend(without_interval);
     }
 
+    let reported = reports.select(Vec::from_iter(&windows), |window| &window.status);
     let solutions: Vec<_> =
-        windows.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
+        reported.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
     output::require_own_timeouts(args, &solutions)?;
     if args.diff {
         output::print_notes(&solutions, terminal);

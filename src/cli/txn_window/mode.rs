@@ -2,7 +2,10 @@
 
 use std::io::{self, IsTerminal};
 
-use super::args::{WindowArgs, WindowFormat};
+use super::{
+    args::{WindowArgs, WindowFormat},
+    reports::Reports,
+};
 use crate::{
     base::source::file_name,
     cli::{CliError, Terminal},
@@ -36,7 +39,7 @@ pub(super) fn discover_clients(
     args: &WindowArgs,
     sizing: &Sizing,
     terminal: &mut Terminal,
-) -> Result<Option<Survey>, CliError> {
+) -> Result<Option<(Survey, Reports)>, CliError> {
     let profiles = &args.files.profile;
     let has_directory = sizing.paths.iter().any(|path| path.is_dir());
     if has_directory || lacks_measured_inputs(args, sizing) {
@@ -50,20 +53,16 @@ pub(super) fn discover_clients(
             survey.clients.append(&mut survey.possible);
         }
         if has_directory || !survey.clients.is_empty() {
-            return Ok(Some(survey));
+            return Ok(Some((survey, Reports::Each)));
         }
     }
     if !stands_for_other_clients(args, sizing) {
         return Ok(None);
     }
 
-    let mut survey = sizing.survey(profiles, terminal)?;
-    if matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix {
-        // These formats have one result for a file, so it is that of a client which does not fit.
-        survey.clients.sort_by_cached_key(|client| !client.judge().status.fails());
-        survey.clients.truncate(1);
-    }
-    Ok(Some(survey))
+    let has_one_result = matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix;
+    let reports = if has_one_result { Reports::Worst } else { Reports::Each };
+    Ok(Some((sizing.survey(profiles, terminal)?, reports)))
 }
 
 /// Whether the command line has paths but no measurements or pipeline, so that no window can be computed.

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 use super::{
     args::{WindowArgs, WindowFormat},
     gate,
+    reports::Reports,
     solve::query_error,
 };
 use crate::{
@@ -79,14 +80,23 @@ pub(super) fn list_clients(
     args: &WindowArgs,
     clients: &[SizedClient],
     undecided: &[ListedClient],
+    reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let mut overviews = Vec::new();
     for client in clients {
         overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
     }
-    print_overviews(args, &overviews, undecided, terminal)?;
-    gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>())
+    let status =
+        gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>());
+
+    match &reports.select(overviews, |overview| &overview.status)[..] {
+        [Overview { solution: Some(solution), .. }] if reports == Reports::Worst => {
+            print_solutions(args, std::slice::from_ref(solution), &[], terminal)?;
+        }
+        overviews => print_overviews(args, overviews, undecided, terminal)?,
+    }
+    status
 }
 
 fn print_overviews(

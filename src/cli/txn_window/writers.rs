@@ -1,6 +1,9 @@
 //! Chooses the writer that the dialogue sizes, among those that a search found.
 
-use super::{answers::Answers, args::WindowArgs, output::list_clients, session, terminal_input::Prompter};
+use super::{
+    answers::Answers, args::WindowArgs, output::list_clients, reports::Reports, session,
+    terminal_input::Prompter,
+};
 use crate::{
     analysis::rows::ListedClient,
     cli::{CliError, Status, Terminal},
@@ -32,7 +35,7 @@ pub(super) fn prompt_for_client(
     let mut index = Some(0);
     if writers.len() > 1 {
         let titles = writers.iter().map(|client| overview::title(&client.listed));
-        list_clients(args, clients, undecided, prompter.terminal)?;
+        list_clients(args, clients, undecided, Reports::Each, prompter.terminal)?;
         index = prompter
             .choose("size which client's timeout?", &titles.chain(["none".into()]).collect::<Vec<_>>())?;
     }

@@ -38,6 +38,8 @@ mod reach;
 mod reach_law;
 mod remedies;
 mod repairs;
+#[cfg(unix)]
+mod reports;
 mod save;
 mod saved;
 mod streams_binder;
