@@ -118,6 +118,8 @@ fn solve_discovered_clients(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let Survey { mut clients, failures, undecided, is_complete, .. } = survey;
+    reports::drop_replaced_files(&mut clients);
+
     let mut errors: Vec<CliError> = failures.into_iter().map(|(_, error)| error.into()).collect();
     // One client that cannot be sized does not keep the others from being saved or fixed.
     let is_solved = |client: &SizedClient| client.judge().error().is_none();
@@ -218,7 +220,9 @@ fn solve_all(
         partial.extend(without_interval);
     }
 
-    let reported = reports.select(Vec::from_iter(&windows), |window| &window.status);
+    let distinct = windows.iter().map(|window| (window.newest(), window)).collect();
+    let distinct = reports::without_repeats(distinct, |window| &window.status);
+    let reported = reports.select(distinct.clone(), |window| &window.status);
     let solutions: Vec<_> =
         reported.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
     output::require_own_timeouts(args, &solutions)?;
@@ -229,16 +233,18 @@ fn solve_all(
     }
 
     if args.edits_files() {
-        return write_files(args, sizing, &windows, terminal);
+        return write_files(args, sizing, &windows, &distinct, terminal);
     }
     gate::exit_status(args, &windows.iter().map(|window| &window.status).collect::<Vec<_>>())
 }
 
-/// Saves the inputs and writes the timeouts, as far as the flags ask for that.
+/// Saves the inputs and writes the timeouts, as far as the flags ask for that. The closing line is about the `distinct`
+/// windows, which have a report.
 fn write_files(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
+    distinct: &[&CheckedWindow<'_>],
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     if args.save && !windows.is_empty() {
@@ -256,7 +262,7 @@ fn write_files(
 
     // After a refused edit, "now passes" would claim a change that was not made.
     if !args.diff && (args.save || status == Status::Clean) {
-        save::report_outcome(sizing, windows, terminal);
+        save::report_outcome(sizing, distinct, terminal);
     }
     Ok(status)
 }

@@ -94,7 +94,8 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
         if writer.document.declared().is_some() {
             return clients.iter().any(|client| client.newest().pipeline.is_none());
         }
-        query.pipeline.is_none() && writer.role == Role::Producer && !args.save
+        let is_loaded_streams = writer.role == Role::Streams && query.involves_code();
+        query.pipeline.is_none() && (writer.role == Role::Producer || is_loaded_streams) && !args.save
     };
     if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
         return false;

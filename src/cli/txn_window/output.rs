@@ -5,11 +5,12 @@ use std::io::{self, Write};
 use super::{
     args::{WindowArgs, WindowFormat},
     gate,
-    reports::Reports,
+    reports::{Reports, without_repeats},
     solve::query_error,
 };
 use crate::{
     analysis::{fix::finish_writes_on_signal, rows::ListedClient},
+    base::sort::unique_in_order,
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Notices, files, replace},
@@ -90,6 +91,8 @@ pub(super) fn list_clients(
     let status =
         gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>());
 
+    let overviews = clients.iter().map(SizedClient::newest).zip(overviews).collect();
+    let overviews = without_repeats(overviews, |overview| &overview.status);
     match &reports.select(overviews, |overview| &overview.status)[..] {
         [Overview { solution: Some(solution), .. }] if reports == Reports::Worst => {
             print_solutions(args, std::slice::from_ref(solution), &[], terminal)?;
@@ -168,6 +171,8 @@ pub(super) fn apply_plan(
         }
     }
 
-    plan.refusals.iter().for_each(|refusal| terminal.warning(&escaped(refusal)));
+    for refusal in unique_in_order(&plan.refusals) {
+        terminal.warning(&escaped(refusal));
+    }
     Ok(status)
 }

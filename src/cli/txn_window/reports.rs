@@ -1,6 +1,8 @@
 //! Chooses the clients whose result is printed. The exit status is that of all clients, whichever these are.
 
-use crate::engine::sizing::WindowStatus;
+use std::collections::HashMap;
+
+use crate::engine::sizing::{Query, SizedClient, WindowStatus};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reports {
@@ -17,6 +19,34 @@ impl Reports {
         }
         results
     }
+}
+
+/// Drops each unsaved file whose only loader sets a timeout of its own, because the file's timeout reaches no client.
+pub(super) fn drop_replaced_files(clients: &mut Vec<SizedClient>) {
+    clients.retain(|client| client.newest().pipeline.is_some() || !client.newest().is_replaced_by_loader());
+}
+
+/// Leaves out the result of each file whose only loader has one too. The loader's is the more complete, unless the file's
+/// verdict is worse.
+pub(super) fn without_repeats<'a, T>(
+    results: Vec<(&'a Query, T)>,
+    status: impl Fn(&T) -> &WindowStatus,
+) -> Vec<T> {
+    let pipeline = |query: &'a Query| query.pipeline.as_ref().map(|located| &located.name);
+    let mut by_writer = HashMap::new();
+    for (query, result) in &results {
+        let worst = by_writer.entry((pipeline(query), query.owner_key())).or_default();
+        *worst = concern(status(result)).max(*worst);
+    }
+
+    let mut kept = Vec::new();
+    for (query, result) in results {
+        let of_loader = query.only_loader_key().and_then(|key| by_writer.get(&(pipeline(query), Some(key))));
+        if of_loader.is_none_or(|of_loader| *of_loader < concern(status(&result))) {
+            kept.push(result);
+        }
+    }
+    kept
 }
 
 /// Orders the verdicts by how much the user needs to see them.

@@ -209,8 +209,8 @@ fn step_for_unreported_limit(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> 
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.
-pub(super) fn report_outcome(sizing: &Sizing, windows: &[CheckedWindow<'_>], terminal: &mut Terminal) {
-    let sized = &windows.iter().filter_map(CheckedWindow::deciding).collect::<Vec<_>>();
+pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], terminal: &mut Terminal) {
+    let sized = &windows.iter().filter_map(|window| window.deciding()).collect::<Vec<_>>();
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
     let doubt = sized.iter().find_map(|(_, solution)| solution.answer().unread.first());

@@ -25,7 +25,7 @@ pub(super) fn prompt_for_client(
     for file in clients {
         // A file and its only loader are one writer, which is sized where its timeout is set.
         let is_loader = |client: &SizedClient| file.newest().has_as_only_loader(client.newest());
-        if clients.iter().any(|client| is_loader(client) && client.newest().sets_timeout_in_code()) {
+        if file.newest().is_replaced_by_loader() && clients.iter().any(is_loader) {
             writers.retain(|client| !std::ptr::eq(*client, file));
         } else {
             writers.retain(|client| !is_loader(client));

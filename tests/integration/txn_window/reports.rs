@@ -1,6 +1,10 @@
 //! Each client has one report, and the format of the reports does not change the exit status.
 
-use super::{FITTING, SPRING, run_in};
+use super::{
+    FITTING, SPRING, all_text,
+    reach::{SHARED, TILL, client, module, saved_window},
+    run_in,
+};
 use crate::project::Project;
 
 #[test]
@@ -21,5 +25,52 @@ fn every_format_has_the_exit_status_of_all_clients() {
             check(format).assert_status(status);
         }
         assert_eq!(check("json").json()["inputs"]["timeout_ms"].as_u64(), shown, "{in_prod}");
+    }
+}
+
+const OWN_TIMEOUT: (&str, &str) = ("transaction.timeout.ms", "450000");
+
+#[test]
+fn a_file_and_its_only_loader_have_one_report() {
+    let streams = "application.id=a\nprocessing.guarantee=exactly_once_v2\n";
+
+    for (lines, class, timeout) in [
+        ("transactional.id=a\nacks=all\n", "KafkaProducer", OWN_TIMEOUT),
+        (streams, "KafkaStreams", ("producer.transaction.timeout.ms", "450000")),
+    ] {
+        for (in_code, status) in [(&[][..], 1), (&[timeout], 0)] {
+            let project = module(lines, &[("Till", &client("out", class, in_code))]);
+
+            for path in [".", SHARED, TILL] {
+                let run = run_in(&project, &format!("{path} {FITTING} --check"));
+                assert_eq!(run.out.matches("window: ").count(), 1, "{path}: {}", run.out);
+                assert!(!run.err.contains("one of 2"), "{path}: {}", run.err);
+                run.assert_status(status);
+            }
+            assert_eq!(project.json("txn-window .")["clients"].as_array().unwrap().len(), 1);
+        }
+    }
+}
+
+#[test]
+fn a_run_that_saves_a_file_names_a_loader_only_if_that_replaces_the_timeout() {
+    for (in_code, is_named) in [(&[][..], false), (&[OWN_TIMEOUT], true)] {
+        let project =
+            module("transactional.id=a\nacks=all\n", &[("Till", &client("out", "KafkaProducer", in_code))]);
+
+        let text = all_text(&run_in(&project, &format!("{SHARED} {FITTING} --save")));
+        assert_eq!(text.contains("one of 2"), is_named, "{text}");
+    }
+}
+
+#[test]
+fn a_saved_file_keeps_its_report_if_only_it_fails() {
+    for (in_code, reports) in [(&[][..], 1), (&[OWN_TIMEOUT], 2)] {
+        let project =
+            module("transactional.id=a\nacks=all\n", &[("Till", &client("out", "KafkaProducer", in_code))]);
+        project.write("ackward.toml", saved_window("till", SHARED));
+
+        let run = run_in(&project, "--check");
+        assert_eq!((run.status, run.out.matches("window: ").count()), (1, reports), "{}", run.out);
     }
 }

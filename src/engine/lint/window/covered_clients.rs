@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
+    participant::sets_timeout_in_code,
     pipeline::LocatedPipeline,
     transactional::{TransactionUse, may_write, writes},
 };
@@ -10,8 +11,8 @@ use crate::{
     analysis::rows::ListedClient,
     base::sort::sorted_unique,
     engine::lint::rules::deployed::{DeployedClient, DeployedClients},
-    input::{client::EvidenceLevel, document::Document, reader::is_source_code},
-    kafka::{Role, key},
+    input::client::EvidenceLevel,
+    kafka::Role,
 };
 
 /// Returns the clients that the window of a pipeline with one writer's file covers.
@@ -84,11 +85,6 @@ fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient])
         return Vec::new();
     }
     loaders
-}
-
-pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
-    let entry = loader.last(key::TRANSACTION_TIMEOUT_MS.name());
-    entry.is_some_and(|entry| is_source_code(entry.source().file_name()))
 }
 
 pub(super) fn has_id(client: &DeployedClient, id: &str) -> bool {

@@ -313,6 +313,12 @@ impl Participant {
     }
 }
 
+pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
+    // In Streams, the key may have a prefix.
+    let entry = loader.entries().rev().find(|entry| entry.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
+    entry.is_some_and(|entry| is_source_code(entry.source().file_name()))
+}
+
 /// Returns the participant whose timeout setting takes precedence.
 pub(crate) fn timeout_owner(all: &[Participant]) -> Option<&Participant> {
     let roles = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker, Role::Producer];
@@ -350,9 +356,13 @@ pub(crate) fn select_for_role(
         Reverse((one.has_transactional_id(), closeness))
     })?;
 
-    // The consumers that load a file are not alternatives to it. Each producer has a timeout of its own.
-    let is_included =
-        |one: &Participant| role == Role::Consumer && picked.document.is_loaded_by(&one.document);
+    // The consumers that load a file are not alternatives to it, and neither is the only writer if it keeps the timeout.
+    let with_loaders = picked.with_loaders(all);
+    let is_included = |one: &Participant| {
+        picked.document.is_loaded_by(&one.document)
+            && (role == Role::Consumer
+                || with_loaders.only_loader().is_some() && !sets_timeout_in_code(&one.document))
+    };
     let count = candidates.clone().filter(|one| !is_included(one)).count();
     let uses_all =
         picked.is_declared_writer() || role == Role::Consumer && picked.document.declared().is_some();
@@ -364,5 +374,5 @@ pub(crate) fn select_for_role(
         let hint = if has_profiles { "; select another with --profile" } else { "" };
         notices.note(&format!("{path}: using one of {count} {role} configurations ({label}){hint}"));
     }
-    Some(picked.with_loaders(all))
+    Some(with_loaders)
 }

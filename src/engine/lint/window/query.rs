@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    covered_clients::sets_timeout_in_code,
     findings, job_limits,
-    participant::{Participant, timeout_owner},
+    participant::{Participant, ParticipantKey, sets_timeout_in_code, timeout_owner},
     pause_limits::{PausedClients, check_pause},
     pipeline::LocatedPipeline,
     requirements,
@@ -103,14 +102,32 @@ impl Query {
         self.writer().is_some_and(|own| other.writer().map(Participant::key) == Some(own.key()))
     }
 
-    /// Whether the writer of `other` is the only code that loads this writer's file.
-    pub(crate) fn has_as_only_loader(&self, other: &Self) -> bool {
-        let loader = self.owner().and_then(Participant::only_loader);
-        loader.is_some_and(|own| other.owner().map(Participant::key) == Some(own.key()))
+    pub(crate) fn owner_key(&self) -> Option<ParticipantKey> {
+        self.owner().map(Participant::key)
     }
 
-    pub(crate) fn sets_timeout_in_code(&self) -> bool {
-        self.owner().is_some_and(|owner| sets_timeout_in_code(&owner.document))
+    /// Identifies the only code that loads this writer's file.
+    pub(crate) fn only_loader_key(&self) -> Option<ParticipantKey> {
+        self.owner()?.only_loader().map(Participant::key)
+    }
+
+    /// Whether the writer of `other` is the only code that loads this writer's file.
+    pub(crate) fn has_as_only_loader(&self, other: &Self) -> bool {
+        self.only_loader_key().is_some_and(|key| other.owner_key() == Some(key))
+    }
+
+    /// Whether the only code that loads this writer's file is transactional, and sets the timeout itself.
+    pub(crate) fn is_replaced_by_loader(&self) -> bool {
+        self.owner().and_then(Participant::only_loader).is_some_and(|loader| {
+            sets_timeout_in_code(&loader.document)
+                && TransactionUse::of_settings(loader, Some(self.request.client))
+                    == TransactionUse::Configured
+        })
+    }
+
+    /// Whether the writer is in code, or is a plain file that code loads.
+    pub(crate) fn involves_code(&self) -> bool {
+        self.owner().is_some_and(|owner| owner.is_in_main_code() || !owner.loaders.is_empty())
     }
 
     /// Returns the consumers whose offsets the transactions may commit.
