@@ -40,6 +40,8 @@ pub(crate) struct PauseLimit {
     pub(crate) condition: Option<&'static str>,
     /// The line to paste, with [`Self::VALUE`] in place of the required value, or else the reason why there is none.
     pub(crate) template: String,
+    /// Whether that line can be pasted into the file as it is. It cannot if it is a property, and the file is source code.
+    pub(crate) suits_file: bool,
 }
 
 impl PauseLimit {
@@ -62,7 +64,8 @@ impl PauseLimit {
     /// Says where the line goes: in its file, or else for its client.
     fn place(&self) -> String {
         match &self.path {
-            Some(path) => format!("in {path}"),
+            Some(path) if self.suits_file => format!("in {path}"),
+            Some(path) => format!("for the {} that {path} creates", self.client),
             None => format!("for the {}", self.client),
         }
     }

@@ -74,3 +74,23 @@ fn a_saved_file_keeps_its_report_if_only_it_fails() {
         assert_eq!((run.status, run.out.matches("window: ").count()), (1, reports), "{}", run.out);
     }
 }
+
+#[test]
+fn a_line_to_paste_names_source_code_only_if_it_is_code() {
+    let with_map =
+        "var out = new KafkaProducer<>(java.util.Map.of(\"transactional.id\", \"a\"), k, v);\n".to_owned();
+
+    for (code, expected) in [
+        (client("out", "KafkaProducer", &[]), format!("delivery.timeout.ms=210000 in {SHARED}")),
+        (client("out", "KafkaProducer", &[("acks", "all")]), format!("\"210000\"); in {TILL}")),
+        (with_map, format!("delivery.timeout.ms=210000 for the producer that {TILL} creates")),
+    ] {
+        let project = module("transactional.id=a\n", &[("Till", &code)]);
+        project.write("ackward.toml", saved_window("till", TILL) + "for = 'plain'\n");
+
+        let report = project.json("check");
+        let mut findings = report["findings"].as_array().unwrap().iter();
+        let finding = findings.find(|finding| finding["rule"] == "pause-reaches-client-limit").unwrap();
+        assert!(finding["help"].as_str().unwrap().contains(&expected), "{finding}");
+    }
+}

@@ -145,11 +145,15 @@ fn has_limit(client: &Participant, limit: &PauseLimit, query: &Query) -> bool {
         return false;
     }
 
-    let path = client.read_as_written(query.request.client, limit.client, |_, resolved| {
-        let source = resolved.entry(limit.id).map_or(client.document.source(), |entry| entry.source());
-        Some(source.name().to_owned())
+    let is_in_its_file = client.read_as_written(query.request.client, limit.client, |_, resolved| {
+        let files = match resolved.entry(limit.id) {
+            Some(entry) => [entry.source(); 2],
+            // The line to paste is a call in the code, or else a line of the loaded file.
+            None => [client.document.source(), file_for_limits(client)],
+        };
+        Some(files.iter().any(|file| Some(file.name()) == limit.path.as_deref()))
     });
-    path.is_some() && path == limit.path
+    is_in_its_file == Some(true)
 }
 
 /// Whether a client's limits go in a plain properties file.

@@ -288,6 +288,7 @@ impl<'a> LimitSearch<'a> {
                 required: None,
                 condition: None,
                 template,
+                suits_file: true,
             };
             return Some((session, remark.into()));
         }
@@ -434,7 +435,17 @@ impl<'a> LimitSearch<'a> {
                 Some(entry) => entry.raw_key().into(),
                 None => own.document.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
             };
-            limit.template = line_template(&own.document, entry, &limit.key);
+
+            if let Some(template) = line_template(&own.document, entry, &limit.key) {
+                limit.template = template;
+                return Some(limit);
+            }
+
+            limit.template = Syntax::Properties.format_line(&limit.key, PauseLimit::VALUE);
+            match &own.file_for_new_lines {
+                Some(file) if entry.is_none() => limit.path = Some(file.name().into()),
+                _ => limit.suits_file = false,
+            }
             Some(limit)
         })
     }
@@ -449,6 +460,7 @@ impl<'a> LimitSearch<'a> {
             line_number: None,
             key: key.into(),
             template,
+            suits_file: true,
             current,
             longest_pause: None,
             condition: None,
@@ -467,7 +479,8 @@ impl<'a> LimitSearch<'a> {
 }
 
 /// Returns the line that sets `key`, in the syntax of the file that has `entry`, or else of the client's own file.
-fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> String {
+/// Returns `None` for source code that has no line to copy.
+fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> Option<String> {
     let source = entry.map_or(client.source(), |entry| entry.source());
     if !is_source_code(source.file_name()) {
         let written = entry.and_then(|entry| Some(entry.setting()?.location()?.entry()));
@@ -475,7 +488,7 @@ fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> Stri
         // A nested key has only the end of its path on its line.
         let nested =
             written.filter(|_| syntax == Syntax::Yaml).map(|entry| entry.source().text(entry.key_span));
-        return syntax.format_line(nested.as_deref().unwrap_or(key), PauseLimit::VALUE);
+        return Some(syntax.format_line(nested.as_deref().unwrap_or(key), PauseLimit::VALUE));
     }
     // The copied line has a string for its value, which only the Java client is known to parse.
     let can_copy = client.family() == Family::Java && (entry.is_some() || client.name_of(key) == key);
@@ -483,10 +496,8 @@ fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> Stri
         .into_iter()
         .chain(client.entries().rev())
         .filter(|model| can_copy && model.source().name() == source.name());
-    match models.find_map(|model| insert_similar_line(model, key, PauseLimit::VALUE)) {
-        Some((_, change)) => change.text.trim().into(),
-        None => Syntax::Properties.format_line(key, PauseLimit::VALUE),
-    }
+    let (_, change) = models.find_map(|model| insert_similar_line(model, key, PauseLimit::VALUE))?;
+    Some(change.text.trim().into())
 }
 
 fn rounded(millis: i128) -> Millis {
