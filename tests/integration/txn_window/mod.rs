@@ -42,6 +42,7 @@ mod repairs;
 mod reports;
 mod save;
 mod saved;
+mod sessions;
 mod streams_binder;
 mod summary;
 mod trials;

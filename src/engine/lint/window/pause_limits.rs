@@ -18,6 +18,7 @@ use crate::{
         reader::is_source_code,
     },
     kafka::{KeyId, Role, Value, event_hubs, key},
+    model::effective::is_placeholder,
     txn_window::{
         answer::Answer,
         driver::Driver,
@@ -342,6 +343,14 @@ impl<'a> LimitSearch<'a> {
     /// Whether `group.protocol` is written with an unknown value. Under the new protocols, a session stops the consumer.
     fn is_protocol_unknown(&self) -> bool {
         let Some(consumer) = self.consumer.map(RunningClient::with_all_settings) else { return false };
+        // Streams reads the key itself, and does not pass it to its consumer.
+        if consumer.role == Role::Streams {
+            return consumer
+                .document
+                .last(key::GROUP_PROTOCOL.name())
+                .is_some_and(|entry| is_placeholder(entry.value));
+        }
+
         let is_unknown =
             consumer.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
                 client.entry(key::GROUP_PROTOCOL)?;
@@ -351,14 +360,13 @@ impl<'a> LimitSearch<'a> {
     }
 
     fn is_on_event_hubs(&self) -> bool {
-        let mut clients =
-            self.consumer.into_iter().chain(self.producer).map(RunningClient::with_all_settings);
-        clients.any(|client| {
-            client
-                .document
-                .last(key::BOOTSTRAP_SERVERS.name())
-                .is_some_and(|entry| event_hubs::is_address(entry.value))
-        })
+        // The key may have a prefix, or librdkafka's other name.
+        let is_address =
+            |key: &str| key.ends_with("bootstrap.servers") || key.ends_with("metadata.broker.list");
+
+        let clients = self.consumer.into_iter().chain(self.producer).map(RunningClient::with_all_settings);
+        let mut entries = clients.flat_map(|client| client.document.entries());
+        entries.any(|entry| is_address(entry.key) && event_hubs::is_address(entry.value))
     }
 
     fn poll_interval(&self) -> Option<PauseLimit> {
