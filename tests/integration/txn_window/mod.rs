@@ -28,6 +28,7 @@ mod overview;
 mod pairing;
 mod pause_limits;
 mod pause_name;
+mod project_brokers;
 #[cfg(unix)]
 mod prompt;
 #[cfg(unix)]

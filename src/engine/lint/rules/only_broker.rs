@@ -14,13 +14,13 @@ use crate::{
         document::{ClientKind, Document},
         reader,
     },
-    kafka::Role,
+    kafka::{Role, java_trim},
     model::classify::classify,
 };
 
-/// Returns the settings common to all brokers under `roots`, except those of tests.
+/// Returns the settings of each broker under `roots`, except those of tests, if any sets a limit that a window depends on.
 /// A Compose file counts only if no other file defines any.
-pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<BrokerFacts> {
+pub(crate) fn brokers_with_limits(roots: &[PathBuf], lookup: &Lookup) -> Vec<BrokerFacts> {
     let file_system = &*lookup.file_system;
     let here = &lookup.here;
     let mut inputs =
@@ -31,24 +31,25 @@ pub(crate) fn sole_broker_facts(roots: &[PathBuf], lookup: &Lookup) -> Option<Br
     });
     let read = |input| files::read_in(file_system, input, here).ok();
     // Callers need only these limits, and most projects set none.
-    inputs
+    if !inputs
         .iter()
         .filter_map(read)
-        .find(|source| sets_transaction_limit(source) || sets_session_limit(source))?;
+        .any(|source| sets_transaction_limit(&source) || sets_session_limit(&source))
+    {
+        return Vec::new();
+    }
 
     let brokers = parallel::map(inputs.iter().collect(), |input| {
         let source = read(input)?;
-        Some((reader::is_compose(&source), shared_settings(&reader::read(source))?))
+        let is_compose = reader::is_compose(&source);
+        let file = reader::read(source);
+        let brokers = nodes_in(&file).into_iter().filter(|node| !is_only_controller(node));
+        Some(brokers.map(|broker| (is_compose, BrokerFacts::of(broker))).collect::<Vec<_>>())
     });
     let (local, deployed): (Vec<_>, Vec<_>) =
-        brokers.into_iter().flatten().partition(|(is_compose, _)| *is_compose);
+        brokers.into_iter().flatten().flatten().partition(|(is_compose, _)| *is_compose);
     let all = if deployed.is_empty() { local } else { deployed };
-    all.into_iter().map(|(_, facts)| facts).reduce(|mut common, other| {
-        common
-            .settings
-            .retain(|key, fact| other.settings.get(key).is_some_and(|own| own.value == fact.value));
-        common
-    })
+    all.into_iter().map(|(_, facts)| facts).collect()
 }
 
 /// Whether a file may set a broker's limit on transactions.
@@ -74,16 +75,18 @@ pub(crate) fn defines_brokers(input: &files::Input, lookup: &Lookup) -> bool {
     // `read_in` would consume a named pipe.
     let read = || lookup.file_system.read(&input.path(&lookup.here)).ok();
     let bytes = (!reader::is_source_code(&input.shown)).then(read).flatten();
-    bytes.is_some_and(|bytes| {
-        shared_settings(&reader::read(Source::new(input.shown.clone(), bytes))).is_some()
-    })
+    bytes.is_some_and(|bytes| !nodes_in(&reader::read(Source::new(input.shown.clone(), bytes))).is_empty())
 }
 
-fn shared_settings(file: &Document) -> Option<BrokerFacts> {
-    let brokers = || file.parts().iter().filter(|part| part.client_kind() == Some(ClientKind::Broker));
-    (brokers().next().is_some() || classify(file).roles().contains(&Role::Broker)).then(|| {
-        let mut facts = BrokerFacts::of(file);
-        facts.settings.retain(|key, _| brokers().all(|broker| broker.last(key).is_some()));
-        facts
-    })
+/// Returns the brokers and controllers that a file defines.
+fn nodes_in(file: &Document) -> Vec<&Document> {
+    let parts = file.parts().iter().filter(|part| part.client_kind() == Some(ClientKind::Broker));
+    let parts: Vec<_> = parts.collect();
+
+    if parts.is_empty() && classify(file).roles().contains(&Role::Broker) { vec![file] } else { parts }
+}
+
+/// Whether a node is a controller and no broker. It then coordinates neither transactions nor groups.
+pub(super) fn is_only_controller(node: &Document) -> bool {
+    node.last("process.roles").is_some_and(|roles| java_trim(roles.value) == "controller")
 }

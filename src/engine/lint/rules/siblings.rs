@@ -9,6 +9,7 @@ use std::{
 use aho_corasick::AhoCorasick;
 use foldhash::HashSet;
 
+use super::only_broker::is_only_controller;
 use super::{context::Context, members::Member};
 use crate::{
     analysis::rule::Edition,
@@ -100,10 +101,10 @@ impl<'a> Siblings<'a> {
                 .map(move |(part, document)| (member.with_part(part), document))
         });
         let is_broker = |(member, document): &(Member<'_>, &Document)| {
-            let is_controller =
-                || document.last("process.roles").is_some_and(|roles| java_trim(roles.value) == "controller");
             document.client_kind() == Some(ClientKind::Broker)
-                || self.has_extended_pairing() && member.role() == Some(Role::Broker) && !is_controller()
+                || self.has_extended_pairing()
+                    && member.role() == Some(Role::Broker)
+                    && !is_only_controller(document)
         };
         parts.filter(is_broker).map(|(member, document)| (member.id, document)).collect()
     }

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::{
     brokers, consumer, error::SizingError, findings, flink, librdkafka, offset_reset,
-    participant::Participant, pipeline::LocatedPipeline, query::Query, sizer::Sizer, supplied, transactional,
-    values,
+    participant::Participant, pipeline::LocatedPipeline, project_brokers::BrokerLimits, query::Query,
+    sizer::Sizer, supplied, transactional, values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
@@ -43,13 +43,14 @@ impl Sizer<'_> {
         if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
             facts.clone_from(&client.brokers);
         }
-        let mut settings = BrokerFacts::default().settings;
+        let mut in_project = BrokerLimits::default();
         if self.flags.broker.is_none()
             && let Some(broker) =
                 self.project_brokers.fill_missing_limits(&mut facts, &participants, located, &self.lookup)
         {
-            settings.clone_from(&broker.settings);
+            in_project.clone_from(broker);
         }
+        let BrokerLimits { mut settings, differing_maxima } = in_project;
         // The project's broker also bounds a session. The rules do not get those settings, as in `check`.
         settings.extend(facts.settings.clone());
         let with_sessions = BrokerFacts { settings, ..facts.clone() };
@@ -98,6 +99,7 @@ impl Sizer<'_> {
                 pipeline: located.config_path.is_some().then(|| Arc::clone(located)),
                 evidence: client.map(|client| client.listed.evidence).unwrap_or_default(),
                 brokers: with_sessions.clone(),
+                differing_maxima: differing_maxima.clone(),
                 ..request.into()
             };
             flink::add_inputs(&mut query, &participants);

@@ -38,7 +38,7 @@ const FENCES_BY_GROUP: Version = release!("2.5.0");
 const WARNS_OF_IDLE_CONNECTIONS: Version = release!("4.4.0");
 /// The default session under the `consumer` and `streams` group protocols.
 const BROKER_SESSION: Millis = Millis::seconds(45);
-const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
+pub(super) const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
 /// Streams stays in its group when it closes, so its successor waits for the session to end.
 const STREAMS_SESSION_COST: &str = "A longer session delays every deployment, and recovery from a crash. To deploy\n\
      without that wait, give each instance its own stable group.instance.id.";

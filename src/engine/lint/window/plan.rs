@@ -331,7 +331,7 @@ impl<'a> Planner<'a> {
             edit = other;
         }
 
-        let mut risks = sorted_unique(users.iter().filter_map(|user| Risk::of(user, timeout)));
+        let mut risks = sorted_unique(users.iter().flat_map(|user| Risk::of(user, timeout)));
         let is_covered = |client: &Participant| self.is_covered(client, query);
         let is_lowered = |client: &Participant| client.timeout(query.request.client) > Some(timeout);
 
@@ -378,7 +378,7 @@ pub(super) fn risks_of(window: &CheckedWindow<'_>, found: &FoundEdit) -> Vec<Ris
         Ok(Some(edit)) => edit.risks.clone(),
         // `--unsafe-fixes` would not make these edits either.
         Err(Refusal::Conflict(_) | Refusal::Obstacle(_)) => Vec::new(),
-        _ => Vec::from_iter(window.new_timeout().and_then(|timeout| Risk::of(window, timeout))),
+        _ => window.new_timeout().map(|timeout| Risk::of(window, timeout)).unwrap_or_default(),
     }
 }
 

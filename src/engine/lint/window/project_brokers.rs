@@ -1,29 +1,74 @@
-//! Reads the limits on which a project's brokers agree, if the user specifies no broker.
+//! Reads the limits of a project's brokers, if the user specifies no broker.
 
-use std::{collections::HashMap, path::PathBuf};
+use std::{
+    collections::{BTreeMap, HashMap},
+    path::PathBuf,
+};
 
-use super::{participant::Participant, pipeline::LocatedPipeline};
+use super::{participant::Participant, pause_limits::MAX_SESSION_KEY, pipeline::LocatedPipeline};
 use crate::{
-    analysis::rule::BrokerFacts,
-    base::vfs::FileKind,
-    engine::lint::{Lookup, rules::only_broker::sole_broker_facts},
+    analysis::rule::{BrokerFacts, Fact},
+    base::{version::Version, vfs::FileKind},
+    engine::lint::{Lookup, rules::only_broker::brokers_with_limits},
     kafka::Role,
-    txn_window::inputs::{BROKER_MAX_KEY, SWEEP_KEY},
+    txn_window::{
+        inputs::{BROKER_MAX_KEY, SWEEP_KEY},
+        millis::Millis,
+    },
 };
 
 /// A cache of each project's broker settings, so that a project is searched only once.
 #[derive(Default)]
-pub(super) struct ProjectBrokers(HashMap<Vec<PathBuf>, Option<BrokerFacts>>);
+pub(super) struct ProjectBrokers(HashMap<Vec<PathBuf>, BrokerLimits>);
+
+#[derive(Clone, Default)]
+pub(super) struct BrokerLimits {
+    /// The settings on which the brokers agree, and the lowest of their maxima for a session.
+    pub(super) settings: BTreeMap<String, Fact>,
+    /// If their maxima for the timeout differ, the place and the value of each that is written.
+    pub(super) differing_maxima: Vec<(String, Millis)>,
+}
+
+impl BrokerLimits {
+    fn of(brokers: &[BrokerFacts]) -> Self {
+        let Some((first, others)) = brokers.split_first() else { return Self::default() };
+        let mut settings = first.settings.clone();
+        settings.retain(|key, fact| {
+            others.iter().all(|other| other.settings.get(key).is_some_and(|own| own.value == fact.value))
+        });
+
+        let number = |broker: &BrokerFacts, key| {
+            broker.value(key).or_else(|| broker.default_where_unknown(key, Version::NEWEST))?.as_number()
+        };
+        let with_sessions =
+            brokers.iter().filter_map(|broker| Some((number(broker, MAX_SESSION_KEY)?, broker)));
+        if let Some((_, strictest)) = with_sessions.min_by_key(|(maximum, _)| *maximum)
+            && let Some(fact) = strictest.settings.get(MAX_SESSION_KEY)
+        {
+            settings.insert(MAX_SESSION_KEY.into(), fact.clone());
+        }
+
+        let mut differing_maxima = Vec::new();
+        if !settings.contains_key(BROKER_MAX_KEY) {
+            for broker in brokers {
+                let written = broker.settings.get(BROKER_MAX_KEY).zip(number(broker, BROKER_MAX_KEY));
+                differing_maxima
+                    .extend(written.map(|(fact, maximum)| (fact.origin.clone(), Millis::new(maximum))));
+            }
+        }
+        Self { settings, differing_maxima }
+    }
+}
 
 impl ProjectBrokers {
-    /// Adds the limits on transactions that `facts` lacks. Returns all settings of the broker that they are from.
+    /// Adds the limits on transactions that `facts` lacks. Returns all limits of the brokers that they are from.
     pub(super) fn fill_missing_limits(
         &mut self,
         facts: &mut BrokerFacts,
         participants: &[Participant],
         located: &LocatedPipeline,
         lookup: &Lookup,
-    ) -> Option<&BrokerFacts> {
+    ) -> Option<&BrokerLimits> {
         let is_specified = facts.whole_file
             || facts.settings.contains_key(BROKER_MAX_KEY)
             || participants.iter().any(|one| one.role == Role::Broker);
@@ -31,13 +76,13 @@ impl ProjectBrokers {
         let broker = self
             .0
             .entry(search_roots(client, located, lookup))
-            .or_insert_with_key(|roots| sole_broker_facts(roots, lookup));
+            .or_insert_with_key(|roots| BrokerLimits::of(&brokers_with_limits(roots, lookup)));
         for key in [BROKER_MAX_KEY, SWEEP_KEY] {
-            if let Some(fact) = broker.as_ref().and_then(|broker| broker.settings.get(key)) {
+            if let Some(fact) = broker.settings.get(key) {
                 facts.settings.entry(key.into()).or_insert_with(|| fact.clone());
             }
         }
-        broker.as_ref()
+        Some(broker)
     }
 }
 

@@ -23,7 +23,7 @@ use crate::txn_window::{
 };
 use crate::{
     analysis::rule::BrokerFacts,
-    base::version::Version,
+    base::{text::join_and, version::Version},
     input::{client::EvidenceLevel, document::Host},
     kafka::Role,
 };
@@ -53,6 +53,8 @@ pub(crate) struct Query {
     /// Minimum values of inputs, which apply even if a flag specifies less.
     pub(crate) lower_bounds: Vec<(InputName, Millis, Origin)>,
     pub(crate) brokers: BrokerFacts,
+    /// The place and the maximum timeout of each of the project's brokers, if they differ.
+    pub(super) differing_maxima: Vec<(String, Millis)>,
 }
 
 impl From<Request> for Query {
@@ -69,6 +71,7 @@ impl From<Request> for Query {
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
             brokers: BrokerFacts::default(),
+            differing_maxima: Vec::new(),
         }
     }
 }
@@ -171,6 +174,19 @@ impl Query {
         job_limits::lowered_timeout_warning(solution)
     }
 
+    /// Says which of the project's differing brokers would reject a timeout. A maximum that the user gave settles which
+    /// broker counts.
+    pub(super) fn rejection_by_brokers(&self, timeout: Millis) -> Option<String> {
+        if self.request.sources.get(InputName::BrokerMax).is_some_and(|given| given.origin.is_override()) {
+            return None;
+        }
+
+        let rejecting = self.differing_maxima.iter().filter(|(_, maximum)| *maximum < timeout);
+        let limits: Vec<_> =
+            rejecting.map(|(place, maximum)| format!("{place} allows only {maximum}")).collect();
+        (!limits.is_empty()).then(|| format!("a broker would reject {timeout}: {}", join_and(&limits)))
+    }
+
     /// Whether the producer may be transactional. Always true for a plain client file, because code often
     /// adds the transactional id.
     pub(crate) fn may_have_transactions(&self) -> bool {
@@ -211,7 +227,12 @@ impl Query {
         let (reached, unknown_limits) = check_pause(&clients, solution.answer());
         solution.set_pause_limits(reached);
         solution.unknown_limits.clone_from(&unknown_limits);
+        let rejection = solution.advice.timeout().and_then(|timeout| self.rejection_by_brokers(timeout));
         let notes = [
+            rejection.map(|message| Note {
+                help: Some("the project's brokers differ; name this client's with --broker".into()),
+                ..Note::warning(message)
+            }),
             self.lowering_warning(&solution),
             job_limits::raised_timeout_warning(&solution),
             job_limits::uncovered_backoff_warning(&solution, self.owner()),

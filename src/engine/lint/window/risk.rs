@@ -12,29 +12,37 @@ pub(crate) enum Risk {
     FlinkLosesRecords,
     MayBeFlink,
     OtherBrokersMayReject,
+    /// Says which of the project's brokers reject it.
+    RejectedByBrokers(String),
     /// Has the names of the clients that the user did not size.
     ChangesOtherClients(String),
 }
 
 impl Risk {
-    /// Returns the risk of giving a window's client this timeout, wherever it is written.
-    pub(super) fn of(window: &CheckedWindow<'_>, timeout: Millis) -> Option<Self> {
+    /// Returns the risks of giving a window's client this timeout, wherever it is written.
+    pub(super) fn of(window: &CheckedWindow<'_>, timeout: Millis) -> Vec<Self> {
         let (query, solution) = window.deciding().unzip();
         let query = query.unwrap_or(window.newest());
         let is_lowered = Some(timeout) < TimeoutBounds::of(query).current;
 
+        let mut risks = Vec::new();
         if is_lowered && query.is_for_flink() {
-            return Some(Self::FlinkLosesRecords);
-        }
-        if is_lowered && query.request.driver.is_none() && query.owner().is_some_and(may_be_loaded_by_flink) {
-            return Some(Self::MayBeFlink);
+            risks.push(Self::FlinkLosesRecords);
+        } else if is_lowered
+            && query.request.driver.is_none()
+            && query.owner().is_some_and(may_be_loaded_by_flink)
+        {
+            risks.push(Self::MayBeFlink);
         }
 
-        let solution = solution?;
-        let is_from_file =
-            matches!(solution.requested.origin(InputName::BrokerMax), Some(Origin::File { .. }));
-        let relies_on_local_broker = is_from_file && job_limits::raised_timeout_warning(solution).is_some();
-        relies_on_local_broker.then_some(Self::OtherBrokersMayReject)
+        if let Some(solution) = solution
+            && matches!(solution.requested.origin(InputName::BrokerMax), Some(Origin::File { .. }))
+            && job_limits::raised_timeout_warning(solution).is_some()
+        {
+            risks.push(Self::OtherBrokersMayReject);
+        }
+        risks.extend(query.rejection_by_brokers(timeout).map(Self::RejectedByBrokers));
+        risks
     }
 
     /// Joins the reasons of an edit's risks.
@@ -50,6 +58,7 @@ impl Risk {
                     .into()
             }
             Self::OtherBrokersMayReject => "other brokers may reject it".into(),
+            Self::RejectedByBrokers(reason) => reason.clone(),
             Self::ChangesOtherClients(names) => {
                 format!("{names} would get it too, and may need another window")
             }
