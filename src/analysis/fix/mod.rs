@@ -20,7 +20,7 @@ pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 #[cfg(feature = "system")]
 pub use self::write::{WriteError, write_new, write_over};
 #[cfg(feature = "system")]
-pub(crate) use self::write::{create_new, lock_directories, write_report};
+pub(crate) use self::write::{create_new, lock_directories, require_replaceable, write_report};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::fix::*;
 use crate::{analysis::finding::Finding, base::source::Source, input::document::Document, input::reader};

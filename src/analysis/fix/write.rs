@@ -40,13 +40,7 @@ pub enum WriteError {
 /// Fails if the file cannot be replaced safely; see [`WriteError`].
 pub fn write_over(path: &Path, old: &[u8], new: &[u8]) -> Result<(), WriteError> {
     let path = fs::canonicalize(path)?;
-    let metadata = fs::metadata(&path)?;
-    if metadata.permissions().readonly() {
-        return Err(WriteError::ReadOnly);
-    }
-    if let Some(links) = hard_links(&metadata) {
-        return Err(WriteError::HardLinks(links));
-    }
+    let metadata = require_replaceable(&path)?;
     let _guard = WriteGuard::acquire();
     // Private until it gets the permissions of the original, which may hold secrets.
     let mut file = temp_file_next_to(&path, 0o600)?;
@@ -63,6 +57,19 @@ pub fn write_over(path: &Path, old: &[u8], new: &[u8]) -> Result<(), WriteError>
     }
     file.persist(&path).map_err(|error| error.error)?;
     Ok(())
+}
+
+/// Fails if [`write_over`] would refuse the file whatever its contents, so that a plan for several files can stop before the
+/// first.
+pub(crate) fn require_replaceable(path: &Path) -> Result<fs::Metadata, WriteError> {
+    let metadata = fs::metadata(path)?;
+    if metadata.permissions().readonly() {
+        return Err(WriteError::ReadOnly);
+    }
+    if let Some(links) = hard_links(&metadata) {
+        return Err(WriteError::HardLinks(links));
+    }
+    Ok(metadata)
 }
 
 /// Atomically writes a file that ackward generates, replacing any existing one.

@@ -9,11 +9,14 @@ use super::{
     solve::query_error,
 };
 use crate::{
-    analysis::{fix::finish_writes_on_signal, rows::ListedClient},
+    analysis::{
+        fix::{WriteGuard, finish_writes_on_signal, require_replaceable},
+        rows::ListedClient,
+    },
     base::sort::unique_in_order,
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
-        lint::{Notices, files, replace},
+        lint::{Error, Notices, files, replace},
         sizing::{CheckedWindow, EditPlan, Overview, Risk, SizedClient, Sizing},
     },
     input::reader,
@@ -129,6 +132,20 @@ pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) ->
     Ok(())
 }
 
+/// Fails if one of the existing files cannot be replaced, so that none is changed.
+pub(super) fn require_writable<'a>(
+    names: impl Iterator<Item = &'a str>,
+    sizing: &Sizing,
+) -> Result<(), CliError> {
+    for name in names {
+        let path = sizing.here.join(name);
+        if path.exists() {
+            require_replaceable(&path).map_err(|error| Error::Mend { path: name.into(), error })?;
+        }
+    }
+    Ok(())
+}
+
 /// Writes a plan to the files, or prints its diff. Returns a failing status if one of the `windows` is left without its
 /// timeout. Adds each written file to `changed`.
 pub(super) fn apply_plan(
@@ -155,7 +172,13 @@ pub(super) fn apply_plan(
         }
     }
 
+    if !args.diff {
+        require_writable(plan.files.keys().map(String::as_str), sizing)?;
+    }
+
+    // A signal waits until the whole plan is written and reported.
     finish_writes_on_signal();
+    let _guard = WriteGuard::acquire();
     for (name, [before, after]) in &plan.files {
         if args.diff {
             let [before, after] = [before, after].map(|source| reader::read(source.clone()));

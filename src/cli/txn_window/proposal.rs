@@ -4,10 +4,7 @@ use std::slice;
 
 use super::{answers::Answers, output, save};
 use crate::{
-    analysis::{
-        finding::Severity,
-        fix::{WriteGuard, finish_writes_on_signal},
-    },
+    analysis::finding::Severity,
     base::source::Source,
     cli::{CliError, Status, Terminal},
     engine::{
@@ -144,7 +141,7 @@ impl<'a> Proposal<'a> {
         Ok(preview.objection(&changed)?)
     }
 
-    /// Writes the chosen parts and those that a flag asks for. A signal waits until all are written.
+    /// Writes the chosen parts and those that a flag asks for.
     pub(super) fn write(
         &self,
         parts: Parts,
@@ -157,15 +154,18 @@ impl<'a> Proposal<'a> {
             save::require_client(&windows)?;
         }
 
-        finish_writes_on_signal();
-        let _guard = WriteGuard::acquire();
+        let edited = self.edited_files(parts);
+        let config = self.saving.as_ref().filter(|_| parts.inputs).map(|saving| saving.config.name());
+        if !args.diff {
+            output::require_writable(edited.keys().map(String::as_str).chain(config), sizing)?;
+        }
 
         let mut status = Status::Clean;
         if args.edits_timeout() {
             status =
                 output::apply_plan(args, sizing, &windows, &self.timeouts, &mut written.files, terminal)?;
         } else {
-            for (name, [before, after]) in self.edited_files(parts) {
+            for (name, [before, after]) in edited {
                 replace(&files::named_input(name.as_ref(), &sizing.here), &before, &after)?;
                 written.files.push(name);
             }

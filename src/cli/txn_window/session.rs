@@ -11,7 +11,10 @@ use super::{
     terminal_input::Prompter,
 };
 use crate::{
-    analysis::rows::ListedClient,
+    analysis::{
+        fix::{WriteGuard, finish_writes_on_signal},
+        rows::ListedClient,
+    },
     base::{source::slash_path, text::shell_word},
     cli::{CliError, Status, Terminal},
     engine::lint::Notices,
@@ -65,6 +68,10 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
     if !args.prints_text() {
         output::print_solutions(args, slice::from_ref(solution), &[], terminal)?;
     }
+
+    // A signal waits until the plan is written, and until the user has been told so.
+    finish_writes_on_signal();
+    let _guard = WriteGuard::acquire();
 
     let mut written = Written::default();
     let result = proposal.write(parts, &mut written, terminal);

@@ -1,12 +1,13 @@
 //! The dialogue's plan for the client's limits, driven through a pseudo-terminal.
 
-use std::{collections::BTreeSet, fs};
+use std::{collections::BTreeSet, fs, time::Duration};
 
 use rayon::prelude::*;
+use rexpect::{process::Signal, session::PtySession};
 
 use super::{
     hook::misfits,
-    prompt::{LIMITS, PLAN, SAVE, TIMEOUT, accept_all, accept_defaults, converse},
+    prompt::{LIMITS, PLAN, SAVE, TIMEOUT, accept_all, accept_defaults, converse, send_line, start_session},
 };
 use crate::project::{Project, unwrapped};
 
@@ -340,16 +341,71 @@ fn ctrl_c_after_save_has_repaired_a_path_says_so() {
 }
 
 #[test]
-fn a_failed_write_names_the_files_that_were_changed() {
-    let project = LOOP.project(false);
-    let path = project.path().join("producer.properties");
+fn a_read_only_file_stops_the_plan_before_any_is_changed() {
+    for name in ["producer.properties", "ackward.toml"] {
+        let project = LOOP.project(false);
+        let before = LOOP.texts(&project);
+        let path = project.path().join(name);
+        let mut permissions = fs::metadata(&path).unwrap().permissions();
+        permissions.set_readonly(true);
+        fs::set_permissions(path, permissions).unwrap();
+
+        let (status, output) = reply(&project, TWO_FILES, &[(LIMITS, "yes"), (SAVE, "yes")]);
+        assert!(status == 2 && output.contains(&format!("{name}: not changed")), "{output}");
+        assert_eq!(LOOP.texts(&project), before, "{output}");
+    }
+}
+
+#[test]
+fn a_read_only_file_stops_a_fix_before_any_is_changed() {
+    let project =
+        Project::repository(&[("a/producer.properties", PRODUCER), ("b/producer.properties", PRODUCER)]);
+    let path = project.path().join("b/producer.properties");
     let mut permissions = fs::metadata(&path).unwrap().permissions();
     permissions.set_readonly(true);
     fs::set_permissions(path, permissions).unwrap();
 
-    let (status, output) = reply(&project, TWO_FILES, &[(LIMITS, "yes"), (SAVE, "yes")]);
-    assert_eq!(status, 2, "{output}");
-    assert!(output.contains("were changed: consumer.properties"), "{output}");
+    project.run_line(&format!("txn-window . {INPUTS} --pause 3m --diff")).assert_status(0);
+    project.run_line(&format!("txn-window . {INPUTS} --pause 3m --fix")).assert_status(2);
+    assert_eq!(project.read("a/producer.properties"), PRODUCER);
+}
+
+/// Accepts the plan, and runs `action` when the clients' files are written and `ackward.toml` is not. Returns the output.
+fn while_writing(project: &Project, action: impl FnOnce(&mut PtySession)) -> String {
+    let mut session = start_session(project, &format!("{TWO_FILES} {INPUTS}").split(' ').collect::<Vec<_>>());
+    // Saving waits for this lock.
+    let directory = fs::File::open(project.path()).unwrap();
+    directory.lock().unwrap();
+
+    for (question, answer) in [PAUSE, (PLAN, "yes")] {
+        session.exp_string(question).unwrap();
+        send_line(&mut session, answer);
+    }
+    let is_written = |_| {
+        std::thread::sleep(Duration::from_millis(10));
+        project.read("producer.properties").contains("450000")
+    };
+    assert!((0..2000).any(is_written));
+
+    action(&mut session);
+    directory.unlock().unwrap();
+    unwrapped(&session.exp_eof().unwrap())
+}
+
+#[test]
+fn a_signal_waits_until_the_written_files_are_named() {
+    let project = LOOP.project(false);
+
+    let output = while_writing(&project, |session| session.process_mut().signal(Signal::SIGTERM).unwrap());
+    assert!(output.contains("Wrote ") && project.read("ackward.toml").contains("[[pipeline]]"), "{output}");
+}
+
+#[test]
+fn a_failed_write_names_the_files_that_were_changed() {
+    let project = LOOP.project(false);
+
+    let output = while_writing(&project, |_| project.write("ackward.toml", "not toml"));
+    assert!(output.contains("were changed: consumer.properties and producer.properties"), "{output}");
 }
 
 #[test]
