@@ -124,7 +124,7 @@ pub fn apply_edits(source: &Source, edits: &[Edit]) -> Option<Vec<u8>> {
 
 /// Whether edits of two spans conflict. An insertion at the boundary of another edit is a conflict, because
 /// their order would be ambiguous.
-fn spans_conflict(a: Span, b: Span) -> bool {
+pub(crate) fn spans_conflict(a: Span, b: Span) -> bool {
     crate::base::source::steps::count(1);
     if a.is_empty() || b.is_empty() {
         a.start <= b.end && b.start <= a.end

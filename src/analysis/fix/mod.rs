@@ -11,7 +11,7 @@ mod write;
 use std::{borrow::Cow, sync::Arc};
 
 pub use self::edits::{FixLevel, Round, apply, apply_edits};
-pub(crate) use self::edits::{apply_and_list, encode_edit_text};
+pub(crate) use self::edits::{apply_and_list, encode_edit_text, spans_conflict};
 #[cfg(feature = "system")]
 pub(crate) use self::interrupt::{WriteGuard, finish_writes_on_signal, is_interrupted};
 pub(crate) use self::references::References;

@@ -211,3 +211,24 @@ fn a_branch_without_exactly_once_does_not_keep_the_other_from_its_edit() {
     run_in(&project, &format!(". {FITTING} --fix --unsafe-fixes")).assert_status(0);
     assert_eq!(project.read("Sinks.java"), code.replace("900000", "470000"));
 }
+
+#[test]
+fn each_loop_has_its_own_input_although_all_load_the_consumers_file() {
+    let relay = |id, interval| {
+        let input = client("in", "KafkaConsumer", &[("max.poll.interval.ms", interval)]);
+        let input = input.replace("kafka.properties", "consumer.properties");
+        writer(id) + &input + "in.poll(1); out.sendOffsetsToTransaction(offsets, in.groupMetadata());\n"
+    };
+    let lines = "transaction.timeout.ms=450000\n";
+    let project = module(lines, &[("Till", &relay("till", "300000")), ("Audit", &relay("audit", "20000"))]);
+    let consumer = "src/main/resources/consumer.properties";
+    project.write(consumer, super::prompt_limits::CONSUMER);
+
+    for (file, status) in [(TILL, 0), ("src/main/java/Audit.java", 1)] {
+        let window =
+            saved_window("a", file).replace("[pipeline.", &format!("consumer = '{consumer}'\n[pipeline."));
+        project.write("ackward.toml", window + "for = 'loop'\n");
+
+        run_in(&project, "--pipeline a --check").assert_status(status);
+    }
+}

@@ -48,9 +48,14 @@ pub(super) fn add_paired(
     let consumers: Vec<_> = consumers
         .map(|(task, document)| Participant::new(Role::Consumer, task, &task.input, Arc::clone(document)))
         .collect();
+    let mut consumers = group_by_loaded_file(&consumers);
+    for consumer in &mut consumers {
+        consumer.keep_inputs_of(&participants[0]);
+    }
+
     let interval = |one: &Participant| one.poll_interval_owner(release).poll_interval(release);
     let (mut known, unknown): (Vec<_>, Vec<_>) =
-        group_by_loaded_file(&consumers).into_iter().partition(|one| interval(one).is_some());
+        consumers.into_iter().partition(|one| interval(one).is_some());
     let warning =
         unknown.first().map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)));
 

@@ -2,17 +2,17 @@
 //!
 //! Each edit is tried in memory. It counts only if the reloaded client has the new value.
 
-use std::{cell::RefCell, collections::HashMap, rc::Rc, sync::Arc};
+use std::rc::Rc;
 
 use super::{
     code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
     error::SizingError,
     participant::Participant,
-    query::Query,
     reach::{Reach, Reloader},
-    reload::{EditedFiles, apply},
+    reload::apply,
     sizer::Sizer,
     transactional::TransactionUse,
+    trials::{PossibleEdit, Trials},
 };
 use crate::{
     analysis::fix::SideEffect,
@@ -28,36 +28,10 @@ use crate::{
 const REFERENCED: &str = "another setting refers to its value and would change too";
 const SEVERAL: &str = "several clients share this configuration";
 
-/// Keeps the reach of each edit, because the windows of one file try the same edits. It is valid until one is accepted.
-pub(super) struct Trials<'a> {
-    reloader: Reloader<'a>,
-    by_text: RefCell<HashMap<(String, Vec<u8>), Rc<Reach>>>,
-}
-
-impl<'a> Trials<'a> {
-    pub(super) fn new(sizer: &'a Sizer<'a>, edited: &EditedFiles) -> Self {
-        Self { reloader: Reloader::new(sizer, edited), by_text: RefCell::default() }
-    }
-
-    fn reach(&self, owner: &Participant, changed: &Source) -> Result<Rc<Reach>, SizingError> {
-        let key = (changed.name().to_owned(), changed.bytes().to_vec());
-        if let Some(known) = self.by_text.borrow().get(&key)
-            && !known.branches_of(owner).is_empty()
-        {
-            return Ok(Rc::clone(known));
-        }
-
-        let reach = Rc::new(self.reloader.reach(&[owner], &[changed])?);
-        self.by_text.borrow_mut().insert(key, Rc::clone(&reach));
-        Ok(reach)
-    }
-}
-
 /// An edit that gives its client the new timeout.
 pub(super) struct TriedEdit {
     pub(super) source: Source,
     pub(super) change: Change,
-    pub(super) changed: Source,
     pub(super) timeout: Millis,
     pub(super) reach: Rc<Reach>,
 }
@@ -71,23 +45,13 @@ pub(super) struct TimeoutWriter<'a> {
 }
 
 impl<'a> TimeoutWriter<'a> {
-    pub(super) fn new(
+    pub(super) const fn new(
         sizer: &'a Sizer<'a>,
         trials: &'a Trials<'a>,
-        edited: &EditedFiles,
-        query: &Query,
-        owner: &Participant,
-    ) -> Result<Self, SizingError> {
-        let mut writer = Self { sizer, trials, owner: owner.clone(), release: query.request.client };
-
-        // Earlier edits have moved the lines of their files.
-        if owner.sources().any(|source| edited.contains_key(source.name()))
-            && let Some(branches) = trials.reloader.readers(&[owner], &[])?.get(&owner.key())
-        {
-            let same = branches.iter().find(|branch| branch.conditional_files() == owner.conditional_files());
-            writer.owner.document = Arc::clone(&same.unwrap_or(&branches[0]).document);
-        }
-        Ok(writer)
+        owner: Participant,
+        release: Version,
+    ) -> Self {
+        Self { sizer, trials, owner, release }
     }
 
     /// Whether the client's timeout would be a new line in a file that its code loads.
@@ -103,9 +67,10 @@ impl<'a> TimeoutWriter<'a> {
         place: usize,
         timeout: Millis,
     ) -> Result<Result<TriedEdit, Option<String>>, SizingError> {
-        let Some((source, change)) = self.possible_edits(timeout).into_iter().nth(place) else {
+        let Some(edit) = self.possible_edits(timeout).into_iter().nth(place) else {
             return Ok(Err(None));
         };
+        let PossibleEdit { source, change, .. } = edit.clone();
         if let Some(reason) = self.sizer.why_optional(&source, &self.owner) {
             return Ok(Err(Some(reason)));
         }
@@ -119,7 +84,7 @@ impl<'a> TimeoutWriter<'a> {
             return Ok(Err(Some(format!("the edit would also change {others}"))));
         }
 
-        let reach = self.trials.reach(&self.owner, &changed)?;
+        let reach = self.trials.reach(&self.owner, &edit, &changed)?;
         let mut branches = reach.branches_of(&self.owner);
         // A branch that does not ask for transactions needs no timeout.
         let writes = |old| TransactionUse::of_settings(old, Some(self.release)) == TransactionUse::Configured;
@@ -143,7 +108,7 @@ impl<'a> TimeoutWriter<'a> {
                 return Ok(Err(Some(REFERENCED.into())));
             }
         }
-        Ok(Ok(TriedEdit { source, change, changed, timeout, reach }))
+        Ok(Ok(TriedEdit { source, change, timeout, reach }))
     }
 
     /// Whether an edit changed a setting other than the timeout, such as one that refers to it through a
@@ -166,7 +131,7 @@ impl<'a> TimeoutWriter<'a> {
     }
 
     /// Returns the candidate edits that set the timeout, least intrusive first.
-    pub(super) fn possible_edits(&self, timeout: Millis) -> Vec<(Source, Change)> {
+    pub(super) fn possible_edits(&self, timeout: Millis) -> Vec<PossibleEdit> {
         let owner = &self.owner;
         let document = &*owner.document;
         let value = timeout.get().to_string();
@@ -183,14 +148,18 @@ impl<'a> TimeoutWriter<'a> {
             let (source, span) = document.locate(change.span);
             (source.clone(), Change { span, ..change })
         };
-        let mut edits: Vec<_> = replaced.into_iter().chain(added).map(local).collect();
-        edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)));
+        let new_value = |(source, change)| PossibleEdit { source, change, is_new_line: false };
+        let new_line = |(source, change)| PossibleEdit { source, change, is_new_line: true };
+
+        let mut edits = Vec::from_iter(replaced.map(local).map(new_value));
+        edits.extend(added.map(local).map(new_line));
+        edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)).map(new_value));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
             if let Some(file) = &owner.file_for_new_lines {
                 let added = reader::read(file.clone()).with_entry(None, NewEntry::new(&key, &value));
-                edits.extend(added.map(|change| (file.clone(), change)));
+                edits.extend(added.map(|change| new_line((file.clone(), change))));
             }
-            edits.extend(insert_builder_call(document, &key, &value));
+            edits.extend(insert_builder_call(document, &key, &value).map(new_line));
             // A line that is indented further than the transactional id may be under another condition.
             let limit = document
                 .last(key::TRANSACTIONAL_ID.name())
@@ -202,7 +171,8 @@ impl<'a> TimeoutWriter<'a> {
                     .rev()
                     .filter(|entry| Some(indentation(*entry)) <= limit)
                     .filter_map(|entry| insert_similar_line(entry, &key, &value))
-                    .take(3),
+                    .take(3)
+                    .map(new_line),
             );
         }
         edits

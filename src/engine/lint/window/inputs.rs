@@ -3,9 +3,15 @@
 use std::sync::Arc;
 
 use super::{
-    brokers, consumer, error::SizingError, findings, flink, librdkafka, offset_reset,
-    participant::Participant, pipeline::LocatedPipeline, project_brokers::BrokerLimits, query::Query,
-    sizer::Sizer, supplied, transactional, values,
+    brokers, consumer,
+    error::SizingError,
+    findings, flink, librdkafka, offset_reset,
+    participant::{Participant, timeout_owner},
+    pipeline::LocatedPipeline,
+    project_brokers::BrokerLimits,
+    query::Query,
+    sizer::Sizer,
+    supplied, transactional, values,
 };
 use crate::{
     analysis::rule::BrokerFacts,
@@ -39,6 +45,12 @@ impl Sizer<'_> {
         client: Option<&DeployedClient>,
     ) -> Result<Vec<Query>, SizingError> {
         let mut other_consumers = consumer::match_environments(&mut participants, self)?;
+        if let Some(writer) = timeout_owner(&participants).cloned() {
+            for client in &mut participants {
+                client.keep_inputs_of(&writer);
+            }
+        }
+
         let mut facts = self.broker_facts(located, &participants)?;
         if let Some(client) = client.filter(|_| facts == *BrokerFacts::NONE) {
             facts.clone_from(&client.brokers);

@@ -55,11 +55,22 @@ impl Participant {
         }
         if loaders.iter().any(Self::is_known_input) {
             loaders.retain(Self::is_known_input);
-        }
-        if self.role == Role::Consumer {
+        } else if self.role == Role::Consumer {
             loaders = without_equal_inputs(&loaders);
         }
         Self { loaders, ..self.clone() }
+    }
+
+    /// Of the loaders whose offsets are sent in some transaction, keeps those that `writer` is seen to send, if it sends any.
+    pub(super) fn keep_inputs_of(&mut self, writer: &Self) {
+        if !self.loaders.iter().any(Self::is_known_input) {
+            return;
+        }
+
+        if self.loaders.iter().any(|loader| writer.commits_offsets_of(loader)) {
+            self.loaders.retain(|loader| writer.commits_offsets_of(loader));
+        }
+        self.loaders = without_equal_inputs(&self.loaders);
     }
 
     /// Whether this is a consumer whose offsets code is seen to send in a transaction.

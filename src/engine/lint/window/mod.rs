@@ -43,6 +43,7 @@ mod sized_clients;
 mod sizer;
 mod supplied;
 mod transactional;
+mod trials;
 mod values;
 mod verdict;
 

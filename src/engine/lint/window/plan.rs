@@ -3,24 +3,30 @@
 //! A line gets a value only if that value suits every window that uses the line, including those that pass.
 
 use std::{
-    cell::RefCell,
+    cell::{Cell, RefCell},
     collections::{HashMap, HashSet},
     rc::Rc,
+    sync::Arc,
 };
 
 use super::{
-    edit::{TimeoutWriter, Trials, TriedEdit},
+    edit::{TimeoutWriter, TriedEdit},
     error::SizingError,
     obstacles::Obstacle,
     participant::{Participant, ParticipantKey},
     query::Query,
     reach::describe_clients,
-    reload::EditedFiles,
+    reload::{EditedFiles, Readers},
     risk::Risk,
     sizer::Sizer,
+    trials::Trials,
     verdict::CheckedWindow,
 };
 use crate::{
+    analysis::{
+        finding::{Edit, FileId},
+        fix::{apply_edits, spans_conflict},
+    },
     base::{sort::sorted_unique, source::Source, text::join_and},
     input::client::Override,
     txn_window::millis::Millis,
@@ -43,6 +49,34 @@ impl EditPlan {
     /// Returns the new timeout of a plan for one window.
     pub(crate) fn first_timeout(&self) -> Option<Millis> {
         self.written.first().map(|setting| setting.timeout)
+    }
+
+    /// Applies an edit. Those that were applied since it was tried must lie behind it.
+    fn write(&mut self, window: &CheckedWindow<'_>, planned: &PlannedEdit) {
+        let TriedEdit { ref source, ref change, timeout, .. } = planned.edit;
+        let file = source.name().to_owned();
+        let first_line = source.line_at(change.span.start);
+        let line_breaks = |text: &str| text.matches('\n').count();
+
+        let removed = line_breaks(&source.text(change.span));
+        // An edit that appends to a line, as at the end of a file without a final line break, does not move that line.
+        let starts_line = source.whole_line(change.span.start).start == change.span.start;
+        let first_moved = first_line + usize::from(!starts_line);
+        for later in self.written.iter_mut().filter(|one| one.file == file && one.line >= first_moved) {
+            later.line = later.line + line_breaks(&change.text) - removed;
+        }
+        self.written.push(WrittenSetting {
+            file: file.clone(),
+            line: first_line
+                + line_breaks(change.text.split(&timeout.get().to_string()).next().unwrap_or_default()),
+            timeout,
+            assignment: assignment(window, timeout),
+            risks: planned.risks.clone(),
+        });
+
+        let [_, text] = self.files.entry(file).or_insert_with(|| [source.clone(), source.clone()]);
+        let bytes = apply_edits(text, &[Edit::of(FileId(0), change.clone())]);
+        *text = Source::new(source.name(), bytes.expect("the edit was tried on the same bytes"));
     }
 
     /// Withdraws the edits of one file.
@@ -71,6 +105,16 @@ pub(super) struct PlannedEdit {
     pub(super) risks: Vec<Risk>,
     /// Whether another place is better, because this one changes a client that needs no edit.
     is_last_resort: bool,
+}
+
+impl PlannedEdit {
+    /// Whether this edit has to be tried again on top of an `earlier` one, because they share a place or a client.
+    fn interferes_with(&self, earlier: &Self) -> bool {
+        let [own, other] = [&self.edit, &earlier.edit];
+        let is_same_file = own.source.name() == other.source.name();
+
+        is_same_file && spans_conflict(own.change.span, other.change.span) || own.reach.overlaps(&other.reach)
+    }
 }
 
 /// A window's edit, or `None` if it needs none.
@@ -107,6 +151,23 @@ fn branch_of(client: &Participant) -> Branch {
     (client.key(), client.conditional_files())
 }
 
+/// The search for edits of one state of the files.
+struct Round<'a> {
+    /// The windows that need an edit.
+    pending: Vec<&'a CheckedWindow<'a>>,
+    trials: Trials<'a>,
+    /// Their clients, if earlier rounds have moved the lines of files.
+    reloaded: Option<Rc<Readers>>,
+    /// The number of each window's possible edits that were tried together.
+    tried_places: Cell<usize>,
+}
+
+impl<'a> Round<'a> {
+    fn new(sizer: &'a Sizer<'a>, pending: Vec<&'a CheckedWindow<'a>>, edited: &EditedFiles) -> Self {
+        Self { pending, trials: Trials::new(sizer, edited), reloaded: None, tried_places: Cell::new(0) }
+    }
+}
+
 pub(crate) struct Planner<'a> {
     sizer: &'a Sizer<'a>,
     /// The windows that each client has to fit.
@@ -115,7 +176,7 @@ pub(crate) struct Planner<'a> {
     to_change: HashSet<ParticipantKey>,
     /// The overrides of the timeout in files that the run did not load.
     overrides: HashMap<ParticipantKey, Override>,
-    trials: Trials<'a>,
+    round: Round<'a>,
     plan: EditPlan,
     /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
     served: RefCell<HashMap<Branch, Rc<PlannedEdit>>>,
@@ -135,16 +196,18 @@ impl<'a> Planner<'a> {
             }
         }
 
-        let failing = to_fix.iter().filter(|window| window.new_timeout().is_some());
+        let failing: Vec<_> =
+            to_fix.iter().copied().filter(|window| window.new_timeout().is_some()).collect();
         Self {
             sizer,
             windows,
             to_change: failing
+                .iter()
                 .flat_map(|window| window.newest().sized_writers())
                 .map(Participant::key)
                 .collect(),
             overrides: HashMap::new(),
-            trials: Trials::new(sizer, &EditedFiles::new()),
+            round: Round::new(sizer, failing, &EditedFiles::new()),
             plan: EditPlan::default(),
             served: RefCell::default(),
         }
@@ -162,89 +225,87 @@ impl<'a> Planner<'a> {
         (window.new_timeout(), files)
     }
 
-    /// Plans the edits of several windows, each on top of the earlier ones.
+    /// Plans the edits of several windows.
     pub(crate) fn plan(
         mut self,
-        to_fix: &[CheckedWindow<'_>],
+        to_fix: &'a [CheckedWindow<'a>],
         accepts_risk: bool,
     ) -> Result<EditPlan, SizingError> {
         let mut pending: Vec<_> =
             to_fix.iter().enumerate().filter(|(_, one)| one.new_timeout().is_some()).collect();
         pending.sort_by_cached_key(|(_, window)| Self::order_of(window));
 
-        // A later edit may serve a window that got none, or take another client off its line, so those are tried again.
+        // An edit may serve a window that got none, or take another client off its line, so those are tried again.
         loop {
-            let count = pending.len();
             self.plan.refusals.clear();
             self.plan.withheld.clear();
-            let mut refused = Vec::new();
+
+            let mut accepted = Vec::new();
+            let mut left = Vec::new();
             for (index, window) in pending {
-                if let Some(refusal) = self.add(index, window, accepts_risk)? {
-                    self.plan.refusals.push(describe_refusal(window, &refusal));
-                    refused.push((index, window));
-                } else if self.plan.withheld.contains_key(&index) {
-                    refused.push((index, window));
+                if !self.add(index, window, accepts_risk, &mut accepted)? {
+                    left.push((index, window));
                 }
             }
 
-            if refused.is_empty() || refused.len() == count {
+            let is_done = left.is_empty() || accepted.is_empty();
+            // From the end of a file to its start, so that no edit moves the span of the next.
+            accepted.sort_by_key(|(_, planned)| std::cmp::Reverse(planned.edit.change.span));
+            for (window, planned) in &accepted {
+                self.plan.write(window, planned);
+            }
+            if is_done {
                 self.plan.written.sort_by_key(|setting| setting.line);
                 return Ok(self.plan);
             }
-            pending = refused;
+
+            pending = left;
+            self.start_round(pending.iter().map(|(_, window)| *window).collect())?;
         }
     }
 
+    fn start_round(&mut self, pending: Vec<&'a CheckedWindow<'a>>) -> Result<(), SizingError> {
+        let owners: Vec<_> = pending.iter().filter_map(|window| window.newest().owner()).collect();
+
+        self.round = Round::new(self.sizer, pending, &self.plan.files);
+        self.round.reloaded = Some(self.round.trials.reloader.readers(&owners, &[])?);
+        Ok(())
+    }
+
+    /// Adds a window's edit to the `accepted` ones of this round. Returns whether the window then needs no other.
     fn add(
         &mut self,
         index: usize,
-        window: &CheckedWindow<'_>,
+        window: &'a CheckedWindow<'a>,
         accepts_risk: bool,
-    ) -> Result<Option<Refusal>, SizingError> {
+        accepted: &mut Vec<(&'a CheckedWindow<'a>, Rc<PlannedEdit>)>,
+    ) -> Result<bool, SizingError> {
         if self.serving_edit(window).is_some() {
-            return Ok(None);
+            return Ok(true);
         }
 
         let found = self.edit_for(window)?;
         let risks = risks_of(window, &found);
         if !accepts_risk && !risks.is_empty() {
             self.plan.withheld.insert(index, risks);
-            return Ok(None);
+            return Ok(false);
         }
 
         match found {
-            Ok(Some(planned)) => self.accept(window, &planned),
-            Ok(None) => {}
-            Err(refusal) => return Ok(Some(refusal)),
+            Ok(Some(planned)) if accepted.iter().any(|(_, earlier)| planned.interferes_with(earlier)) => {
+                Ok(false)
+            }
+            Ok(Some(planned)) => {
+                self.record(&planned);
+                accepted.push((window, planned));
+                Ok(true)
+            }
+            Ok(None) => Ok(true),
+            Err(refusal) => {
+                self.plan.refusals.push(describe_refusal(window, &refusal));
+                Ok(false)
+            }
         }
-        Ok(None)
-    }
-
-    fn accept(&mut self, window: &CheckedWindow<'_>, planned: &Rc<PlannedEdit>) {
-        let TriedEdit { ref source, ref change, ref changed, timeout, .. } = planned.edit;
-        let file = source.name().to_owned();
-        let first_line = source.line_at(change.span.start);
-        let line_breaks = |text: &str| text.matches('\n').count();
-
-        let removed = line_breaks(&source.text(change.span));
-        // An edit that appends to a line, as at the end of a file without a final line break, does not move that line.
-        let starts_line = source.whole_line(change.span.start).start == change.span.start;
-        let first_moved = first_line + usize::from(!starts_line);
-        for later in self.plan.written.iter_mut().filter(|one| one.file == file && one.line >= first_moved) {
-            later.line = later.line + line_breaks(&change.text) - removed;
-        }
-        self.plan.written.push(WrittenSetting {
-            file: file.clone(),
-            line: first_line
-                + line_breaks(change.text.split(&timeout.get().to_string()).next().unwrap_or_default()),
-            timeout,
-            assignment: assignment(window, timeout),
-            risks: planned.risks.clone(),
-        });
-
-        self.record(planned);
-        self.plan.files.entry(file).or_insert_with(|| [source.clone(), source.clone()])[1] = changed.clone();
-        self.trials = Trials::new(self.sizer, &self.plan.files);
     }
 
     fn record(&self, planned: &Rc<PlannedEdit>) {
@@ -287,13 +348,14 @@ impl<'a> Planner<'a> {
             return Ok(Err(Refusal::Obstacle(obstacle)));
         }
 
-        let writer = TimeoutWriter::new(self.sizer, &self.trials, &self.plan.files, query, owner)?;
+        let writer = self.writer_for(owner, query);
         if writer.owner.timeout(query.request.client) == Some(advised) {
             return Ok(Ok(None));
         }
 
         let mut result = Err(Refusal::Other(NO_EDIT.into()));
         for place in 0..writer.possible_edits(advised).len() {
+            self.try_pending_together(place)?;
             match self.edit_at(&writer, query, place, advised)? {
                 Ok(edit) if !edit.is_last_resort => return Ok(Ok(Some(Rc::new(edit)))),
                 Ok(edit) if result.is_err() => result = Ok(Some(Rc::new(edit))),
@@ -302,6 +364,35 @@ impl<'a> Planner<'a> {
             }
         }
         Ok(result)
+    }
+
+    /// Returns the writer for a client as it is after the earlier rounds.
+    fn writer_for(&self, owner: &Participant, query: &Query) -> TimeoutWriter<'_> {
+        let mut current = owner.clone();
+        if let Some(branches) = self.round.reloaded.as_ref().and_then(|readers| readers.get(&owner.key())) {
+            let same = branches.iter().find(|branch| branch.conditional_files() == owner.conditional_files());
+            current.document = Arc::clone(&same.unwrap_or(&branches[0]).document);
+        }
+        TimeoutWriter::new(self.sizer, &self.round.trials, current, query.request.client)
+    }
+
+    /// Tries the possible edit at index `place` of every pending window, when the first of them needs it.
+    fn try_pending_together(&self, place: usize) -> Result<(), SizingError> {
+        if place < self.round.tried_places.get() {
+            return Ok(());
+        }
+        self.round.tried_places.set(place + 1);
+
+        let mut owners = Vec::new();
+        let mut edits = Vec::new();
+        for window in &self.round.pending {
+            let Some(((query, _), advised)) = window.deciding().zip(window.new_timeout()) else { continue };
+            let Some(owner) = query.owner() else { continue };
+
+            owners.push(owner);
+            edits.extend(self.writer_for(owner, query).possible_edits(advised).into_iter().nth(place));
+        }
+        self.round.trials.try_together(&owners, edits)
     }
 
     /// Tries one of the writer's possible edits with the longest advised value that suits all users of its line. The inner

@@ -4,7 +4,7 @@ use std::{cell::RefCell, collections::HashMap, rc::Rc};
 
 use super::{
     error::SizingError,
-    participant::Participant,
+    participant::{Participant, ParticipantKey},
     reload::{EditedFiles, Readers, inputs_for, reload},
     sizer::Sizer,
     transactional::TransactionUse,
@@ -35,10 +35,12 @@ pub(super) struct Reach {
     pub(super) changed: Vec<ChangedClient>,
 }
 
+#[derive(Clone)]
 pub(super) struct ChangedClient {
     pub(super) before: Participant,
     /// `None` if the edit leaves no such client.
     pub(super) after: Option<Participant>,
+    key: ParticipantKey,
     /// The position among the client's branches.
     branch: usize,
     change: ValueChange,
@@ -80,6 +82,15 @@ impl<'a> Reloader<'a> {
     /// Reloads all readers of the `changed` files, whatever their role, and lists those whose effective values change.
     /// `clients` are the ones that the edit is for.
     pub(super) fn reach(&self, clients: &[&Participant], changed: &[&Source]) -> Result<Reach, SizingError> {
+        Ok(self.reach_and_readers(clients, changed)?.0)
+    }
+
+    /// Like [`Self::reach`], and also returns all readers after the edit.
+    pub(super) fn reach_and_readers(
+        &self,
+        clients: &[&Participant],
+        changed: &[&Source],
+    ) -> Result<(Reach, Readers), SizingError> {
         let before = self.readers(clients, changed)?;
         let texts: Vec<_> = self.edited.iter().chain(changed.iter().copied()).collect();
         let after = reload(self.sizer, clients, &inputs_for(self.sizer, clients, changed), &texts)?;
@@ -90,11 +101,17 @@ impl<'a> Reloader<'a> {
                 let new = after.get(key).and_then(|branches| branches.get(branch));
                 let change = new.map_or(ValueChange::Used, |new| ValueChange::between(old, new));
                 if change != ValueChange::None {
-                    changed.push(ChangedClient { before: old.clone(), after: new.cloned(), branch, change });
+                    changed.push(ChangedClient {
+                        before: old.clone(),
+                        after: new.cloned(),
+                        key: key.clone(),
+                        branch,
+                        change,
+                    });
                 }
             }
         }
-        Ok(Reach { before, changed })
+        Ok((Reach { before, changed }, after))
     }
 
     /// Names the clients that an edit for `client` would change, although this run does not load them. The edit ends at
@@ -122,6 +139,22 @@ impl<'a> Reloader<'a> {
 }
 
 impl Reach {
+    /// Returns the reach of a part of the edit, which changes only these clients.
+    pub(super) fn with_only(&self, changed: Vec<ChangedClient>) -> Self {
+        Self { before: Rc::clone(&self.before), changed }
+    }
+
+    /// Whether both edits change the same client.
+    pub(super) fn overlaps(&self, other: &Self) -> bool {
+        self.changed.iter().any(|own| {
+            other.changed.iter().any(|client| client.key == own.key && client.branch == own.branch)
+        })
+    }
+
+    pub(super) fn has_reader(&self, client: &Participant) -> bool {
+        self.before.contains_key(&client.key())
+    }
+
     /// Returns the clients that would run with a new value, although the user did not size them.
     pub(super) fn other_clients(&self, is_sized: impl Fn(&Participant) -> bool) -> Vec<&ChangedClient> {
         let is_other = |client: &&ChangedClient| {
@@ -147,7 +180,7 @@ impl Reach {
         let mut branches: Vec<_> =
             self.before.get(&key).into_iter().flatten().map(|old| (old, Some(old))).collect();
 
-        for changed in self.changed.iter().filter(|changed| changed.before.key() == key) {
+        for changed in self.changed.iter().filter(|changed| changed.key == key) {
             branches[changed.branch].1 = changed.after.as_ref();
         }
         branches
