@@ -1,4 +1,4 @@
-//! Chooses the clients whose result is printed. The exit status is that of all clients, whichever these are.
+//! Chooses the clients whose result is printed. The exit status still covers all clients.
 
 use std::collections::HashMap;
 

@@ -208,26 +208,38 @@ fn step_for_unreported_limit(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> 
     None
 }
 
+/// Returns the reason why a client may run with other values than those that were sized.
+fn describe_doubt(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> Option<String> {
+    if let Some((_, note)) = sized.iter().find_map(|(_, solution)| solution.answer().unread.first()) {
+        return Some(note.line());
+    }
+
+    // A given timeout confirms the value below an override.
+    let unconfirmed = sized.iter().filter(|(_, solution)| !solution.has_given_timeout());
+    let queries: Vec<_> = unconfirmed.map(|(query, _)| *query).collect();
+    let place = sizing.first_timeout_override(&queries).ok()??;
+    Some(format!("{place} may override the timeout"))
+}
+
 /// Ends the output with whether a plain run now passes, or else with what to change.
 pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], terminal: &mut Terminal) {
     let sized = &windows.iter().filter_map(|window| window.deciding()).collect::<Vec<_>>();
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
-    let doubt = sized.iter().find_map(|(_, solution)| solution.answer().unread.first());
 
     let mut text = match sizing.first_failure(poll_interval) {
         Ok(None) => {
             let steps: Vec<_> =
                 step_for_pause(sized).into_iter().chain(step_for_unreported_limit(sizing, sized)).collect();
-            if let Some((_, note)) = doubt {
-                format!("the window is not confirmed: {}", note.line())
-            } else if steps.is_empty() {
-                "`ackward` now passes".into()
+            let verdict = match describe_doubt(sizing, sized) {
+                Some(doubt) => format!("the window is not confirmed: {doubt}"),
+                None => "`ackward` now passes".into(),
+            };
+            if steps.is_empty() {
+                verdict
             } else {
                 let steps = steps.join("; also ");
-                format!(
-                    "`ackward` now passes, but the pause can still fail the transaction; to prevent that, {steps}"
-                )
+                format!("{verdict}, but the pause can still fail the transaction; to prevent that, {steps}")
             }
         }
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; still to do: {step}"),

@@ -46,6 +46,12 @@ impl Sizing {
         Ok(overrides)
     }
 
+    /// Returns the place of a line that may replace the timeout of one of these writers.
+    pub(crate) fn first_timeout_override(&self, queries: &[&Query]) -> Result<Option<String>, SizingError> {
+        let overrides = self.timeout_overrides(queries, &[])?;
+        Ok(overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line())).min())
+    }
+
     /// Returns a client's repository, or else the directory of its `ackward.toml`, or else the working directory.
     fn directory_to_search(&self, client: &Participant) -> Option<PathBuf> {
         if self.isolated {

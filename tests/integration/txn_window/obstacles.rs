@@ -80,7 +80,7 @@ fn what_check_leaves_out_is_left_out_before_the_window_is_saved() {
 
         let run = run_in(&project, &format!("app.properties {FITTING} --fix"));
         assert_eq!(project.read("app.properties"), text);
-        assert!(run.status == 1 && crate::project::unwrapped(&run.err).contains(reason), "{}", run.err);
+        assert!(run.status == 1 && all_text(&run).contains(reason), "{}", run.err);
     }
 }
 
@@ -184,4 +184,48 @@ fn a_timeout_in_a_conditional_file_is_named_and_the_other_branch_gets_its_line()
     );
     assert!(run.status == 1 && project.read(LOCAL).ends_with(line), "{text}");
     assert!(project.read(SHARED).contains("450000") && !project.read(TILL).contains("450000"), "{text}");
+}
+
+#[test]
+fn an_ignored_file_that_repeats_the_tracked_timeout_adds_no_doubt() {
+    for (timeout, status) in [(450_000, 0), (460_000, 2)] {
+        let project = with_local_file("", &format!("transaction.timeout.ms={timeout}\n"));
+        project.write(SHARED, project.read(SHARED) + "transaction.timeout.ms=450000\n");
+        project.write(".gitignore", "local.properties");
+
+        run_in(&project, &format!("{TILL} {FITTING} --check")).assert_status(status);
+    }
+}
+
+#[test]
+fn a_client_whose_only_file_is_ignored_is_checked_and_not_edited() {
+    let code = "import java.util.Properties;\nimport org.apache.kafka.clients.producer.*;\nclass Till { void run() throws Exception {\n\
+        var p = new Properties();\np.load(Till.class.getResourceAsStream(\"/producer.properties\"));\nnew KafkaProducer<>(p, k, v);\n} }\n";
+    let file = "src/main/resources/producer.properties";
+    let project =
+        Project::repository(&[(TILL, code), (file, super::PRODUCER), (".gitignore", "producer.properties")]);
+
+    let run = run_in(&project, &format!("{TILL} {FITTING} --fix"));
+    assert!(run.status == 1 && run.err.contains("git ignores"), "{}", run.err);
+
+    project
+        .write(file, format!("bootstrap.servers=k:9092\n{}transaction.timeout.ms=450000\n", super::PRODUCER));
+    run_in(&project, &format!("{TILL} {FITTING} --check")).assert_status(0);
+}
+
+#[test]
+fn a_fitting_timeout_below_an_override_is_not_confirmed() {
+    let path = "src/main/resources/application.properties";
+    let settings = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.transaction-id-prefix=tx-\n\
+        spring.kafka.producer.properties.transaction.timeout.ms=450000\n";
+    let project = Project::repository(&[(path, settings)]);
+    let closing = || all_text(&run_in(&project, &format!("{path} {FITTING} --fix")));
+    assert!(closing().contains("now passes"));
+
+    project.write(
+        "run.sh",
+        "export SPRING_KAFKA_PRODUCER_PROPERTIES_TRANSACTION_TIMEOUT_MS=1000\njava -jar app.jar\n",
+    );
+    let text = closing();
+    assert!(text.contains("not confirmed: run.sh:1 may override") && !text.contains("now passes"), "{text}");
 }

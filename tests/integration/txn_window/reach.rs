@@ -232,3 +232,38 @@ fn each_loop_has_its_own_input_although_all_load_the_consumers_file() {
         run_in(&project, "--pipeline a --check").assert_status(status);
     }
 }
+
+fn worker_with_connectors(directory: &str, timeout: u32) -> Project {
+    let worker = format!(
+        "bootstrap.servers=k:9092\ngroup.id=c\nconfig.storage.topic=c\noffset.storage.topic=o\nstatus.storage.topic=s\n\
+         exactly.once.source.support=enabled\nconnector.client.config.override.policy=None\n\
+         producer.transaction.timeout.ms={timeout}\n"
+    );
+    let project = Project::repository(&[("worker/connect-distributed.properties", &worker)]);
+
+    for name in ["a", "b"] {
+        let config =
+            serde_json::json!({"name": name, "config": {"connector.class": "a.JdbcSourceConnector"}});
+        project.write(&format!("{directory}/{name}.json"), config.to_string());
+    }
+    project
+}
+
+#[test]
+fn one_connector_never_shortens_the_timeout_of_its_worker() {
+    let project = worker_with_connectors("connectors", 800_000);
+
+    let files = "worker/connect-distributed.properties connectors/a.json";
+    let run = super::run_in(&project, &format!("{files} {} --fix", super::LEDGER));
+    assert!(run.status == 1 && run.err.contains("all connectors of this worker"), "{}", run.err);
+    assert!(project.read("worker/connect-distributed.properties").contains("=800000"));
+}
+
+#[test]
+fn a_worker_that_is_named_alone_stands_for_its_connectors() {
+    let project = worker_with_connectors("worker", 60_000);
+
+    super::run_in(&project, &format!("worker/connect-distributed.properties {} --fix", super::LEDGER))
+        .assert_status(0);
+    assert!(project.read("worker/connect-distributed.properties").contains("=450000"));
+}

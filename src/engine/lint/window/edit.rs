@@ -155,7 +155,9 @@ impl<'a> TimeoutWriter<'a> {
         edits.extend(added.map(local).map(new_line));
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)).map(new_value));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
-            if let Some(file) = &owner.file_for_new_lines {
+            // A file that git ignores is refused, and so gives the reason if the code takes no line either.
+            let ignored = owner.always_loaded_files().next_back().filter(|file| self.sizer.is_ignored(file));
+            if let Some(file) = owner.file_for_new_lines.as_ref().or(ignored) {
                 let added = reader::read(file.clone()).with_entry(None, NewEntry::new(&key, &value));
                 edits.extend(added.map(|change| new_line((file.clone(), change))));
             }

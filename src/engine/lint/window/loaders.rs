@@ -61,7 +61,7 @@ impl Participant {
         Self { loaders, ..self.clone() }
     }
 
-    /// Of the loaders whose offsets are sent in some transaction, keeps those that `writer` is seen to send, if it sends any.
+    /// Keeps only the loaders whose offsets `writer` is seen to send, if there are any.
     pub(super) fn keep_inputs_of(&mut self, writer: &Self) {
         if !self.loaders.iter().any(Self::is_known_input) {
             return;

@@ -3,7 +3,7 @@
 use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     input::client::{EvidenceLevel, Override},
-    kafka::key,
+    kafka::{Role, key},
     txn_window::advice::Solution,
 };
 
@@ -25,12 +25,12 @@ impl Obstacle {
         if let Some(line) = owner.timeout_override().or(found_elsewhere) {
             let place = format!("{}:{}", line.at.source.name(), line.at.line());
             return Some(Self::Replaced(format!(
-                "{place} may override it, so change or remove that line too"
+                "{place} may override it, so change or remove that line too if production uses it"
             )));
         }
 
-        if let Some((_, note)) = solution.answer().unread.first() {
-            return Some(Self::Other(note.line()));
+        if let Some((input, _)) = solution.answer().unread.first() {
+            return Some(Self::Other(format!("the {} is uncertain; set it yourself", input.description())));
         }
         if let Some(entry) = owner.timeout_entry(query.request.client)
             && let Some(reason) = sizer.why_optional(entry.source(), owner)
@@ -49,6 +49,16 @@ impl Obstacle {
         if owner.document.identity().rendered.is_some() {
             return Some(Self::Other(
                 "the client comes from a rendered chart or overlay; set it yourself".into(),
+            ));
+        }
+
+        // A worker can run connectors that no file beside it shows.
+        if owner.role == Role::ConnectWorker
+            && query.writer().is_some_and(|writer| writer.role == Role::Connector)
+            && solution.lowers_timeout()
+        {
+            return Some(Self::Other(
+                "the edit would shorten the timeout of all connectors of this worker".into(),
             ));
         }
 

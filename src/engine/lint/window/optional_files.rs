@@ -6,7 +6,8 @@ use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     base::source::{Source, normalize_path},
     engine::lint::request::ignore_rules::is_ignored_by_git,
-    input::layout::is_properties,
+    input::{document::Entry, layout::is_properties},
+    kafka::key,
     txn_window::{inputs::InputName, note::Note},
 };
 
@@ -31,17 +32,40 @@ impl Sizer<'_> {
         let Some(owner) = query.owner() else { return };
         let release = query.request.client;
 
-        let clients = owner.loaders.iter().chain([owner]);
-        let ignored = clients.filter_map(|client| client.timeout_entry(release)).find(|entry| {
-            entry.source().name() != owner.document.source().name() && self.is_ignored(entry.source())
+        let ignored = owner.loaders.iter().chain([owner]).find_map(|client| {
+            let entry = client.timeout_entry(release)?;
+            let is_in_other_file = entry.source().name() != owner.document.source().name();
+            (is_in_other_file && self.may_be_lost(entry, client)).then_some(entry)
         });
         let Some(entry) = ignored else { return };
 
         let message =
-            "git ignores this file, so production may lack this timeout; move the line to another file";
+            "git ignores this file, so production may have another timeout; set it only in a tracked file";
         let note = Note::warning(message).at(entry.source().name(), entry.line).about(InputName::Timeout);
         query.request.unread.push((InputName::Timeout, note.clone()));
         query.request.notes.push(note);
+    }
+
+    /// Whether `client` would run with another value if production lacked the ignored file that has this entry.
+    fn may_be_lost(&self, entry: Entry<'_>, client: &Participant) -> bool {
+        if !self.is_ignored(entry.source()) {
+            return false;
+        }
+        let layers = client.document.client().into_iter().flat_map(|client| &client.layers);
+        let (ignored, tracked): (Vec<_>, Vec<_>) = layers
+            .filter_map(|layer| layer.document.as_ref())
+            .partition(|file| self.is_ignored(file.source()));
+
+        // Without its only file, which has the brokers' address, the client does not start.
+        if tracked.is_empty() && ignored.iter().any(|file| file.last(key::BOOTSTRAP_SERVERS.name()).is_some())
+        {
+            return false;
+        }
+        tracked
+            .iter()
+            .rev()
+            .find_map(|file| file.last(entry.key))
+            .is_none_or(|other| other.value != entry.value)
     }
 
     /// Returns the reason why `client` must not get a setting through `file`, if it is optional.

@@ -82,7 +82,8 @@ impl Participant {
             _ => self.document.label(),
         };
 
-        let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
+        let label =
+            label.filter(|label| label != kind).map(|label| format!(" ({label})")).unwrap_or_default();
         format!("the {kind} in {}{label}", self.document.source().name())
     }
 

@@ -51,7 +51,7 @@ impl EditPlan {
         self.written.first().map(|setting| setting.timeout)
     }
 
-    /// Applies an edit. Those that were applied since it was tried must lie behind it.
+    /// Applies an edit. Those that were applied since it was tried must come later in the file.
     fn write(&mut self, window: &CheckedWindow<'_>, planned: &PlannedEdit) {
         let TriedEdit { ref source, ref change, timeout, .. } = planned.edit;
         let file = source.name().to_owned();

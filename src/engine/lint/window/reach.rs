@@ -194,7 +194,7 @@ impl Reach {
 }
 
 impl ValueChange {
-    /// Compares the written settings. A source that was not read may replace a new value, but it may as well keep it.
+    /// Compares the written settings. A source that was not read may replace a new value, but it may also keep it.
     fn between(before: &Participant, after: &Participant) -> Self {
         let Some(release) = before.applied.clients.newest() else { return Self::None };
         let [old, new] = [before, after]

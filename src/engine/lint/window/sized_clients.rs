@@ -20,6 +20,11 @@ impl Query {
         }
         let Some(writer) = self.writer() else { return false };
 
+        // A worker that is sized without a connector stands for all of them.
+        if writer.role == Role::ConnectWorker && client.role == Role::Connector {
+            return true;
+        }
+
         // A window covers the profiles and environments that read its file.
         if client.role == writer.role && client.stable_id() == writer.stable_id() {
             return client.reads(writer.document.source());

@@ -152,7 +152,7 @@ impl<'a> Batch<'a> {
     fn split(&self, reach: &Reach, after: &Readers) -> Vec<Option<Reach>> {
         let mut entangled = BTreeSet::new();
 
-        // Without a new line that wins, another edit of the client's files might have reached it.
+        // A new line can hide another edit of the client's files, which would reach the client if it were made alone.
         for client in after.values().flatten() {
             for new_line in
                 self.edits_used_by(client).into_iter().filter(|index| self.edits[*index].is_new_line)
