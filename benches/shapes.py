@@ -37,6 +37,7 @@ CONNECTOR = '{"name": "c%d", "config": {"connector.class": "a.JdbcSourceConnecto
 TOML = 'client = "3.9.1"\n[[require]]\nguarantees = ["idempotent"]\n'
 HOOK = ['check', '--tracked', '--diff-base', 'HEAD']
 CHECK = ['check']
+DIFF = ['txn-window', '--diff']
 
 
 def deleted(files: Files) -> Files:
@@ -213,6 +214,49 @@ def windows(n: int) -> Files:
     return files | {'ackward.toml': TOML + ''.join(saved_loop(f's{i}', f's{i}') for i in range(n))}
 
 
+def own_values(n: int, line: str) -> Files:
+    """Each class loads both files of one saved window, and then sets a value of its own. `{}` in the line is a number."""
+    files = window_loaders(n)
+    for i in range(n):
+        name = f'src/main/java/Job{i}.java'
+        loaded = files[name].replace(' new KafkaProducer<>(out, k, v);', '')
+        own = line.format(30000 + i) + ' var producer = new KafkaProducer<>(out, k, v); var consumer = new KafkaConsumer<>(in, k, v);'
+        commit = ' producer.sendOffsetsToTransaction(offsets, consumer.groupMetadata());'
+        files[name] = loaded.replace('new KafkaConsumer<>(in, k, v);', own + commit)
+    return files
+
+
+def own_sessions(n: int) -> Files:
+    fitting = {'src/main/resources/producer.properties': WRITER + 'transaction.timeout.ms=450000\n'}
+    return own_values(n, 'in.put("session.timeout.ms", "{}");') | fitting
+
+
+def own_timeouts(n: int) -> Files:
+    return own_values(n, 'out.put("transaction.timeout.ms", "{}");')
+
+
+def saved_window(name: str, producer: str, pause: int = 180) -> str:
+    return (f"[[pipeline]]\nname = '{name}'\nproducer = '{producer}'\n"
+            f"[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '12s'\npause = '{pause}s'\n")
+
+
+def window_profiles(n: int) -> Files:
+    """Each profile sets a timeout that is too short."""
+    base = 'o/src/main/resources/application'
+    own = {f'{base}-e{i}.properties': f'spring.kafka.producer.properties.transaction.timeout.ms={60000 + i}\n' for i in range(n)}
+    return module('o') | own | {f'{base}.yml': YML % 'o' + '      transaction-id-prefix: tx-\n',
+                                'ackward.toml': TOML + saved_window('a', f'{base}.yml')}
+
+
+def window_services(n: int) -> Files:
+    """Declared services share a file, and each has a window of its own that fails."""
+    block = "[[properties]]\nfiles = ['common.properties', '{service}/app.properties', '{service}/{env}.properties']\n"
+    texts = {'app': 'transactional.id=s{}\n', 'dev': 'client.id=s{}\n', 'prod': 'transaction.timeout.ms=70000\n'}
+    own = {f's{i}/{name}.properties': text.format(i) for i in range(n) for name, text in texts.items()}
+    saved = ''.join(saved_window(f's{i}', f's{i}/app.properties', 100 + i) for i in range(n))
+    return own | {'common.properties': 'bootstrap.servers=k:9092\ntransaction.timeout.ms=60000\n', 'ackward.toml': TOML + block + saved}
+
+
 def unread_logins(n: int) -> Files:
     login = '    properties:\n      security.protocol: PLAINTEXT\n      sasl.mechanism: PLAIN\n'
     return {name: text + login if name.endswith('.yml') else text for name, text in modules(n).items()}
@@ -263,7 +307,15 @@ SHAPES = {
     'pipelines-hook': Shape(50, pipelines, HOOK, lambda n: {'s0/src/main/java/com/acme/Pub.java': PUB + '// edited\n'}),
     'window-loaders': Shape(10, window_loaders, CHECK),
     'window-environments': Shape(10, window_environments, CHECK),
-    'windows-diff': Shape(20, windows, ['txn-window', '--diff']),
+    'windows-diff': Shape(20, windows, DIFF),
+    'window-own-sessions': Shape(6, own_sessions, CHECK),
+    'window-own-sessions-diff': Shape(6, own_sessions, DIFF),
+    'window-own-timeouts': Shape(6, own_timeouts, CHECK),
+    'window-own-timeouts-diff': Shape(6, own_timeouts, DIFF),
+    'window-profiles': Shape(6, window_profiles, CHECK),
+    'window-profiles-diff': Shape(6, window_profiles, DIFF),
+    'window-services': Shape(6, window_services, CHECK),
+    'window-services-diff': Shape(6, window_services, DIFF),
 }
 
 
