@@ -16,7 +16,9 @@ pub(crate) struct PauseLimits {
     /// The longest pause that reaches none of them.
     pub(crate) longest_pause: Millis,
     pub(crate) limits: Vec<PauseLimit>,
-    /// Lines about what raising the limits costs, and about a session that was not checked.
+    /// Sentences on what is uncertain about the limits, or on why one cannot be raised.
+    pub(crate) caveats: Vec<String>,
+    /// Sentences on what raising the limits costs, and on what happens without that.
     pub(crate) remarks: Vec<String>,
 }
 
@@ -70,11 +72,11 @@ impl PauseLimit {
         }
     }
 
-    fn condition(&self) -> String {
+    pub(crate) fn condition(&self) -> String {
         self.condition.map(|condition| format!(" if {condition}")).unwrap_or_default()
     }
 
-    fn setting(&self) -> String {
+    pub(crate) fn setting(&self) -> String {
         self.template
             .replace(Self::VALUE, &self.required.map(|value| value.get().to_string()).unwrap_or_default())
     }
@@ -99,16 +101,10 @@ impl PauseLimits {
         }
         Self {
             longest_pause: self.longest_pause.min(other.longest_pause),
+            caveats: if self.caveats.is_empty() { other.caveats } else { self.caveats },
             remarks: if self.remarks.is_empty() { other.remarks } else { self.remarks },
             ..self
         }
-    }
-
-    /// Returns the limits that remain once the `raised` ones are written, if the pause still reaches any.
-    pub(crate) fn without(mut self, raised: &[PauseLimit]) -> Option<Self> {
-        self.limits.retain(|limit| !raised.contains(limit));
-        self.longest_pause = self.limits.iter().filter_map(|limit| limit.longest_pause).min()?;
-        Some(self)
     }
 
     /// Returns the poll interval that the pause needs, if it reaches the present one.
@@ -167,6 +163,7 @@ impl PauseLimits {
             .limits
             .iter()
             .map(|limit| limit.line(&self.limits))
+            .chain(self.caveats.clone())
             .chain(self.remarks.clone())
             .chain(shorter);
         Note { help: Some(lines.map(|line| line + "\n").collect()), ..Note::warning(message) }

@@ -46,7 +46,6 @@ impl<'a> Answers<'a> {
 
     /// Asks the questions. Escape goes back one, and cancels at the first.
     pub(super) fn ask(&mut self, prompter: &mut Prompter<'_>) -> Result<(), CliError> {
-        let asks_all = self.sizing.is_empty() && self.query.pipeline.is_none();
         let needs_driver = self.query.request.driver.is_none();
         // Enter must not discard a consumer that the files show.
         let has_consumer = self.query.participants.iter().any(|one| one.role == Role::Consumer);
@@ -65,7 +64,7 @@ impl<'a> Answers<'a> {
             is_at_start = true;
             if self.ask_about_consumers(&consumers, prompter)? {
                 self.query = self.apply_to(from_files.clone());
-                if prompt::collect_inputs(&mut self.query.request, asks_all, prompter)? {
+                if prompt::collect_inputs(&mut self.query.request, prompter)? {
                     return Ok(());
                 }
                 is_at_start = consumers.is_empty();

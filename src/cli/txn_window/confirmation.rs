@@ -2,7 +2,6 @@
 
 use super::{
     price,
-    prompt::show_report,
     proposal::{Parts, Proposal},
     save,
     terminal_input::Prompter,
@@ -10,15 +9,18 @@ use super::{
 use crate::{
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
-    engine::sizing::{Risk, raised_limits},
-    kafka::key,
-    render::txn_window::plan::{self, PlanView, SettingChange},
+    engine::sizing::Risk,
+    render::txn_window::{
+        plan::{self, PlanView, SettingChange},
+        text,
+    },
     txn_window::{advice::Solution, note::Note},
 };
 
 const HELP: &str = "\"yes\" writes all of the plan. \"no\" writes nothing, except what --fix or --save asks for. \"some\" asks \
     about the timeout, the limits and the inputs in turn. \"change\" changes an input, including the broker's maximum, the \
     sweep and the headroom.";
+const CHANGE_HELP: &str = "Every input can be changed, including the broker's maximum, the sweep, the headroom and the current timeout.";
 const TIMEOUT_HELP: &str = "The client's limits are written only together with a timeout that fits.";
 const LIMITS_HELP: &str = "Without these limits, the client gives up before the timeout ends.";
 const INPUTS_HELP: &str =
@@ -46,8 +48,14 @@ pub(super) fn confirm(
     let objection = if all == by_flags { None } else { proposal.objection(all)? };
 
     show(proposal, objection.as_deref(), prompter.terminal)?;
-    if all == by_flags {
+    if all == by_flags && args.edits_files() {
         return Ok(Some(all));
+    }
+
+    writeln!(prompter.terminal.err())?;
+    if all == by_flags {
+        let reply = prompter.ask_yes_or_no("change an input? (no, yes)", false, CHANGE_HELP)?;
+        return Ok((reply == Some(false)).then_some(all));
     }
 
     let open_parts = [all.timeout != by_flags.timeout, all.limits, all.inputs != by_flags.inputs];
@@ -56,7 +64,6 @@ pub(super) fn confirm(
     let is_proposed =
         objection.is_none() && fits(proposal, all) && (by_flags.timeout || !is_unsafe(proposal));
 
-    writeln!(prompter.terminal.err())?;
     loop {
         match prompter.ask(&question, Some(if is_proposed { "yes" } else { "no" }), parse_reply)? {
             Some(Reply::All) => return Ok(Some(all)),
@@ -126,11 +133,11 @@ fn is_unsafe(proposal: &Proposal<'_>) -> bool {
 
 fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Terminal) -> Result<(), CliError> {
     let args = proposal.answers.args;
-    let all = proposal.all_parts();
     let view = PlanView {
         settings: setting_changes(proposal),
         config_file: proposal.saving.as_ref().map(|saving| saving.config.name().into()),
-        makes_timeout_fit: all.timeout && fits(proposal, all),
+        writes_timeout: !proposal.timeouts.written.is_empty(),
+        lines_to_paste: proposal.lines_to_paste(),
         price: price::describe(proposal),
     };
 
@@ -140,14 +147,11 @@ fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Termina
     }
 
     let style = terminal.look;
-    if view.settings.is_empty() || args.verbose || !args.vary.is_empty() {
-        show_report(&shown, args, terminal)?;
-        if all != Parts::default() {
-            writeln!(terminal.out())?;
-            plan::write_changes(&view, style, terminal.out())?;
-        }
-    } else {
+    if args.verbose || !args.vary.is_empty() {
         writeln!(terminal.out())?;
+        text::write(&shown, args.verbose, style, terminal.out())?;
+        plan::write_changes(&view, style, terminal.out())?;
+    } else {
         plan::write(&shown, &view, style, terminal.out())?;
     }
     terminal.flush()
@@ -178,7 +182,7 @@ fn setting_changes(proposal: &Proposal<'_>) -> Vec<SettingChange> {
     unique_in_order(changes)
 }
 
-/// Returns the solution without the notes that the plan replaces. The limits that it leaves out stay lines to paste.
+/// Returns the solution without the notes that the plan replaces.
 fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
     let query = &proposal.answers.query;
     let solution = proposal.solution;
@@ -193,18 +197,7 @@ fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
     }
 
     if let Some(reached) = &solution.pause_limits {
-        let mut planned = raised_limits(&reached.limits, &proposal.limits.edits, query);
-        // The lines for librdkafka can include the timeout.
-        if proposal.all_parts().timeout {
-            planned.extend(
-                reached.limits.iter().filter(|limit| limit.id == key::TRANSACTION_TIMEOUT_MS).cloned(),
-            );
-        }
-
         shown.remove_note(&reached.note(answer.inputs.restart, answer.driver));
-        if let Some(remaining) = reached.clone().without(&planned) {
-            shown.add_note(&remaining.note(answer.inputs.restart, answer.driver));
-        }
     }
     shown
 }

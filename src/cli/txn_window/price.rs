@@ -4,19 +4,18 @@ use super::proposal::Proposal;
 use crate::{
     base::version::Family,
     kafka::{Role, key},
-    txn_window::{assessment::Assessment, driver::Driver, pause::PauseLimit},
+    txn_window::{advice::Advice, assessment::Assessment, driver::Driver, pause::PauseLimit},
 };
 
-/// Returns the price as one paragraph. It is empty if the plan changes no client.
+/// Returns the price of the written and the pasted lines, as one paragraph.
 pub(super) fn describe(proposal: &Proposal<'_>) -> String {
-    let Proposal { solution, timeouts, limits, .. } = proposal;
+    let Proposal { solution, timeouts, .. } = proposal;
     let answer = solution.answer();
-    if timeouts.written.is_empty() && limits.edits.is_empty() {
-        return String::new();
-    }
 
     let mut sentences = Vec::new();
-    if let Some(timeout) = timeouts.first_timeout().or(solution.current_timeout()) {
+    if let Some(timeout) =
+        timeouts.first_timeout().or(solution.advice.timeout()).or(solution.current_timeout())
+    {
         let Assessment { stall_worst, survives, .. } = Assessment::of(timeout, &answer.inputs);
         sentences.push(format!("After a crash, consumers stall for up to {stall_worst}."));
 
@@ -26,16 +25,29 @@ pub(super) fn describe(proposal: &Proposal<'_>) -> String {
         }
     }
 
-    sentences.extend(price_of_limits(proposal));
-    sentences.extend(without_limits(proposal));
+    let limits = proposal.reached_limits();
+    sentences.extend(price_of_limits(proposal, &limits));
+    sentences.extend(without_limits(proposal, &limits));
+    sentences.extend(limits.iter().filter(|limit| limit.required.is_none()).map(describe_remaining));
+    sentences.extend(solution.pause_limits.iter().flat_map(|reached| reached.caveats.clone()));
     sentences.join(" ")
 }
 
-fn price_of_limits(proposal: &Proposal<'_>) -> Vec<String> {
+/// Describes a limit that no line can raise.
+fn describe_remaining(limit: &PauseLimit) -> String {
+    format!(
+        "The {}'s limit of {} remains, and allows a pause of {}: {}.",
+        limit.client,
+        limit.current,
+        limit.longest_pause.unwrap_or_default(),
+        limit.setting()
+    )
+}
+
+fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String> {
     let request = &proposal.answers.query.request;
     let longest = |is_wanted: fn(&PauseLimit) -> bool| {
-        let limits = proposal.limits.edits.iter().flat_map(|edit| &edit.limits);
-        limits.filter(|limit| is_wanted(limit)).filter_map(|limit| limit.required).max()
+        limits.iter().filter(|limit| is_wanted(limit)).filter_map(|limit| limit.required).max()
     };
 
     let mut sentences = Vec::new();
@@ -58,14 +70,14 @@ fn price_of_limits(proposal: &Proposal<'_>) -> Vec<String> {
     sentences
 }
 
-fn without_limits(proposal: &Proposal<'_>) -> Option<String> {
-    if proposal.limits.edits.is_empty() {
-        return None;
-    }
+fn without_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Option<String> {
+    limits.iter().find(|limit| limit.required.is_some())?;
 
     let longest = proposal.solution.pause_limits.as_ref()?.longest_pause;
-    let condition =
-        if proposal.timeouts.written.is_empty() { "Without these limits" } else { "With only the timeout" };
+    let condition = match proposal.solution.advice {
+        Advice::Set(_) => "With only the timeout",
+        Advice::Keep(_) | Advice::None => "Without these limits",
+    };
     let result = match proposal.solution.answer().driver {
         Some(Driver::Loop | Driver::Spring) => "a batch, which must then be processed again",
         Some(Driver::Streams) => {

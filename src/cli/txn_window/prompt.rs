@@ -1,9 +1,8 @@
-//! Asks for the inputs of a window, shows the result, and lets the user change values.
+//! Asks for the inputs of a window, and lets the user change values.
 
 use std::fmt;
 
 use super::{
-    args::WindowArgs,
     hints::{input_hint, question},
     solve::query_error,
     terminal_input::Prompter,
@@ -29,16 +28,10 @@ use crate::{
 const EXTRA_INPUTS: [InputName; 5] =
     [InputName::Visibility, InputName::Sweep, InputName::BrokerMax, InputName::Headroom, InputName::Timeout];
 
-/// Prompts for the missing inputs, and with `all` for the headroom and the timeout too. Returns false if the user
-/// goes back from the first question.
-pub(super) fn collect_inputs(
-    request: &mut Request,
-    all: bool,
-    prompter: &mut Prompter<'_>,
-) -> Result<bool, CliError> {
-    let optional = [InputName::Headroom, InputName::Timeout]
-        .into_iter()
-        .filter(|input| all || request.unread.iter().any(|(unread, _)| unread == input));
+/// Prompts for the missing inputs, and for a timeout that the files leave unknown. Returns false if the user goes back
+/// from the first question.
+pub(super) fn collect_inputs(request: &mut Request, prompter: &mut Prompter<'_>) -> Result<bool, CliError> {
+    let optional = request.unread.iter().map(|(input, _)| *input).find(|input| *input == InputName::Timeout);
     let pending = InputName::FLOOR.into_iter().chain([InputName::Visibility]).chain(optional);
     let pending: Vec<InputName> = pending
         .filter(|input| request.sources.get(*input).is_none_or(|own| own.origin == Origin::Prompt))
@@ -62,12 +55,11 @@ pub(super) fn solve(query: &mut Query, prompter: &mut Prompter<'_>) -> Result<Op
     solve_or_reprompt(query, prompter)?.ok_or(CliError::Cancelled).map(Some)
 }
 
-/// Lets the user change inputs from a menu, and returns the last solution. `show` gets each new one.
+/// Lets the user change inputs from a menu, and returns the last solution.
 pub(super) fn change_inputs(
     query: &mut Query,
     mut solution: Solution,
     prompter: &mut Prompter<'_>,
-    show: impl Fn(&Solution, &mut Terminal) -> Result<(), CliError>,
 ) -> Result<Solution, CliError> {
     while let Some(input) = prompt_next_change(solution.answer(), prompter)? {
         let before = query.clone();
@@ -79,7 +71,6 @@ pub(super) fn change_inputs(
             *query = before;
             continue;
         };
-        show(&changed, prompter.terminal)?;
         writeln!(prompter.terminal.out(), "\n{}", describe_changes(&solution, &changed))?;
         prompter.terminal.flush()?;
         solution = changed;
@@ -123,18 +114,6 @@ fn solve_or_reprompt(query: &mut Query, prompter: &mut Prompter<'_>) -> Result<O
             return Ok(None);
         }
     }
-}
-
-/// Prints the whole report, as a run with flags does.
-pub(super) fn show_report(
-    solution: &Solution,
-    args: &WindowArgs,
-    terminal: &mut Terminal,
-) -> Result<(), CliError> {
-    let style = terminal.look;
-    writeln!(terminal.out())?;
-    text::write(solution, args.verbose, style, terminal.out())?;
-    terminal.flush()
 }
 
 /// The user's response to a prompt.

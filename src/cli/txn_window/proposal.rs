@@ -9,9 +9,17 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{files, replace},
-        sizing::{CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, Sizing},
+        sizing::{
+            CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, Sizing,
+            raised_limits,
+        },
     },
-    txn_window::advice::Solution,
+    kafka::key,
+    render::txn_window::plan::LineToPaste,
+    txn_window::{
+        advice::{Advice, Solution},
+        pause::PauseLimit,
+    },
 };
 
 /// A selection of the plan's three parts.
@@ -115,6 +123,32 @@ impl<'a> Proposal<'a> {
             limits: !self.limits.edits.is_empty(),
             inputs: self.saving.is_some(),
         }
+    }
+
+    /// Returns the reached limits, apart from a timeout that the plan has already. Those of librdkafka can include it.
+    pub(super) fn reached_limits(&self) -> Vec<PauseLimit> {
+        let sets_timeout = matches!(self.solution.advice, Advice::Set(_));
+        let mut limits = self.solution.pause_limits.clone().map(|reached| reached.limits).unwrap_or_default();
+
+        limits.retain(|limit| !sets_timeout || limit.id != key::TRANSACTION_TIMEOUT_MS);
+        limits
+    }
+
+    /// Returns the lines that the plan advises and does not write.
+    pub(super) fn lines_to_paste(&self) -> Vec<LineToPaste> {
+        let mut lines = Vec::new();
+        if let Advice::Set(timeout) = self.solution.advice
+            && self.timeouts.written.is_empty()
+        {
+            lines.push(LineToPaste::for_timeout(self.solution.answer().timeout_key, timeout));
+        }
+
+        let reached = self.reached_limits();
+        let raised = raised_limits(&reached, &self.limits.edits, &self.answers.query);
+        lines.extend(
+            reached.iter().filter(|limit| !raised.contains(limit)).filter_map(LineToPaste::for_limit),
+        );
+        lines
     }
 
     /// Returns the clients' files before and after the edits of some parts.

@@ -38,21 +38,12 @@ pub(super) fn run(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Resu
         return Ok(if needs_result { Status::Failed } else { Status::Clean });
     };
 
-    // Without a file there is no plan, so the dialogue ends with the menu.
-    if answers.query.owner().is_none() && answers.query.pipeline.is_none() {
-        let show =
-            |solution: &Solution, terminal: &mut Terminal| prompt::show_report(solution, args, terminal);
-        show(&solution, prompter.terminal)?;
-        solution = prompt::change_inputs(&mut answers.query, solution, prompter, show)?;
-        return finish(&Proposal::new(&answers, &solution)?, Parts::default(), prompter);
-    }
-
     loop {
         let proposal = Proposal::new(&answers, &solution)?;
         if let Some(parts) = confirmation::confirm(&proposal, prompter)? {
             return finish(&proposal, parts, prompter);
         }
-        solution = prompt::change_inputs(&mut answers.query, solution, prompter, |_, _| Ok(()))?;
+        solution = prompt::change_inputs(&mut answers.query, solution, prompter)?;
     }
 }
 

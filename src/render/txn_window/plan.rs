@@ -1,23 +1,63 @@
-//! Renders the dialogue's plan: the window, each change with its file, and the price.
+//! Renders the dialogue's plan: the window, each change with its file, the lines to paste, and the price.
 
 use std::io::{self, Write};
 
 use anstyle::Style;
 
-use super::{summary, text::Page};
+use super::{messages, summary, text::Page};
 use crate::{
+    base::sort::unique_in_order,
+    kafka::Role,
     render::{TextStyle, escaped},
-    txn_window::{advice::Solution, millis::Millis},
+    txn_window::{
+        advice::{Advice, Solution},
+        assessment::Assessment,
+        millis::Millis,
+        pause::PauseLimit,
+    },
 };
+
+const SAVED_INPUTS: &str = "these inputs, so that the hook checks the window";
 
 /// The changes that the dialogue proposes.
 pub(crate) struct PlanView {
     pub(crate) settings: Vec<SettingChange>,
     /// The file that gets the inputs.
     pub(crate) config_file: Option<String>,
-    /// Whether one of the settings makes the timeout fit, so that the advice needs no row of its own.
-    pub(crate) makes_timeout_fit: bool,
+    /// Whether one of the settings is the timeout, so that its row shows the current value.
+    pub(crate) writes_timeout: bool,
+    pub(crate) lines_to_paste: Vec<LineToPaste>,
     pub(crate) price: String,
+}
+
+/// A setting that the user has to write.
+#[derive(PartialEq, Eq)]
+pub(crate) struct LineToPaste {
+    /// The file that takes the line, if it is known and has the line's syntax.
+    file: Option<String>,
+    /// Says where the line goes: in place of which line of the file, or else for which client.
+    label: String,
+    text: String,
+}
+
+impl LineToPaste {
+    pub(crate) fn for_timeout(key: &str, timeout: Millis) -> Self {
+        Self { file: None, label: Role::Producer.to_string(), text: timeout.format_assignment(key) }
+    }
+
+    /// Returns `None` for a limit that no line can raise.
+    pub(crate) fn for_limit(limit: &PauseLimit) -> Option<Self> {
+        limit.required?;
+        let file = limit.path.clone().filter(|_| limit.suits_file);
+
+        let place = match (&file, &limit.path, limit.line_number) {
+            (Some(_), _, Some(line)) => format!("line {line}"),
+            (Some(_), _, None) => "add".into(),
+            (None, Some(path), Some(line)) => format!("{} at {path}:{line}", limit.client),
+            (None, ..) => limit.client.to_string(),
+        };
+        Some(Self { file, label: place + &limit.condition(), text: limit.setting() })
+    }
 }
 
 #[derive(PartialEq, Eq)]
@@ -28,7 +68,8 @@ pub(crate) struct SettingChange {
     pub(crate) new: Millis,
 }
 
-/// Writes the window, the plan and the solution's notes.
+/// Writes the number line, the window, the plan and the solution's notes. The number line comes first, so that it is
+/// what scrolls away.
 pub(crate) fn write(
     solution: &Solution,
     plan: &PlanView,
@@ -36,47 +77,96 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let answer = solution.answer();
-    let rows = if plan.makes_timeout_fit {
-        summary::window_rows(solution).into_iter().chain(summary::poll_interval_row(answer)).collect()
-    } else {
-        summary::rows(solution)
-    };
+    let mut rows = summary::window_rows(solution);
+    if !matches!(solution.advice, Advice::Set(_)) {
+        rows.push(summary::advice_row(solution));
+    }
+    if !plan.writes_timeout {
+        rows.extend(summary::current_row(answer, solution.advice));
+    }
+    rows.extend(summary::poll_interval_row(answer));
 
     let mut page = Page::new(style, out);
-    page.write_unit_warnings(&answer.notes)?;
-    page.write_summary(&rows)?;
     page.write_number_line(answer, solution.advice)?;
-    page.write_constraints_and_remedies(answer, false)?;
-    if !answer.mends.is_empty() {
-        writeln!(out)?;
+    page.write_summary(&rows)?;
+    page.write_constraints(answer, false)?;
+
+    // The number line shows a default that must change.
+    if answer.judgement.is_none()
+        && Assessment::of(answer.default_timeout, &answer.inputs).passes()
+        && let Some(message) = messages::default_value(answer)
+    {
+        page.fill("", "", &message, Style::new())?;
     }
 
     write_changes(plan, style, out)?;
-    Page::new(style, out).write_other_notes(&answer.notes)
+    Page::new(style, out).write_notes(answer.notes.iter())
 }
 
-/// Writes one row for each change, and then the price. A file gets a row of its own if the rows would be too long.
+/// Writes one row for each change, the lines to paste, and the price.
 pub(crate) fn write_changes(plan: &PlanView, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
     let rows = change_rows(plan);
-    let files = rows.iter().map(|(file, _)| width(file)).max().unwrap_or(0);
-    let is_too_wide = rows.iter().any(|(_, change)| files + 2 + width(change) > style.width);
-
-    let mut previous = None;
-    for (file, change) in &rows {
-        let is_first = previous.replace(file) != Some(file);
-        match (is_too_wide, is_first) {
-            (true, true) => writeln!(out, "{file}\n  {change}")?,
-            (true, false) => writeln!(out, "  {change}")?,
-            (false, true) => writeln!(out, "{file:<files$}  {change}")?,
-            (false, false) => writeln!(out, "{:<files$}  {change}", "")?,
-        }
+    if !rows.is_empty() || !plan.lines_to_paste.is_empty() {
+        writeln!(out)?;
     }
+
+    write_rows(&rows, style, out)?;
+    write_lines_to_paste(&plan.lines_to_paste, style, out)?;
 
     if plan.price.is_empty() {
         return Ok(());
     }
     writeln!(out)?;
     Page::new(style, out).fill("", "", &plan.price, Style::new())
+}
+
+/// Writes the changes beside their files. If that is too wide, a client's file gets a row of its own.
+fn write_rows(rows: &[(String, String)], style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+    let files = rows.iter().map(|(file, _)| width(file)).max().unwrap_or(0);
+    let is_too_wide = rows.iter().any(|(_, change)| files + 2 + width(change) > style.width);
+
+    for of_file in rows.chunk_by(|(one, _), (other, _)| one == other) {
+        let file = of_file[0].0.as_str();
+        let changes: Vec<_> = of_file.iter().map(|(_, change)| change).collect();
+
+        if !is_too_wide {
+            for (index, change) in changes.iter().enumerate() {
+                writeln!(out, "{:<files$}  {change}", if index == 0 { file } else { "" })?;
+            }
+        } else if let [change] = changes[..]
+            && width(file) + 2 + width(change) <= style.width
+        {
+            writeln!(out, "{file}  {change}")?;
+        } else {
+            writeln!(out, "{file}")?;
+            changes.iter().try_for_each(|change| writeln!(out, "  {change}"))?;
+        }
+    }
+    Ok(())
+}
+
+/// Writes the lines by file. A setting ends its row and is never wrapped, so that it can be copied.
+pub(crate) fn write_lines_to_paste(
+    lines: &[LineToPaste],
+    style: TextStyle,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    for file in unique_in_order(lines.iter().map(|line| &line.file)) {
+        let lines = unique_in_order(lines.iter().filter(|line| line.file == *file));
+        let place = file.as_ref().map(|file| format!(" yourself in {}", escaped(file))).unwrap_or_default();
+        Page::new(style, out).fill("", "", &format!("Set these lines{place}:"), Style::new())?;
+
+        let labels = lines.iter().map(|line| width(&line.label)).max().unwrap_or(0);
+        for LineToPaste { label, text, .. } in lines {
+            let [label, text] = [label, text].map(|part| escaped(part));
+            let layouts = [format!("  {label:<labels$}  {text}"), format!("  {label}  {text}")];
+            match layouts.into_iter().find(|row| width(row) <= style.width) {
+                Some(row) => writeln!(out, "{row}")?,
+                None => writeln!(out, "  {label}\n{text}")?,
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Returns each change with its file. The values are in columns.
@@ -93,7 +183,7 @@ fn change_rows(plan: &PlanView) -> Vec<(String, String)> {
         rows.push((escaped(&change.file).into_owned(), text));
     }
     if let Some(file) = &plan.config_file {
-        rows.push((escaped(file).into_owned(), "these inputs, so that the hook checks the window".into()));
+        rows.push((escaped(file).into_owned(), SAVED_INPUTS.into()));
     }
     rows
 }

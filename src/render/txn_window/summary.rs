@@ -57,17 +57,25 @@ pub(super) fn rows(solution: &Solution) -> Vec<SummaryRow> {
 /// current setting that must change.
 pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
     let answer = solution.answer();
-    let advice = solution.advice;
-    let mut advised = advised_timeout_row(answer, advice);
-    advised.reason.extend(solution.obstacle.as_deref().map(escaped));
 
-    let mut rows = vec![advised];
+    let mut rows = vec![advice_row(solution)];
     rows.extend(window_rows(solution));
-    if let Some(present) = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_))) {
-        rows.push(objection_row(present, answer, advice));
-    }
+    rows.extend(current_row(answer, solution.advice));
     rows.extend(poll_interval_row(answer));
     rows
+}
+
+/// Returns the row with the advised timeout, or with the reason why there is none.
+pub(super) fn advice_row(solution: &Solution) -> SummaryRow {
+    let mut row = advised_timeout_row(solution.answer(), solution.advice);
+    row.reason.extend(solution.obstacle.as_deref().map(escaped));
+    row
+}
+
+/// Returns the row about the current timeout, unless the advice is to keep it.
+pub(super) fn current_row(answer: &Answer, advice: Advice) -> Option<SummaryRow> {
+    let present = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_)))?;
+    Some(objection_row(present, answer, advice))
 }
 
 /// Returns the rows that do not depend on the current timeout.

@@ -46,7 +46,11 @@ pub(crate) fn write(
     page.write_header(answer, &summary::rows(solution))?;
     page.write_number_line(answer, advice)?;
     page.write_statements(&detail_rows(solution, verbose))?;
-    page.write_constraints_and_remedies(answer, verbose)?;
+    if let Some(message) = messages::default_value(answer).filter(|_| verbose || answer.judgement.is_none()) {
+        page.fill(MARGIN, MARGIN, &message, Style::new())?;
+    }
+    page.write_constraints(answer, verbose)?;
+    page.write_remedies(answer)?;
     if verbose {
         page.write_origins(answer)?;
     }
@@ -236,16 +240,7 @@ impl<'a> Page<'a> {
         Ok(())
     }
 
-    pub(super) fn write_constraints_and_remedies(
-        &mut self,
-        answer: &Answer,
-        verbose: bool,
-    ) -> io::Result<()> {
-        let plain = Style::new();
-        let default = messages::default_value(answer).filter(|_| verbose || answer.judgement.is_none());
-        if let Some(message) = default {
-            self.fill(MARGIN, MARGIN, &message, plain)?;
-        }
+    pub(super) fn write_constraints(&mut self, answer: &Answer, verbose: bool) -> io::Result<()> {
         // A poll interval that is too short is in the summary.
         for constraint in messages::constraints(answer).iter().filter(|constraint| {
             if constraint.holds {
@@ -254,9 +249,14 @@ impl<'a> Page<'a> {
                 answer.poll.is_none_or(|poll| **constraint != messages::poll_constraint(&poll))
             }
         }) {
-            let style = if constraint.holds { plain } else { AnsiColor::Red.on_default() };
+            let style = if constraint.holds { Style::new() } else { AnsiColor::Red.on_default() };
             self.fill(MARGIN, "    ", &constraint.words, style)?;
         }
+        Ok(())
+    }
+
+    fn write_remedies(&mut self, answer: &Answer) -> io::Result<()> {
+        let plain = Style::new();
         if answer.window.verdict == Verdict::Fits {
             return Ok(());
         }
@@ -311,7 +311,7 @@ impl<'a> Page<'a> {
         self.write_notes(notes.iter().filter(|note| !note.is_unit_warning()))
     }
 
-    fn write_notes<'n>(&mut self, notes: impl Iterator<Item = &'n Note>) -> io::Result<()> {
+    pub(super) fn write_notes<'n>(&mut self, notes: impl Iterator<Item = &'n Note>) -> io::Result<()> {
         for note in notes {
             let style = severity_style(note.severity, self.style);
             let word = if note.severity == Severity::Info { "note" } else { note.severity.name() };

@@ -113,7 +113,7 @@ fn a_limit_that_code_replaces_is_not_written_to_the_file() {
         assert!(output.contains("survives a pause of at most 5 s"), "{output}");
 
         for (index, statement) in statements.iter().enumerate() {
-            let place = format!("now 10000 at src/main/java/Till{index}.java:5");
+            let place = format!("yourself in src/main/java/Till{index}.java: line 5");
             assert_eq!(output.contains(&place), !statement.is_empty(), "{output}");
         }
     }
@@ -318,7 +318,7 @@ fn a_file_and_its_loader_survive_the_same_pause() {
         let (_, output) = size_loaded_file(path);
 
         assert!(output.contains("survives a pause of at most 5 s"), "{output}");
-        assert!(output.contains("now 10000 at src/main/java/Till.java:5"), "{output}");
+        assert!(output.contains("yourself in src/main/java/Till.java: line 5"), "{output}");
     }
 }
 

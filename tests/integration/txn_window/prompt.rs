@@ -47,6 +47,11 @@ pub(super) fn send_line(session: &mut PtySession, text: &str) {
     session.flush().unwrap();
 }
 
+fn reply_to(session: &mut PtySession, question: &str, reply: &str) {
+    session.exp_string(question).unwrap();
+    send_line(session, reply);
+}
+
 #[test]
 fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     let project = Project::repository(&[]);
@@ -67,11 +72,8 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     session.exp_string("add a unit").unwrap();
     session.exp_string(VISIBILITY).unwrap();
     send_line(&mut session, &format!("{UP}ms"));
-    for question in ["headroom?", "current timeout?"] {
-        session.exp_string(question).unwrap();
-        send_line(&mut session, "");
-    }
-    session.exp_string("transaction.timeout.ms=450000").unwrap();
+    session.exp_string("Set these lines:\r\n  producer  transaction.timeout.ms=450000").unwrap();
+    reply_to(&mut session, CHANGE, "yes");
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "4");
     session.exp_string(PAUSE).unwrap();
@@ -82,6 +84,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     }
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "");
+    reply_to(&mut session, CHANGE, "");
     session
         .exp_string(
             "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause \
@@ -110,6 +113,7 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, "30s");
     session.exp_string("transaction.timeout.ms=60000").unwrap();
+    reply_to(&mut session, CHANGE, "yes");
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "2");
     session.exp_string(INTERVAL).unwrap();
@@ -118,6 +122,7 @@ fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     session.exp_string("what next?").unwrap();
     session.send(ESCAPE).unwrap();
     session.flush().unwrap();
+    reply_to(&mut session, CHANGE, "");
     session
         .exp_string(
             "ackward txn-window --commit-interval 30s --commit-latency 0s --pause 0s --visibility 480s",
@@ -133,6 +138,7 @@ fn an_answer_is_edited_as_in_a_shell() {
     let mut session = start_without_type(&project, &flags);
     session.exp_string(PAUSE).unwrap();
     send_line(&mut session, &format!("oops{CTRL_U}1 h{CTRL_W}{CTRL_W}180s"));
+    reply_to(&mut session, CHANGE, "yes");
     for (proposed, keys, floor) in
         [("180s", "20s".to_owned(), " 62 s"), ("20s", format!("{UP}{CTRL_A}7"), " 762 s")]
     {
@@ -145,6 +151,7 @@ fn an_answer_is_edited_as_in_a_shell() {
     }
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "");
+    reply_to(&mut session, CHANGE, "");
     session.exp_string("--pause 720s").unwrap();
 }
 
@@ -176,8 +183,7 @@ fn prompts_only_for_missing_inputs() {
     session.exp_string(LATENCY).unwrap();
     send_line(&mut session, "12s");
     session.exp_string("transaction.timeout.ms=450000").unwrap();
-    session.exp_string("what next?").unwrap();
-    send_line(&mut session, "");
+    reply_to(&mut session, CHANGE, "");
     session.exp_string("--commit-latency 12s").unwrap();
     session.exp_eof().unwrap();
 }
@@ -260,6 +266,7 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
 
 const PASTED: &str = "30s\r12s\r3m\r8m";
 pub(super) const PLAN: &str = "write this?";
+pub(super) const CHANGE: &str = "change an input?";
 pub(super) const TIMEOUT: &str = "write the timeout?";
 pub(super) const LIMITS: &str = "write the limits?";
 pub(super) const SAVE: &str = "save the inputs?";
@@ -357,7 +364,6 @@ fn an_invalid_answer_drops_the_rest_of_a_paste() {
 fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
     let (project, too_long) = (unsized_producer(), (INTERVAL, "30s\r12s\r12m\r8m"));
     let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (PLAN, "")]);
-    assert!(output.contains("\n  - shorten the"), "{output}");
     assert!(
         output.contains("these inputs leave no valid timeout")
             && !project.path().join("ackward.toml").exists(),
@@ -454,10 +460,12 @@ fn a_large_number_means_milliseconds_where_the_question_asks_for_a_setting() {
         (LATENCY, "60000"),
         (LATENCY, "help"),
         (LATENCY, "12s"),
+        (CHANGE, "yes"),
         ("what next?", "7"),
         ("? [900s]", "30"),
         ("? [900s]", "600000"),
         ("what next?", ""),
+        (CHANGE, ""),
     ];
     let flags = "--isolated --for plain --commit-interval 30s --pause 20s --visibility 8m";
     let (_, output) = converse(&Project::new(), flags, &replies);

@@ -177,7 +177,7 @@ fn limits_that_would_change_another_client_stay_lines_to_paste() {
 
         let output = accept_defaults(&project, &format!(". --for loop {INPUTS}"), "3m");
         assert_eq!(project.read(SHARED).contains("210000"), named.is_none(), "{output}");
-        assert_eq!(output.contains("set these lines yourself"), named.is_some(), "{output}");
+        assert_eq!(output.contains("Set these lines"), named.is_some(), "{output}");
         assert!(named.is_none_or(|name| output.contains(&format!("would also change {name}"))), "{output}");
     }
 }

@@ -39,6 +39,7 @@ const WARNS_OF_IDLE_CONNECTIONS: Version = release!("4.4.0");
 /// The default session under the `consumer` and `streams` group protocols.
 const BROKER_SESSION: Millis = Millis::seconds(45);
 pub(super) const MAX_SESSION_KEY: &str = "group.max.session.timeout.ms";
+const SESSION_COST: &str = "A longer session delays recovery from a crash, or any stop without close().";
 /// Streams stays in its group when it closes, so its successor waits for the session to end.
 const STREAMS_SESSION_COST: &str = "A longer session delays every deployment, and recovery from a crash. To deploy\n\
      without that wait, give each instance its own stable group.instance.id.";
@@ -78,6 +79,13 @@ pub(super) fn check_pause(
     let reached = searches.iter().filter_map(LimitSearch::reached_limits).reduce(PauseLimits::merge);
     let unchecked_session = searches[0].unchecked_session().filter(|_| reached.is_none());
     (reached, searches.iter().find_map(LimitSearch::unknown_limits).or(unchecked_session))
+}
+
+/// A consumer's session, with what to say about raising it.
+struct Session {
+    limit: PauseLimit,
+    caveat: Option<String>,
+    cost: Option<&'static str>,
 }
 
 /// The search for the limits of one producer and one consumer.
@@ -132,7 +140,10 @@ impl<'a> LimitSearch<'a> {
 
     fn reached_limits(&self) -> Option<PauseLimits> {
         let is_reached = |limit: &PauseLimit| limit.current < self.needed;
-        let (session, remark) = self.session().filter(|(limit, _)| is_reached(limit)).unzip();
+        let session = self.session().filter(|session| is_reached(&session.limit));
+        let caveats = session.iter().filter_map(|session| session.caveat.clone()).collect();
+        let cost = session.as_ref().and_then(|session| session.cost);
+        let session = session.map(|session| session.limit);
         // The loop's own work also lies between two polls.
         let work = self.answer.poll.map_or(0, |gap| gap.taken.wide());
         let spare = |poll: &PauseLimit| Millis::from_wide(poll.current.wide() - work);
@@ -159,8 +170,8 @@ impl<'a> LimitSearch<'a> {
             Some(Driver::Streams) => Some(STREAMS_RECOVERY),
             Some(_) => None,
         };
-        let remarks = remark.into_iter().chain(of_type.map(Into::into)).collect();
-        Some(PauseLimits { longest_pause, limits, remarks })
+        let remarks = cost.into_iter().chain(of_type).map(Into::into).collect();
+        Some(PauseLimits { longest_pause, limits, caveats, remarks })
     }
 
     /// Adds the lines without which librdkafka would reject the others: a message timeout must not exceed the
@@ -268,15 +279,14 @@ impl<'a> LimitSearch<'a> {
         self.consumer.is_some() || !request.without_default.contains(&InputName::MaxPollInterval)
     }
 
-    /// Returns the session, with a sentence about raising it.
-    fn session(&self) -> Option<(PauseLimit, String)> {
+    fn session(&self) -> Option<Session> {
         if !self.has_session() {
             return None;
         }
         if let Some(protocol) = self.broker_side_protocol() {
             let key = format!("group.{protocol}.session.timeout.ms");
             let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
-            let remark = "No client setting changes it, and brokers allow up to 60 s by default.";
+            let caveat = "No client setting changes it, and brokers allow up to 60 s by default.";
             let template = format!("the broker's {key}");
             let session = PauseLimit {
                 client: Role::Consumer,
@@ -291,7 +301,7 @@ impl<'a> LimitSearch<'a> {
                 template,
                 suits_file: true,
             };
-            return Some((session, remark.into()));
+            return Some(Session { limit: session, caveat: Some(caveat.into()), cost: None });
         }
         let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
         session.condition = self.is_protocol_unknown().then_some("group.protocol is classic");
@@ -302,8 +312,8 @@ impl<'a> LimitSearch<'a> {
         };
         if maximum < self.needed {
             let template = "no accepted session.timeout.ms is enough".into();
-            let remark = format!("The {name} is {maximum}.");
-            return Some((PauseLimit { required: None, template, ..session }, remark));
+            let limit = PauseLimit { required: None, template, ..session };
+            return Some(Session { limit, caveat: Some(format!("The {name} is {maximum}.")), cost: None });
         }
         // Rounding must not take the session beyond a poll interval that stays.
         let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
@@ -317,14 +327,11 @@ impl<'a> LimitSearch<'a> {
             })
             .is_some();
         if self.answer.driver == Some(Driver::Streams) && !is_static {
-            return Some((session, STREAMS_SESSION_COST.into()));
+            return Some(Session { limit: session, caveat: None, cost: Some(STREAMS_SESSION_COST) });
         }
         let is_assumed = self.consumer.is_none() && timeout_owner(self.clients.participants).is_some();
-        let doubt = if is_assumed { "No consumer's file was read.\n" } else { "" };
-        Some((
-            session,
-            format!("{doubt}A longer session delays recovery from a crash, or any stop without close()."),
-        ))
+        let caveat = is_assumed.then(|| "No consumer's file was read.".into());
+        Some(Session { limit: session, caveat, cost: Some(SESSION_COST) })
     }
 
     /// Returns the group protocol, if it lets the broker set the session.
