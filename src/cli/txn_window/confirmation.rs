@@ -1,15 +1,18 @@
 //! Shows the dialogue's plan with its price, and asks once whether to write it.
 
+use std::slice;
+
 use super::{
-    price,
+    output, price,
     proposal::{Parts, Proposal},
     save,
+    solve::query_error,
     terminal_input::Prompter,
 };
 use crate::{
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
-    engine::sizing::Risk,
+    engine::{lint::Notices, sizing::Risk},
     render::txn_window::{
         plan::{self, PlanView, SettingChange},
         text,
@@ -40,11 +43,7 @@ pub(super) fn confirm(
 ) -> Result<Option<Parts>, CliError> {
     let args = proposal.answers.args;
     let all = proposal.all_parts();
-    let by_flags = Parts {
-        timeout: all.timeout && args.edits_timeout(),
-        limits: false,
-        inputs: all.inputs && args.save,
-    };
+    let by_flags = proposal.parts_of_flags();
     let objection = if all == by_flags { None } else { proposal.objection(all)? };
 
     show(proposal, objection.as_deref(), prompter.terminal)?;
@@ -76,6 +75,22 @@ pub(super) fn confirm(
             }
         }
     }
+}
+
+/// Gives the price of what `--fix` and `--save` write although no timeout fits.
+pub(super) fn warn_of_flags(proposal: &Proposal<'_>, terminal: &mut Terminal) -> Result<(), CliError> {
+    let Proposal { answers, solution, .. } = proposal;
+    if answers.args.edits_timeout() {
+        let shown = answers.query.solve_window().map_err(|error| query_error(&answers.query, error))?;
+        let mut rest = without_planned_advice(proposal);
+        shown.answer().notes.iter().for_each(|note| rest.remove_note(note));
+        output::print_notes(slice::from_ref(&rest), terminal);
+    }
+
+    if let Some(shortage) = save::describe_shortage(solution).filter(|_| answers.args.save) {
+        terminal.warning(&shortage);
+    }
+    Ok(())
 }
 
 fn parse_reply(typed: &str) -> Result<Reply, String> {
@@ -221,11 +236,7 @@ fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
     }
     warnings.extend(limits.refusals.iter().cloned());
 
-    match save::describe_shortage(solution) {
-        Some(shortage) if proposal.saving.is_some() => warnings.push(shortage),
-        _ => warnings
-            .extend(objection.map(|finding| format!("after this plan, `ackward check` reports {finding}"))),
-    }
+    warnings.extend(objection.map(|finding| format!("after this plan, `ackward check` reports {finding}")));
     if !answers.declined.is_empty() {
         warnings.push(format!(
             "`ackward check` and later runs still take {} for the input; name the real one with --consumer",

@@ -125,6 +125,14 @@ impl<'a> Proposal<'a> {
         }
     }
 
+    /// Returns the parts that `--fix` and `--save` write whatever the user answers.
+    pub(super) fn parts_of_flags(&self) -> Parts {
+        let args = self.answers.args;
+        let all = self.all_parts();
+
+        Parts { timeout: all.timeout && args.edits_timeout(), limits: false, inputs: all.inputs && args.save }
+    }
+
     /// Returns the reached limits, apart from a timeout that the plan has already. Those of librdkafka can include it.
     pub(super) fn reached_limits(&self) -> Vec<PauseLimit> {
         let sets_timeout = matches!(self.solution.advice, Advice::Set(_));

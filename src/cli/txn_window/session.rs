@@ -1,10 +1,12 @@
-//! The dialogue: it asks for the inputs of one client, shows one plan, and writes what the user confirms.
+//! The dialogue: it asks for the inputs of one client, shows one plan, and writes what the user confirms. If no timeout
+//! fits, an input has to change first.
 
 use std::slice;
 
 use super::{
     answers::Answers,
     args::WindowArgs,
+    choices::{self, Reply},
     closing, confirmation, output, prompt,
     proposal::{Parts, Proposal, Written},
     save,
@@ -39,6 +41,21 @@ pub(super) fn run(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Resu
     };
 
     loop {
+        if !solution.answer().mends.is_empty() {
+            match choices::ask(&answers, &solution, prompter)? {
+                Reply::Changed(changed) => (answers.query, solution) = *changed,
+                Reply::OtherInput => {
+                    solution = prompt::change_inputs(&mut answers.query, solution, prompter)?
+                }
+                Reply::None => {
+                    let proposal = Proposal::new(&answers, &solution)?;
+                    confirmation::warn_of_flags(&proposal, prompter.terminal)?;
+                    return finish(&proposal, proposal.parts_of_flags(), prompter);
+                }
+            }
+            continue;
+        }
+
         let proposal = Proposal::new(&answers, &solution)?;
         if let Some(parts) = confirmation::confirm(&proposal, prompter)? {
             return finish(&proposal, parts, prompter);

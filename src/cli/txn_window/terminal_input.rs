@@ -83,11 +83,17 @@ impl<'a> Prompter<'a> {
         items: &[impl Display],
     ) -> Result<Option<usize>, CliError> {
         let items: Vec<_> = items.iter().map(ToString::to_string).collect();
+        self.list(&items)?;
+
+        self.ask(question, Some("1"), |typed| find_item(&items, typed))
+    }
+
+    /// Prints the numbered items of a menu.
+    pub(super) fn list(&mut self, items: &[String]) -> Result<(), CliError> {
         for (index, item) in items.iter().enumerate() {
             self.explain(&format!("{}  {item}", index + 1))?;
         }
-
-        self.ask(question, Some("1"), |typed| find_item(&items, typed))
+        Ok(())
     }
 
     /// Like [`Self::choose`], with several short items in a row. Enter chooses the one whose first word is `proposed`.

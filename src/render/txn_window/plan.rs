@@ -14,6 +14,7 @@ use crate::{
         assessment::Assessment,
         millis::Millis,
         pause::PauseLimit,
+        window::Verdict,
     },
 };
 
@@ -101,6 +102,35 @@ pub(crate) fn write(
 
     write_changes(plan, style, out)?;
     Page::new(style, out).write_notes(answer.notes.iter())
+}
+
+/// Writes the number line and the window for inputs that leave no fitting timeout. `other_changes` are sentences about
+/// the changes that would help, and that the dialogue cannot make.
+pub(crate) fn write_without_fit(
+    solution: &Solution,
+    other_changes: &[String],
+    style: TextStyle,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let answer = solution.answer();
+    let mut rows = summary::window_rows(solution);
+    rows.extend(summary::current_row(answer, Advice::None));
+
+    let reason = match answer.window.verdict {
+        Verdict::HeadroomLost => {
+            format!(": {}× headroom needs {}", answer.inputs.headroom, answer.window.required)
+        }
+        Verdict::NoLegalValue | Verdict::Fits => String::new(),
+    };
+    let mut sentences = vec![format!("No timeout fits{reason}.")];
+    sentences.extend_from_slice(other_changes);
+
+    let mut page = Page::new(style, out);
+    page.write_number_line(answer, Advice::None)?;
+    page.write_summary(&rows)?;
+    page.write_constraints(answer, false)?;
+    page.fill("", "", &escaped(&sentences.join(" ")), Style::new())?;
+    page.write_notes(answer.notes.iter())
 }
 
 /// Writes one row for each change, the lines to paste, and the price.

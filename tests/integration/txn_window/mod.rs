@@ -6,6 +6,8 @@ mod agreement;
 mod answers;
 mod bad_input;
 mod broker_limits;
+#[cfg(unix)]
+mod choices;
 mod clients;
 #[cfg(unix)]
 mod dialogue;

@@ -84,7 +84,7 @@ fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     }
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "");
-    reply_to(&mut session, CHANGE, "");
+    reply_to(&mut session, WHICH, "");
     session
         .exp_string(
             "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause \
@@ -151,7 +151,7 @@ fn an_answer_is_edited_as_in_a_shell() {
     }
     session.exp_string("what next?").unwrap();
     send_line(&mut session, "");
-    reply_to(&mut session, CHANGE, "");
+    reply_to(&mut session, WHICH, "");
     session.exp_string("--pause 720s").unwrap();
 }
 
@@ -267,6 +267,7 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
 const PASTED: &str = "30s\r12s\r3m\r8m";
 pub(super) const PLAN: &str = "write this?";
 pub(super) const CHANGE: &str = "change an input?";
+pub(super) const WHICH: &str = "which is true, or can be made true?";
 pub(super) const TIMEOUT: &str = "write the timeout?";
 pub(super) const LIMITS: &str = "write the limits?";
 pub(super) const SAVE: &str = "save the inputs?";
@@ -358,28 +359,6 @@ fn an_invalid_answer_drops_the_rest_of_a_paste() {
     session.exp_string(INTERVAL).unwrap();
     send_line(&mut session, PASTED);
     session.exp_string("450000").unwrap();
-}
-
-#[test]
-fn inputs_for_which_nothing_fits_get_a_warning_and_can_be_changed() {
-    let (project, too_long) = (unsized_producer(), (INTERVAL, "30s\r12s\r12m\r8m"));
-    let (_, output) = converse(&project, "", &[(TYPE, ""), too_long, (PLAN, "")]);
-    assert!(
-        output.contains("these inputs leave no valid timeout")
-            && !project.path().join("ackward.toml").exists(),
-        "{output}"
-    );
-    let replies = [
-        (TYPE, "unknown"),
-        too_long,
-        (PLAN, "change"),
-        ("what next?", "4"),
-        (PAUSE, "3m"),
-        ("what next?", ""),
-        (PLAN, ""),
-    ];
-    assert_eq!(converse(&project, "", &replies).0, 0);
-    assert!(project.read("ackward.toml").contains("restart = \"180s\""));
 }
 
 #[test]

@@ -1,0 +1,178 @@
+//! Offers the changes that would help as the answers to one question, if no timeout fits.
+
+use super::{answers::Answers, solve::query_error, terminal_input::Prompter};
+use crate::{
+    cli::CliError,
+    engine::sizing::{Query, takes_precedence},
+    kafka::key,
+    render::txn_window::{plan, text},
+    txn_window::{
+        advice::{Advice, Solution},
+        answer::Answer,
+        inputs::InputName,
+        millis::Millis,
+        quantity::Quantity,
+        remedy::Remedy,
+        sources::{Candidate, Origin},
+    },
+};
+
+const QUESTION: &str = "which is true, or can be made true?";
+const HELP: &str = "Type a number only if its statement is true, because the plan relies on it. Less headroom gives the \
+    best available timeout. \"none\" writes nothing, except what --fix or --save asks for.";
+const OTHER_INPUT: &str = "change another input";
+
+pub(super) enum Reply {
+    /// The query with the chosen change, and its solution.
+    Changed(Box<(Query, Solution)>),
+    OtherInput,
+    None,
+}
+
+/// A change of one input after which a timeout fits.
+struct Choice {
+    statement: String,
+    query: Query,
+    solution: Solution,
+}
+
+/// Shows why no timeout fits, and asks which change is possible.
+pub(super) fn ask(
+    answers: &Answers<'_>,
+    solution: &Solution,
+    prompter: &mut Prompter<'_>,
+) -> Result<Reply, CliError> {
+    let Answers { args, query, .. } = answers;
+    let mut choices = Vec::new();
+    let mut other_changes = Vec::new();
+    for remedy in &solution.answer().mends {
+        match try_remedy(*remedy, query, solution.answer())? {
+            Ok(choice) => choices.push(choice),
+            Err(sentence) => other_changes.push(sentence),
+        }
+    }
+
+    // There is no plan yet, so the screen has no notes about an advised timeout or its limits.
+    let window = query.solve_window().map_err(|error| query_error(query, error))?;
+    let style = prompter.terminal.look;
+    let out = prompter.terminal.out();
+    if args.verbose || !args.vary.is_empty() {
+        writeln!(out)?;
+        text::write(&window, args.verbose, style, out)?;
+    } else {
+        plan::write_without_fit(&window, &other_changes, style, out)?;
+    }
+    writeln!(out)?;
+
+    prompter.list(&menu_rows(&choices, style.width))?;
+    let parse = |typed: &str| match typed.parse::<usize>() {
+        Ok(number @ 1..) if number <= choices.len() + 1 => Ok(Some(number - 1)),
+        _ => match &*typed.to_lowercase() {
+            "none" | "no" | "n" => Ok(None),
+            "change" | "c" => Ok(Some(choices.len())),
+            "?" => Err(HELP.into()),
+            _ => Err(format!("type a number from 1 to {}, or \"none\"", choices.len() + 1)),
+        },
+    };
+    let Some(reply) = prompter.ask(QUESTION, Some("none"), parse)? else { return Ok(Reply::OtherInput) };
+    let Some(index) = reply else { return Ok(Reply::None) };
+
+    match choices.into_iter().nth(index) {
+        Some(Choice { query, solution, .. }) => Ok(Reply::Changed(Box::new((query, solution)))),
+        None => Ok(Reply::OtherInput),
+    }
+}
+
+/// Solves the query with a remedy. If the files or the broker decide that input, returns a sentence that says so.
+fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Result<Choice, String>, CliError> {
+    let inputs = &answer.inputs;
+    let (input, value, statement) = match remedy {
+        Remedy::CommitInterval(to) => (
+            InputName::CommitInterval,
+            Quantity::Time(to),
+            format!("commits are {to} apart, not {}", inputs.commit_interval),
+        ),
+        Remedy::Restart(to) => {
+            let what = if answer.abort_loses_records() { "restarts" } else { "pauses" };
+            (
+                InputName::Restart,
+                Quantity::Time(to),
+                format!("{what} last at most {to}, not {}", inputs.restart),
+            )
+        }
+        Remedy::Visibility(to) => (
+            InputName::Visibility,
+            Quantity::Time(to),
+            format!("consumers accept {to}, not {}", inputs.visibility.unwrap_or_default()),
+        ),
+        Remedy::Headroom(most) => {
+            let factor = most.format_truncated(3);
+            let (value, _) = Quantity::read(InputName::Headroom, &factor).map_err(CliError::Prompt)?;
+            (
+                InputName::Headroom,
+                value,
+                format!("a headroom of {factor}× is enough, not {}×", inputs.headroom),
+            )
+        }
+        Remedy::BrokerMax(maximum) => return Ok(Err(describe_broker_change(maximum, None, answer))),
+        Remedy::VisibilityAndBrokerMax(visibility, maximum) => {
+            return Ok(Err(describe_broker_change(maximum, Some(visibility), answer)));
+        }
+    };
+    let describe_obstacle = |own: &Candidate| {
+        format!(
+            "A {} of {value} would fit, but it is {} from {}.",
+            answer.word_for(input),
+            own.value,
+            own.origin
+        )
+    };
+
+    let mut supplied = query.supplied.iter().filter(|(name, _)| *name == input);
+    if let Some((_, own)) = supplied.find(|(_, own)| takes_precedence(input, own.value, value)) {
+        return Ok(Err(describe_obstacle(own)));
+    }
+
+    let mut query = query.clone();
+    query.request.notes.retain(|note| note.rule.is_some() || note.about != Some(input));
+    query.request.sources.replace(input, value, Origin::Prompt);
+    let solution = query.solve().map_err(|error| query_error(&query, error))?;
+
+    // The solver raises an input to the least value that the files allow, such as Flink's restart delay.
+    let mut used = solution.answer().origins.iter();
+    if let Some((_, own)) = used.find(|(name, own)| *name == input && own.value != value) {
+        return Ok(Err(describe_obstacle(own)));
+    }
+    Ok(Ok(Choice { statement, query, solution }))
+}
+
+fn describe_broker_change(maximum: Millis, visibility: Option<Millis>, answer: &Answer) -> String {
+    let consumers = visibility.map(|limit| format!(", if consumers accept {limit}")).unwrap_or_default();
+    let current = answer.inputs.broker_max;
+    let now = match answer.origin(InputName::BrokerMax) {
+        Some(origin @ Origin::File { .. }) => format!("It is {current} from {origin}, and raising it"),
+        _ => format!("Raising it from {current}"),
+    };
+
+    format!("A broker maximum of {maximum} would fit{consumers}. {now} requires a rolling restart.")
+}
+
+/// Returns each statement with the timeout that it leads to.
+fn menu_rows(choices: &[Choice], width: usize) -> Vec<String> {
+    const NUMBER_WIDTH: usize = 5;
+    let column = choices.iter().map(|choice| choice.statement.chars().count()).max().unwrap_or(0);
+
+    let mut rows = Vec::new();
+    for Choice { statement, solution, .. } in choices {
+        let result = match solution.advice {
+            Advice::Set(timeout) => timeout.format_assignment(key::TRANSACTION_TIMEOUT_MS.name()),
+            Advice::Keep(_) => "the current timeout".into(),
+            Advice::None => String::new(),
+        };
+        let column = column.min(width.saturating_sub(NUMBER_WIDTH + 3 + result.len()));
+        rows.push(format!("{statement:<column$}   {result}").trim_end().to_owned());
+    }
+
+    rows.push(if choices.is_empty() { "change an input" } else { OTHER_INPUT }.into());
+    rows
+}
