@@ -44,8 +44,8 @@ impl<'a> Answers<'a> {
         Self { args, found, sizing, query, confirmed: Vec::new(), declined: Vec::new(), driver_in_code: None }
     }
 
-    /// Asks the questions. Escape goes back one, and cancels at the first.
-    pub(super) fn ask(&mut self, prompter: &mut Prompter<'_>) -> Result<(), CliError> {
+    /// Asks the questions. Escape goes back one, and returns false at the first.
+    pub(super) fn ask(&mut self, prompter: &mut Prompter<'_>) -> Result<bool, CliError> {
         let needs_driver = self.query.request.driver.is_none();
         // Enter must not discard a consumer that the files show.
         let has_consumer = self.query.participants.iter().any(|one| one.role == Role::Consumer);
@@ -56,7 +56,9 @@ impl<'a> Answers<'a> {
         let mut is_at_start = true;
         loop {
             if is_at_start && needs_driver {
-                driver = prompt::prompt_driver(driver, prompter)?;
+                if !prompt::prompt_driver(&mut driver, prompter)? {
+                    return Ok(false);
+                }
                 from_files = self.with_driver(from_files, driver)?;
             }
 
@@ -65,13 +67,13 @@ impl<'a> Answers<'a> {
             if self.ask_about_consumers(&consumers, prompter)? {
                 self.query = self.apply_to(from_files.clone());
                 if prompt::collect_inputs(&mut self.query.request, prompter)? {
-                    return Ok(());
+                    return Ok(true);
                 }
                 is_at_start = consumers.is_empty();
             }
 
             if is_at_start && !needs_driver {
-                return Err(CliError::Cancelled);
+                return Ok(false);
             }
         }
     }

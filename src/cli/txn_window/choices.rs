@@ -90,7 +90,7 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Result<C
         Remedy::CommitInterval(to) => (
             InputName::CommitInterval,
             Quantity::Time(to),
-            format!("commits are {to} apart, not {}", inputs.commit_interval),
+            format!("commits are at most {to} apart, not {}", inputs.commit_interval),
         ),
         Remedy::Restart(to) => {
             let what = if answer.abort_loses_records() { "restarts" } else { "pauses" };

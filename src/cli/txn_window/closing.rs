@@ -1,15 +1,26 @@
-//! Ends the dialogue with the verdict on the files as they are now, and with the pause that the client really survives.
+//! Ends the dialogue with the verdict on the files as they are now, the lines that remain to be set, and the errors and
+//! warnings of the sized clients.
 
-use super::{answers::Answers, proposal::Written, terminal_input::Prompter};
+use super::{
+    answers::Answers,
+    proposal::{Proposal, Written},
+    terminal_input::Prompter,
+};
 use crate::{
     base::sort::unique_in_order,
-    cli::{CliError, Terminal},
+    cli::CliError,
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Query, WindowStatus},
+        sizing::{CheckedWindow, Preview, Query, WindowStatus},
     },
-    render::{join_and, txn_window::overview},
-    txn_window::{assessment::Assessment, millis::Millis},
+    render::{
+        join_and,
+        txn_window::{
+            overview,
+            plan::{self, LineToPaste},
+        },
+    },
+    txn_window::{assessment::Assessment, millis::Millis, note::Note},
 };
 
 /// A client that the window covers.
@@ -20,31 +31,84 @@ struct Covered {
 }
 
 pub(super) fn report(
-    answers: &Answers<'_>,
+    proposal: &Proposal<'_>,
     written: &Written,
     prompter: &mut Prompter<'_>,
 ) -> Result<(), CliError> {
-    let covered = if written.files.is_empty() {
-        vec![Covered { place: String::new(), queries: vec![answers.query.clone()] }]
-    } else {
-        read_covered_clients(answers, written)?
-    };
+    let answers = proposal.answers;
+    if written.files.is_empty() {
+        return report_without_writes(proposal, prompter);
+    }
+
+    let covered = read_covered_clients(answers, written)?;
     let windows: Vec<_> =
         covered.iter().map(|client| (&*client.place, CheckedWindow::judge(&client.queries))).collect();
+    let solutions = windows.iter().filter_map(|(_, window)| window.solutions.last());
 
-    if !written.files.is_empty() {
-        prompter.say(&format!("Wrote {}. {}", join_and(&written.files), verdict(&windows)))?;
-        if let Some(file) = answers.query.file_outside_pipeline() {
-            prompter.terminal.warning(&format!(
-                "that pipeline is for another file, so the window of {file} is not checked: save it without --pipeline"
-            ));
-        }
+    // Limits are of no use before the timeout fits.
+    let fitting = solutions.clone().filter(|solution| solution.fits_with(None));
+    let limits =
+        fitting.filter_map(|solution| solution.pause_limits.as_ref()).flat_map(|reached| &reached.limits);
+    let mut lines: Vec<_> = limits.filter_map(LineToPaste::for_limit).collect();
+
+    let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows)];
+    let shown = proposal.lines_to_paste();
+    if !lines.is_empty() && lines.iter().all(|line| shown.contains(line)) {
+        sentences.push("To change that, set the lines above.".into());
+        lines.clear();
+    }
+    prompter.say(&sentences.join(" "))?;
+
+    let style = prompter.terminal.error_style();
+    plan::write_lines_to_paste(&lines, style, prompter.terminal.err())?;
+
+    if let Some(file) = answers.query.file_outside_pipeline() {
+        prompter.terminal.warning(&format!(
+            "that pipeline is for another file, so the window of {file} is not checked: save it without --pipeline"
+        ));
     }
 
-    if answers.query.owner().is_some() {
-        report_pause(&windows, prompter.terminal);
+    let mut notes = findings(answers, covered.iter().filter_map(|client| client.queries.last()))?;
+    notes.extend(unique_in_order(solutions.filter_map(|solution| solution.unknown_limits.clone())));
+    Ok(plan::write_notes(&notes, style, prompter.terminal.err())?)
+}
+
+/// Adds only what the screen above does not say.
+fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -> Result<(), CliError> {
+    let Proposal { answers, solution, .. } = *proposal;
+    if answers.query.owner().is_none() {
+        return Ok(());
     }
-    Ok(())
+
+    let windows = [("", CheckedWindow::judge(std::slice::from_ref(&answers.query)))];
+    let mut sentences = vec!["Nothing was written.".to_owned()];
+    if !windows[0].1.status.fails() {
+        sentences.push(verdict(&windows));
+    } else if solution.answer().mends.is_empty() {
+        sentences.extend(shortened_pause(&windows).map(|pause| format!("Until the timeout fits, {pause}.")));
+    }
+    prompter.say(&sentences.join(" "))?;
+
+    let is_shown = |note: &Note| {
+        solution.answer().notes.iter().any(|shown| (shown.rule, &shown.place) == (note.rule, &note.place))
+    };
+    let mut notes = findings(answers, [&answers.query].into_iter())?;
+    notes.retain(|note| !is_shown(note));
+
+    let style = prompter.terminal.error_style();
+    Ok(plan::write_notes(&notes, style, prompter.terminal.err())?)
+}
+
+fn findings<'a>(
+    answers: &Answers<'_>,
+    queries: impl Iterator<Item = &'a Query>,
+) -> Result<Vec<Note>, CliError> {
+    let queries: Vec<_> = queries.filter(|query| query.owner().is_some()).collect();
+    if queries.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    Ok(Preview::new(&answers.sizing, &queries, &[]).findings_of(&queries)?)
 }
 
 /// Reads the sized client again, and each profile, environment and loader that its saved window covers.
@@ -87,61 +151,42 @@ fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
         return format!("The window does not fit yet{place}{step}.");
     }
 
+    let pause = shortened_pause(windows);
     for (place, window) in windows {
         let doubt = match &window.status {
             WindowStatus::Fits | WindowStatus::Rejected => continue,
             WindowStatus::Uncertain(note) => note.line(),
             WindowStatus::Incomplete(error, _) | WindowStatus::Invalid(error) => error.to_string(),
         };
-        return format!("The window is not confirmed{place}: {doubt}.");
+        let pause = pause.map(|pause| format!(" Also, {pause}.")).unwrap_or_default();
+        return format!("The window is not confirmed{place}: {doubt}.{pause}");
     }
 
-    if windows.is_empty() { "The window was not checked again.".into() } else { "The window fits.".into() }
-}
-
-/// Says how long a pause the clients survive, if that is less than the user asked for, and what is unknown about it.
-fn report_pause(windows: &[(&str, CheckedWindow<'_>)], terminal: &mut Terminal) {
-    let cut_short = windows.iter().filter_map(|(place, window)| Some((place, ShortenedPause::of(window)?)));
-    if let Some((place, pause)) = cut_short.min_by_key(|(_, pause)| pause.longest) {
-        let ShortenedPause { longest, requested, steps } = pause;
-        terminal.note(&format!(
-            "a transaction{place} survives a pause of at most {longest}, not {requested}; to change that, {}",
-            steps.join("; also ")
-        ));
-    }
-
-    let solutions = windows.iter().filter_map(|(_, window)| window.solutions.last());
-    let doubts = solutions.filter_map(|solution| solution.unknown_limits.as_ref());
-    for doubt in unique_in_order(doubts) {
-        terminal.note(&doubt.message);
+    match pause {
+        Some(pause) => format!("The timeout fits, but the client gives up sooner: {pause}."),
+        None if windows.is_empty() => "The window was not checked again.".into(),
+        None => "The window fits.".into(),
     }
 }
 
-/// A pause that the timeout or the client's limits cut short.
-struct ShortenedPause {
-    longest: Millis,
-    requested: Millis,
-    /// The changes that are all needed to survive the requested pause.
-    steps: Vec<String>,
-}
-
-impl ShortenedPause {
-    fn of(window: &CheckedWindow<'_>) -> Option<Self> {
-        let solution = window.solutions.last()?;
+/// Says how long a pause the clients survive, if that is less than the user asked for.
+fn shortened_pause(windows: &[(&str, CheckedWindow<'_>)]) -> Option<String> {
+    let mut shortest: Option<(Millis, String)> = None;
+    for (place, window) in windows {
+        let Some(solution) = window.solutions.last() else { continue };
         let inputs = &solution.answer().inputs;
-        let mut pause = Self { longest: inputs.restart, requested: inputs.restart, steps: Vec::new() };
 
-        if let Some(timeout) = solution.current_timeout() {
-            let allowed = Assessment::of(timeout, inputs).survives.unwrap_or_default();
-            if allowed < pause.requested {
-                pause.longest = allowed;
-                pause.steps.extend(window.next_step());
-            }
+        let by_timeout = solution
+            .current_timeout()
+            .map(|timeout| Assessment::of(timeout, inputs).survives.unwrap_or_default());
+        let by_limits = solution.pause_limits.as_ref().map(|reached| reached.longest_pause);
+        let Some(longest) = by_timeout.into_iter().chain(by_limits).min() else { continue };
+
+        if longest < inputs.restart && shortest.as_ref().is_none_or(|(known, _)| longest < *known) {
+            let text =
+                format!("a transaction{place} survives a pause of at most {longest}, not {}", inputs.restart);
+            shortest = Some((longest, text));
         }
-        if let Some(reached) = &solution.pause_limits {
-            pause.longest = pause.longest.min(reached.longest_pause);
-            pause.steps.push(reached.remedy());
-        }
-        (pause.longest < pause.requested).then_some(pause)
     }
+    shortest.map(|(_, text)| text)
 }

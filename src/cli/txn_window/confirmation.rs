@@ -99,7 +99,8 @@ fn parse_reply(typed: &str) -> Result<Reply, String> {
         "s" | "some" => Ok(Reply::InTurn),
         "n" | "no" => Ok(Reply::Nothing),
         "c" | "change" => Ok(Reply::ChangeInputs),
-        _ => Err(HELP.into()),
+        "?" => Err(HELP.into()),
+        _ => Err(format!("\"{typed}\" is not an answer; type one of the words in parentheses, or ?")),
     }
 }
 
@@ -119,7 +120,10 @@ fn ask_in_turn(
     }
 
     if all.limits && chosen.timeout == all.timeout {
-        let Some(reply) = prompter.ask_yes_or_no("write the limits?", true, LIMITS_HELP)? else {
+        let limits = proposal.limits.edits.iter().flat_map(|edit| &edit.limits);
+        let keys = join_and(&unique_in_order(limits.map(|limit| &limit.key)));
+        let question = format!("write the limits? ({keys})");
+        let Some(reply) = prompter.ask_yes_or_no(&question, true, LIMITS_HELP)? else {
             return Ok(None);
         };
         chosen.limits = reply;

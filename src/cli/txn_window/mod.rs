@@ -208,7 +208,7 @@ fn solve_all(
             output::print_solutions(args, &[], &solve_without_interval(args, only)?, terminal)?;
         }
         let answers = Answers::new(args, sizing, only.newest().clone(), None);
-        return session::run(answers, &mut Prompter::new(terminal)?);
+        return session::run(answers, &mut Prompter::new(terminal)?)?.ok_or(CliError::Cancelled);
     }
 
     let mut windows = Vec::new();

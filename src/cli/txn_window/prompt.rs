@@ -28,6 +28,9 @@ use crate::{
 const EXTRA_INPUTS: [InputName; 5] =
     [InputName::Visibility, InputName::Sweep, InputName::BrokerMax, InputName::Headroom, InputName::Timeout];
 
+const MENU_HELP: &str = "Type the number of an input; ? at its question explains it. The sweep is how often the broker \
+    looks for expired transactions, and the headroom is a safety factor. \"done\" shows the new result.";
+
 /// Prompts for the missing inputs, and for a timeout that the files leave unknown. Returns false if the user goes back
 /// from the first question.
 pub(super) fn collect_inputs(request: &mut Request, prompter: &mut Prompter<'_>) -> Result<bool, CliError> {
@@ -127,11 +130,11 @@ enum Reply {
     Back,
 }
 
-/// Asks for the type of application. Returns `None` if the user does not know it.
+/// Asks for the type of application, which is `None` if the user does not know it. Returns false on Escape.
 pub(super) fn prompt_driver(
-    proposed: Option<Driver>,
+    driver: &mut Option<Driver>,
     prompter: &mut Prompter<'_>,
-) -> Result<Option<Driver>, CliError> {
+) -> Result<bool, CliError> {
     const HELP: &str = "The type decides what each input means, and which limits apply. A plain producer commits no consumer's \
         offsets, and a loop does. A Spring listener is one with a Kafka transaction manager. Type a number or a first word.";
     const TYPES: [(Option<Driver>, &str); 7] = [
@@ -144,9 +147,12 @@ pub(super) fn prompt_driver(
         (None, "unknown"),
     ];
 
-    let proposed = proposed.map_or("unknown", Driver::name);
+    let proposed = driver.map_or("unknown", Driver::name);
     let index = prompter.choose_in_rows("application?", &TYPES.map(|(_, name)| name), proposed, HELP)?;
-    Ok(TYPES[index.ok_or(CliError::Cancelled)?].0)
+    if let Some(index) = index {
+        *driver = TYPES[index].0;
+    }
+    Ok(index.is_some())
 }
 
 /// Prompts for one input and replaces its value in `request`.
@@ -253,9 +259,10 @@ fn prompt_next_change(answer: &Answer, prompter: &mut Prompter<'_>) -> Result<Op
     let poll = [InputName::MaxPollInterval].into_iter().filter(|input| value(*input).is_some());
     let inputs: Vec<InputName> = InputName::FLOOR.into_iter().chain(EXTRA_INPUTS).chain(poll).collect();
     let changes = inputs.iter().map(|input| MenuAction::Change(answer.word_for(*input), value(*input)));
+    let items: Vec<_> = [MenuAction::Done].into_iter().chain(changes).collect();
+
     writeln!(prompter.terminal.out())?;
-    let index =
-        prompter.choose("what next?", &[MenuAction::Done].into_iter().chain(changes).collect::<Vec<_>>())?;
+    let index = prompter.choose("what next?", &items, MENU_HELP)?;
     Ok(index.and_then(|index| Some(inputs[index.checked_sub(1)?])))
 }
 

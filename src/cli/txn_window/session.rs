@@ -27,14 +27,22 @@ use crate::{
     txn_window::advice::Solution,
 };
 
-pub(super) fn run(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Status, CliError> {
-    let args = answers.args;
+/// Returns `None` if the user goes back from the first question.
+pub(super) fn run(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Option<Status>, CliError> {
     let in_file = answers.query.writer().map(|writer| writer.input.shown.clone());
     let subject = answers.found.map(overview::title).or(in_file).unwrap_or_else(|| "a timeout".into());
     prompter.say(&format!("Sizing {subject}. Esc goes back, and ? explains a question."))?;
     writeln!(prompter.terminal.err())?;
 
-    answers.ask(prompter)?;
+    if !answers.ask(prompter)? {
+        return Ok(None);
+    }
+    decide(answers, prompter).map(Some)
+}
+
+/// Shows the result for each set of inputs, until the user accepts or declines it.
+fn decide(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Status, CliError> {
+    let args = answers.args;
     let Some(mut solution) = prompt::solve(&mut answers.query, prompter)? else {
         let needs_result = args.edits_files() || !args.prints_text() || !args.vary.is_empty();
         return Ok(if needs_result { Status::Failed } else { Status::Clean });
@@ -90,7 +98,7 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
     let status = result?;
 
     if !args.diff {
-        closing::report(answers, &written, prompter)?;
+        closing::report(proposal, &written, prompter)?;
     }
     Ok(status)
 }

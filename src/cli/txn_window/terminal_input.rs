@@ -81,11 +81,12 @@ impl<'a> Prompter<'a> {
         &mut self,
         question: &str,
         items: &[impl Display],
+        help: &str,
     ) -> Result<Option<usize>, CliError> {
         let items: Vec<_> = items.iter().map(ToString::to_string).collect();
         self.list(&items)?;
 
-        self.ask(question, Some("1"), |typed| find_item(&items, typed))
+        self.ask(question, Some("1"), |typed| find_item(&items, typed, help))
     }
 
     /// Prints the numbered items of a menu.
@@ -115,9 +116,7 @@ impl<'a> Prompter<'a> {
         }
         writeln!(self.terminal.err(), "{}", row.trim_end())?;
 
-        self.ask(question, Some(proposed), |typed| {
-            if typed == "?" { Err(help.into()) } else { find_item(items, typed) }
-        })
+        self.ask(question, Some(proposed), |typed| find_item(items, typed, help))
     }
 
     /// Asks for yes or no. Enter means yes if it `is_proposed`. Returns `None` on Escape.
@@ -152,8 +151,11 @@ impl<'a> Prompter<'a> {
     }
 }
 
-/// Returns the index of the item with this number, or of the only one with this first word.
-fn find_item(items: &[impl AsRef<str>], typed: &str) -> Result<usize, String> {
+/// Returns the index of the item with this number, or of the only one with this first word. `?` gets the `help`.
+fn find_item(items: &[impl AsRef<str>], typed: &str, help: &str) -> Result<usize, String> {
+    if typed == "?" {
+        return Err(help.into());
+    }
     if let Ok(number @ 1..) = typed.parse::<usize>()
         && number <= items.len()
     {

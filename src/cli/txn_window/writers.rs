@@ -11,6 +11,9 @@ use crate::{
     render::txn_window::overview,
 };
 
+const HELP: &str =
+    "Each of these clients writes in transactions. Type the number of one; the others stay as they are.";
+
 /// Runs the dialogue for one client, which the user chooses if there are several writers.
 pub(super) fn prompt_for_client(
     args: &WindowArgs,
@@ -32,15 +35,34 @@ pub(super) fn prompt_for_client(
         }
     }
 
-    let mut index = Some(0);
-    if writers.len() > 1 {
-        let titles = writers.iter().map(|client| overview::title(&client.listed));
-        list_clients(args, clients, undecided, Reports::Each, prompter.terminal)?;
-        index = prompter
-            .choose("size which client's timeout?", &titles.chain(["none".into()]).collect::<Vec<_>>())?;
+    match writers[..] {
+        [] => return Ok(Status::Clean),
+        [only] => {
+            let answers = start_answers(args, sizing, only, clients);
+            return session::run(answers, &mut prompter)?.ok_or(CliError::Cancelled);
+        }
+        _ => {}
     }
-    let Some(chosen) = index.and_then(|index| writers.get(index)) else { return Ok(Status::Clean) };
 
+    let titles = writers.iter().map(|client| overview::title(&client.listed));
+    let items: Vec<_> = titles.chain(["none".into()]).collect();
+    list_clients(args, clients, undecided, Reports::Each, prompter.terminal)?;
+    loop {
+        let index = prompter.choose("size which client's timeout?", &items, HELP)?;
+        let Some(chosen) = index.and_then(|index| writers.get(index)) else { return Ok(Status::Clean) };
+
+        if let Some(status) = session::run(start_answers(args, sizing, chosen, clients), &mut prompter)? {
+            return Ok(status);
+        }
+    }
+}
+
+fn start_answers<'a>(
+    args: &'a WindowArgs,
+    sizing: &Sizing,
+    chosen: &'a SizedClient,
+    clients: &[SizedClient],
+) -> Answers<'a> {
     let shares_file = |other: &SizedClient| {
         other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
     };
@@ -48,8 +70,7 @@ pub(super) fn prompt_for_client(
     let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));
     answers.driver_in_code = loaders.find_map(|loader| loader.newest().request.driver);
     answers.query.is_one_of_several = clients.iter().any(shares_file);
-
-    session::run(answers, &mut prompter)
+    answers
 }
 
 /// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.

@@ -13,6 +13,7 @@ use crate::{
         check_with_overlay, new_findings,
         window::{Query, SizingError},
     },
+    txn_window::note::Note,
 };
 
 /// A check of some clients' files. Each method takes new contents for any files, including `ackward.toml`.
@@ -64,6 +65,36 @@ impl<'a> Preview<'a> {
         let help = finding.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
         let text = format!("{}: {}{help}", after.file(finding.file).source().name(), finding.message);
         Ok(Some(SecretsCache::new(&after).file(finding.file).scrub(&text).into_owned()))
+    }
+
+    /// Returns the errors and warnings that `check` reports for the clients of the `queries`, apart from those about
+    /// their windows.
+    pub(crate) fn findings_of(&self, queries: &[&Query]) -> Result<Vec<Note>, SizingError> {
+        const ABOUT_WINDOW: [&str; 2] =
+            [rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT, rule_id::PAUSE_REACHES_CLIENT_LIMIT];
+        let report = self.check(&[])?;
+        let mut secrets = SecretsCache::new(&report);
+
+        let mut notes = Vec::new();
+        for finding in &report.findings {
+            let file = &report.file(finding.file).document;
+            let is_sized = queries.iter().any(|query| query.is_affected_by(finding, file));
+            if finding.severity < Severity::Warning || ABOUT_WINDOW.contains(&finding.rule) || !is_sized {
+                continue;
+            }
+
+            let of_file = secrets.file(finding.file);
+            let scrub = |text: &str| of_file.scrub(text).into_owned();
+            let line = report.position(finding).map(|position| position.line);
+            notes.push(Note {
+                severity: finding.severity,
+                rule: Some(finding.rule),
+                help: finding.help.as_deref().map(scrub),
+                place: Some((file.source().name().into(), line)),
+                ..Note::info(scrub(&finding.message))
+            });
+        }
+        Ok(notes)
     }
 
     fn check(&self, overlay: &[&Source]) -> Result<Report, SizingError> {

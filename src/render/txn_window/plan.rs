@@ -13,6 +13,7 @@ use crate::{
         advice::{Advice, Solution},
         assessment::Assessment,
         millis::Millis,
+        note::Note,
         pause::PauseLimit,
         window::Verdict,
     },
@@ -101,7 +102,7 @@ pub(crate) fn write(
     }
 
     write_changes(plan, style, out)?;
-    Page::new(style, out).write_notes(answer.notes.iter())
+    write_notes(&answer.notes, style, out)
 }
 
 /// Writes the number line and the window for inputs that leave no fitting timeout. `other_changes` are sentences about
@@ -197,6 +198,10 @@ pub(crate) fn write_lines_to_paste(
         }
     }
     Ok(())
+}
+
+pub(crate) fn write_notes(notes: &[Note], style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
+    Page::new(style, out).write_notes(notes.iter())
 }
 
 /// Returns each change with its file. The values are in columns.

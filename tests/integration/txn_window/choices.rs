@@ -43,7 +43,7 @@ fn enter_writes_nothing_and_advises_no_limit() {
     let text = unwrapped(&output);
 
     assert!(text.contains("type a number from 1 to 5") && text.contains("the plan relies on it"), "{text}");
-    assert!(!text[..text.find("type a number").unwrap()].contains("max.block.ms"), "{text}");
+    assert!(!text.contains("max.block.ms") && text.matches("163 s").count() == 1, "{text}");
     assert!(status == 0 && project.read("producer.properties") == PRODUCER);
     assert!(!project.path().join("ackward.toml").exists());
 }

@@ -10,6 +10,8 @@ mod broker_limits;
 mod choices;
 mod clients;
 #[cfg(unix)]
+mod closing;
+#[cfg(unix)]
 mod dialogue;
 mod directories;
 mod files;

@@ -464,3 +464,43 @@ fn q_cancels_and_says_that_an_accepted_edit_was_not_written() {
     assert!(output.contains("cancelled; nothing was written"), "{output}");
     assert!(!project.read("producer.properties").contains("timeout"));
 }
+
+#[test]
+fn a_wrong_answer_is_called_wrong_and_each_question_has_its_help() {
+    let replies = [
+        (TYPE, ""),
+        (INTERVAL, PASTED),
+        (PLAN, "yse"),
+        (PLAN, "change"),
+        ("what next?", "?"),
+        ("what next?", ""),
+        (PLAN, "some"),
+        (TIMEOUT, ""),
+        ("write the limits? (max.block.ms and delivery.timeout.ms)", "q"),
+    ];
+    let output = unwrapped(&converse(&unsized_producer(), "", &replies).1);
+
+    assert!(
+        output.contains("\"yse\" is not an answer") && output.contains("The sweep is how often"),
+        "{output}"
+    );
+}
+
+#[test]
+fn escape_goes_back_to_the_choice_of_a_client_if_there_was_one() {
+    let project = unsized_producer();
+    let mut session = start_session(&project, &["."]);
+    session.exp_string(TYPE).unwrap();
+    session.send(ESCAPE).unwrap();
+    session.flush().unwrap();
+    session.exp_string("cancelled").unwrap();
+
+    project.write("audit/producer.properties", "bootstrap.servers=kafka:9092\ntransactional.id=b\n");
+    let mut session = start_session(&project, &["."]);
+    reply_to(&mut session, "size which", "1");
+    session.exp_string(TYPE).unwrap();
+    session.send(ESCAPE).unwrap();
+    session.flush().unwrap();
+    reply_to(&mut session, "size which", "2");
+    session.exp_string("Sizing producer.properties").unwrap();
+}

@@ -196,7 +196,8 @@ fn the_closing_lines_count_a_declined_timeout_and_name_an_unknown_limit() {
 
     let flags = format!("producer.properties --for plain {INPUTS}");
     let (_, output) = converse(&project, &flags, &[PAUSE, (PLAN, "some"), (TIMEOUT, "no"), (SAVE, "")]);
-    assert!(unwrapped(&output).contains("at most 18 s, not 180 s; to change that, set transaction.timeout.ms=450000 note: max.block.ms is unknown"), "{output}");
+    assert!(unwrapped(&output).contains("at most 18 s, not 180 s"), "{output}");
+    assert_eq!(output.matches("max.block.ms is unknown").count(), 1, "{output}");
     assert!(!project.path().join("ackward.toml").exists());
 }
 

@@ -9,6 +9,8 @@ mod covered_clients;
 mod edit;
 mod error;
 mod files;
+#[cfg(feature = "system")]
+mod finding_owners;
 mod findings;
 mod fit;
 mod flink;

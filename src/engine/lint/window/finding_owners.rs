@@ -1,0 +1,39 @@
+//! Tells the findings of the sized clients from those of other clients in the same files.
+
+use super::{participant::Participant, query::Query};
+use crate::{
+    analysis::finding::Finding,
+    input::{document::Document, reader},
+    kafka::Role,
+};
+
+impl Query {
+    /// Whether a finding that `check` reports in `file` is about the writer, its input, or code that loads their files.
+    pub(crate) fn is_affected_by(&self, finding: &Finding, file: &Document) -> bool {
+        let name = file.source().name();
+        let has_line = |document: &Document| {
+            document.entries().any(|entry| {
+                let (source, span) = entry.document().locate(entry.span());
+                source.name() == name && finding.span.is_some_and(|own| span.contains(own.start))
+            })
+        };
+        let is_about = |client: &Participant| {
+            let is_framework = !matches!(client.role, Role::Producer | Role::Consumer);
+            let has_role = finding.role() == Role::Shared
+                || finding.role() == client.role
+                || is_framework && !finding.inner.is_empty();
+            // A source file can create several clients of one role.
+            let is_of_other = reader::is_source_code(file.source().file_name())
+                && !has_line(&client.document)
+                && file.parts().iter().any(has_line);
+
+            has_role && !is_of_other && client.reads(file.source())
+        };
+
+        let clients = self.participants.iter().chain(&self.other_consumers).chain(&self.writer_variants);
+        clients
+            .filter(|client| client.role != Role::Broker)
+            .flat_map(|client| client.loaders.iter().chain([client]))
+            .any(is_about)
+    }
+}
