@@ -3093,7 +3093,7 @@ flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand explain" -l restart -l pause -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
+complete -c ackward -n "__fish_ackward_using_subcommand explain" -l pause -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand explain" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r
@@ -3318,7 +3318,7 @@ flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l restart -l pause -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l pause -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r
@@ -3497,7 +3497,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l config -d
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker -d 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker-version -d 'The broker release, whose defaults then apply' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l vary -d 'Vary an input over a range or a list, e.g. restart=60s..720s/60s or restart=3m,6m; repeatable' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l vary -d 'Vary an input over a range or a list, e.g. pause=60s..720s/60s or pause=3m,6m; repeatable' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l format -d 'Output format' -r -f -a "text\t'Terminal output with a number line'
 json\t'Machine-readable JSON'
 markdown\t'A Markdown report with the derivation'

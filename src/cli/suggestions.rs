@@ -14,7 +14,7 @@ use crate::{kafka::Role, txn_window::millis::parse_duration, workspace::project:
 const FLAG_SYNONYMS: &[(&str, &[&str])] = &[
     ("commit-interval", &["tc", "interval"]),
     ("commit-latency", &["l", "latency"]),
-    ("restart", &["r", "pause", "downtime", "outage", "recovery"]),
+    ("pause", &["r", "downtime", "outage", "recovery"]),
     ("visibility", &["v", "tolerance"]),
     ("headroom", &["h", "factor", "safety-factor", "margin"]),
     ("timeout", &["t", "transaction-timeout", "txn-timeout"]),

@@ -69,6 +69,8 @@ pub(crate) struct Solution {
     pub(crate) pause_limits: Option<PauseLimits>,
     /// The note about the client's limits that could not be checked.
     pub(crate) unknown_limits: Option<Note>,
+    /// Whether the pause would reach a client's default limits, which were not checked because the type is unknown.
+    pub(crate) needs_type_for_limits: bool,
 }
 
 impl Solution {
@@ -82,6 +84,7 @@ impl Solution {
             allowed: [Millis::ZERO, KEY_LIMIT],
             pause_limits: None,
             unknown_limits: None,
+            needs_type_for_limits: false,
         }
     }
 

@@ -12,7 +12,7 @@ use super::{
     request::{Request, Sample},
     sources::{Candidate, Origin},
     vary::{Range, Variation},
-    warnings::input_warnings,
+    warnings::input_warnings_for,
     window::{Verdict, Window},
 };
 #[cfg_attr(not(ackward_semver), doc(hidden))]
@@ -79,8 +79,8 @@ pub enum SolveError {
 
 fn missing_inputs_message(names: &[InputName], driver: Option<Driver>) -> String {
     let flag = |name: &InputName| match driver.and_then(|driver| driver.meaning_of(*name)) {
-        Some(meaning) => format!("--{name} ({meaning})"),
-        None => format!("--{name}"),
+        Some(meaning) => format!("{} ({meaning})", Driver::flag_for(driver, *name)),
+        None => Driver::flag_for(driver, *name),
     };
     let flags: Vec<String> = names.iter().map(flag).collect();
     let (are, them) = if flags.len() == 1 { ("is", "it") } else { ("are", "them") };
@@ -90,7 +90,7 @@ fn missing_inputs_message(names: &[InputName], driver: Option<Driver>) -> String
 fn input_error_prefix(error: InputError, origin: Option<&Origin>) -> String {
     match (origin, error.input()) {
         (Some(origin @ (Origin::File { .. } | Origin::Project { .. })), _) => format!("{origin} "),
-        (_, Some(name)) => format!("--{name} "),
+        (_, Some(name)) => format!("{} ", Driver::flag_for(None, name)),
         (_, None) => String::new(),
     }
 }
@@ -152,8 +152,8 @@ impl Answer {
             note.rule.is_none() || !note.about.is_some_and(|input| sources.overrides_file_value(input))
         });
         notes.extend(vary.iter().filter_map(Range::missing_unit_warning).map(Note::warning));
-        notes.extend(sources.conflicts());
-        notes.extend(input_warnings(&inputs, sample.as_ref()));
+        notes.extend(sources.conflicts_for(driver));
+        notes.extend(input_warnings_for(driver, &inputs, sample.as_ref()));
         notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
         let timeout = sources.time(InputName::Timeout);
         Ok(Self {
@@ -273,6 +273,11 @@ impl Answer {
         self.driver.map_or(DEFAULT_RESTART_EXPLANATION, Driver::restart_explanation)
     }
 
+    /// Returns [`Self::restart_explanation`] for a text report.
+    pub(crate) fn explain_pause(&self) -> String {
+        Driver::with_own_flag(self.driver, self.restart_explanation())
+    }
+
     /// Returns the origin of an input's value.
     #[must_use]
     pub fn origin(&self, input: InputName) -> Option<&Origin> {
@@ -318,7 +323,7 @@ mod tests {
         );
         assert_eq!(
             missing.to_string(),
-            "--commit-latency (slowest task commit, including flushing its stores and producer), --restart \
+            "--commit-latency (slowest task commit, including flushing its stores and producer), --pause \
              (longest pause that the same instance recovers from) are missing: the floor cannot be \
              calculated without them"
         );

@@ -209,17 +209,29 @@ impl Driver {
         }
     }
 
-    /// Returns the word for an input. Only Flink resumes a transaction after a restart, so R is a pause for any other
+    /// Returns the words for an input. Only Flink resumes a transaction after a restart, so R is a pause for any other
     /// known type of application.
     pub(crate) fn word_for(driver: Option<Self>, input: InputName) -> &'static str {
-        let is_pause = input == InputName::Restart && driver.is_some_and(|driver| driver != Self::Flink);
-        if is_pause { "pause" } else { input.description() }
+        match (input, driver) {
+            (InputName::Restart, None) => "pause or restart",
+            (InputName::Restart, Some(_)) => Self::name_for(driver, input),
+            _ => input.description(),
+        }
     }
 
-    /// Returns the flag that advice names for an input. R is `--restart` only for Flink.
-    pub(crate) fn flag_for(driver: Option<Self>, input: InputName) -> String {
+    /// Returns the name of an input's flag and saved key. R is `restart` only for Flink.
+    pub(crate) fn name_for(driver: Option<Self>, input: InputName) -> &'static str {
         let is_pause = input == InputName::Restart && driver != Some(Self::Flink);
-        format!("--{}", if is_pause { PAUSE_ALIAS } else { input.name() })
+        if is_pause { PAUSE_ALIAS } else { input.name() }
+    }
+
+    pub(crate) fn flag_for(driver: Option<Self>, input: InputName) -> String {
+        format!("--{}", Self::name_for(driver, input))
+    }
+
+    /// Returns a text that JSON also has, with the flag for R under the name that suits this type of application.
+    pub(crate) fn with_own_flag(driver: Option<Self>, text: &str) -> String {
+        text.replace("--restart", &Self::flag_for(driver, InputName::Restart))
     }
 
     /// Returns the first kafka-clients release that supports transactions for this type of application

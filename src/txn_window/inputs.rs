@@ -230,7 +230,7 @@ pub enum InputError {
     #[error("is 0 s, but transactional records are never visible immediately; omit it if there is no limit")]
     ZeroVisibility,
     /// Commit interval, latency and restart are all zero.
-    #[error("--commit-interval, --commit-latency and --restart are all 0 s: at least one must be positive")]
+    #[error("--commit-interval, --commit-latency and --pause are all 0 s: at least one must be positive")]
     NothingToOutlast,
 }
 

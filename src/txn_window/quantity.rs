@@ -29,6 +29,15 @@ impl Quantity {
 
     /// Parses and validates a value for `input`. Also returns a warning if seconds were probably intended.
     pub fn read(input: InputName, text: &str) -> Result<(Self, Option<String>), String> {
+        Self::read_as(input, input.name(), text)
+    }
+
+    /// Like [`Self::read`], for an input that the user gave under this `name`.
+    pub(crate) fn read_as(
+        input: InputName,
+        name: &str,
+        text: &str,
+    ) -> Result<(Self, Option<String>), String> {
         if input == InputName::Headroom {
             let factor = parse_headroom(text).map_err(|error| error.to_string())?;
             return Ok((Self::Factor(factor), None));
@@ -45,7 +54,7 @@ impl Quantity {
             millis if is_broker_setting && millis > KEY_LIMIT => {
                 Err(format!("brokers accept at most {}", KEY_LIMIT.get()))
             }
-            millis => Ok((Self::Time(millis), parsed.missing_unit_warning(input.name()))),
+            millis => Ok((Self::Time(millis), parsed.missing_unit_warning(name))),
         }
     }
 

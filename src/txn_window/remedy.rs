@@ -42,12 +42,7 @@ impl Remedy {
                 format!("shorten the commit interval from {} to {to}", inputs.commit_interval)
             }
             Self::Restart(to) => {
-                // Only the type of application tells whether a restart counts.
-                let word = if driver.is_some() {
-                    Driver::word_for(driver, InputName::Restart)
-                } else {
-                    "pause or restart"
-                };
+                let word = Driver::word_for(driver, InputName::Restart);
                 format!("shorten the {word} from {} to {to}", inputs.restart)
             }
             Self::Visibility(to) => format!("raise the visibility limit to {to}"),

@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, fmt};
 
 use super::{
+    driver::Driver,
     headroom::Headroom,
     inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName, Inputs},
     millis::Millis,
@@ -54,6 +55,16 @@ impl Origin {
     #[must_use]
     pub const fn is_explicit(&self) -> bool {
         !matches!(self, Self::Release(_) | Self::Default(_))
+    }
+
+    /// Describes the origin for a text report.
+    pub(crate) fn describe(&self, driver: Option<Driver>) -> String {
+        match self {
+            Self::Flag(name) if name == InputName::Restart.name() => {
+                Driver::flag_for(driver, InputName::Restart)
+            }
+            _ => self.to_string(),
+        }
     }
 
     const fn rank(&self) -> u8 {
@@ -205,6 +216,10 @@ impl Sources {
     /// Returns a warning for each explicit value that is overridden by a different one.
     #[must_use]
     pub fn conflicts(&self) -> Vec<Note> {
+        self.conflicts_for(None)
+    }
+
+    pub(crate) fn conflicts_for(&self, driver: Option<Driver>) -> Vec<Note> {
         let mut notes = Vec::new();
         for (input, candidates) in &self.candidates {
             let [winner, losers @ ..] = candidates.as_slice() else { continue };
@@ -213,9 +228,9 @@ impl Sources {
             {
                 notes.push(Note::warning(format!(
                     "the {} is {} from {} and {} from {}: using the first",
-                    input.description(),
+                    Driver::word_for(driver, *input),
                     winner.value,
-                    winner.origin,
+                    winner.origin.describe(driver),
                     loser.value,
                     loser.origin
                 )));

@@ -5,6 +5,7 @@ use strum::VariantArray as _;
 
 use super::{
     decimal::Decimal,
+    driver::Driver,
     headroom::Headroom,
     inputs::{InputName, Inputs, PAUSE_ALIAS},
     inverse::Extremes,
@@ -48,16 +49,17 @@ pub struct RangeError(String);
 /// Parses a range of the form `INPUT=FROM..TO/STEP`, or a list such as `INPUT=A,B,C`.
 pub fn parse_range(text: &str) -> Result<Range, RangeError> {
     let syntax_error = || {
-        RangeError("invalid range: use INPUT=FROM..TO/STEP, as in restart=60s..720s/60s, or a list, as in restart=180s,360s".to_owned())
+        RangeError("invalid range: use INPUT=FROM..TO/STEP, as in pause=60s..720s/60s, or a list, as in pause=180s,360s".to_owned())
     };
     let (name, values) = text.split_once('=').ok_or_else(syntax_error)?;
-    let name = if name.trim() == PAUSE_ALIAS { InputName::Restart.name() } else { name.trim() };
+    let typed_name = name.trim();
+    let name = if typed_name == PAUSE_ALIAS { InputName::Restart.name() } else { typed_name };
     let variable = InputName::VARIANTS.iter().copied().filter(|input| !is_fixed(*input));
     let input = variable.clone().find(|input| input.name() == name).ok_or_else(|| {
-        let known: Vec<&str> = variable.map(InputName::name).collect();
+        let known: Vec<&str> = variable.map(|input| Driver::name_for(None, input)).collect();
         RangeError(format!("unknown input: use one of {}", known.join(", ")))
     })?;
-    let read = |text| Quantity::read(input, text).map_err(RangeError);
+    let read = |text| Quantity::read_as(input, typed_name, text).map_err(RangeError);
     if values.contains(',') && !values.contains("..") {
         let items = values.split(',').map(read).collect::<Result<Vec<_>, _>>()?;
         let values = sorted_unique(items.iter().map(|(value, _)| value.raw()));

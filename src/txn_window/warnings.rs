@@ -1,6 +1,7 @@
 //! Warns about inputs that are valid but suspicious.
 
 use super::{
+    driver::Driver,
     inputs::{InputName, Inputs, KEY_LIMIT},
     millis::Millis,
     note::Note,
@@ -12,6 +13,14 @@ pub use crate::compat::renamed::txn_window_warnings::*;
 /// Returns notes about suspicious inputs, and about a latency sample that is too small.
 #[must_use]
 pub fn input_warnings(inputs: &Inputs, sample: Option<&Sample>) -> Vec<Note> {
+    input_warnings_for(None, inputs, sample)
+}
+
+pub(crate) fn input_warnings_for(
+    driver: Option<Driver>,
+    inputs: &Inputs,
+    sample: Option<&Sample>,
+) -> Vec<Note> {
     let mut notes = Vec::new();
     if let Some(sample) = sample
         && let Some(warning) = sample.latencies.warning(sample.percentile)
@@ -37,7 +46,8 @@ pub fn input_warnings(inputs: &Inputs, sample: Option<&Sample>) -> Vec<Note> {
     ] {
         if duration > KEY_LIMIT {
             notes.push(Note::warning(format!(
-                "--{name} is {duration}, above the largest possible timeout (24.8 days)"
+                "{} is {duration}, above the largest possible timeout (24.8 days)",
+                Driver::flag_for(driver, name)
             )));
         }
     }
@@ -45,7 +55,8 @@ pub fn input_warnings(inputs: &Inputs, sample: Option<&Sample>) -> Vec<Note> {
         notes.push(Note::warning("a commit latency of 0 s assumes that commits take no time"));
     }
     if inputs.restart == Millis::ZERO {
-        notes.push(Note::info("--restart 0s leaves no allowance for pauses"));
+        let flag = Driver::flag_for(driver, InputName::Restart);
+        notes.push(Note::info(format!("{flag} 0s leaves no allowance for pauses")));
     }
     notes
 }

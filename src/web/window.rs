@@ -91,7 +91,9 @@ fn parse_form(form: &FormValues) -> (Request, FormValues) {
         );
     }
     for &input in InputName::VARIANTS {
-        match text(input.name()).map(|text| Quantity::read(input, text)) {
+        match text(input.name())
+            .map(|text| Quantity::read_as(input, Driver::name_for(request.driver, input), text))
+        {
             Some(Ok((value, warning))) => {
                 request.sources.offer(input, value, Origin::Flag(input.name().to_owned()));
                 request.notes.extend(warning.map(|warning| Note::warning(warning).about(input)));

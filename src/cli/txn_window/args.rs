@@ -53,7 +53,7 @@ pub struct WindowArgs {
     #[command(flatten)]
     pub broker: BrokerArgs,
 
-    /// Vary an input over a range or a list, e.g. restart=60s..720s/60s or restart=3m,6m; repeatable
+    /// Vary an input over a range or a list, e.g. pause=60s..720s/60s or pause=3m,6m; repeatable
     #[arg(long, value_name = "INPUT=VALUES", value_parser = parse_range, help_heading = "Answer")]
     pub vary: Vec<Range>,
 
@@ -117,8 +117,8 @@ pub struct InputArgs {
     pub commit_latency: Option<ParsedDuration>,
 
     /// Longest pause that an open transaction must survive; with Flink, the longest restart
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
-    #[arg(visible_alias = "pause")]
+    #[arg(long = "pause", value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(visible_alias = "restart")]
     pub restart: Option<ParsedDuration>,
 
     /// Longest acceptable delay before consumers see a committed record

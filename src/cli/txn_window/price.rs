@@ -30,6 +30,10 @@ pub(super) fn describe(proposal: &Proposal<'_>) -> String {
     sentences.extend(without_limits(proposal, &limits));
     sentences.extend(limits.iter().filter(|limit| limit.required.is_none()).map(describe_remaining));
     sentences.extend(solution.pause_limits.iter().flat_map(|reached| reached.caveats.clone()));
+    if solution.needs_type_for_limits {
+        sentences
+            .push("The client's own limits may allow a shorter pause; give the application's type.".into());
+    }
     sentences.join(" ")
 }
 

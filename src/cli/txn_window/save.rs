@@ -262,11 +262,9 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
 /// Returns a warning if no timeout fits the inputs that are to be saved.
 pub(super) fn describe_shortage(solution: &Solution) -> Option<String> {
     let answer = solution.answer();
-    let change = answer.input_to_change()?;
-    Some(format!(
-        "{}, so `ackward check` fails once they are saved; first {change}",
-        answer.describe_shortage()
-    ))
+    answer.mends.first()?;
+
+    Some(format!("{}, so `ackward check` fails once they are saved", answer.describe_shortage()))
 }
 
 pub(super) fn can_save(query: &Query) -> bool {

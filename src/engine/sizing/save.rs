@@ -187,8 +187,11 @@ impl Sizing {
             });
         let relative =
             |path: &Path| relative_path(&self.absolute(path), config.parent().unwrap_or(&self.here));
-        let mut edit =
-            PipelineEdit { inputs: self.typed_inputs(query, &relative), ..PipelineEdit::default() };
+        let mut edit = PipelineEdit {
+            inputs: self.typed_inputs(query, &relative),
+            driver: query.request.driver,
+            ..PipelineEdit::default()
+        };
         let mut id = None;
         if let Some(existing) = existing {
             edit.name.clone_from(&existing.name);

@@ -18,7 +18,7 @@ pub(crate) const PAGE: &str = include_str!("exactly-once.txt");
 
 /// The hint shown when the user supplies no figures.
 const HINT: &str = "to use your own figures: ackward explain exactly-once --commit-interval 30s --commit-latency 12s \
-     --restart 180s --visibility 480s";
+     --pause 180s --visibility 480s";
 
 /// Writes the exactly-once help page. Without `answer`, it uses Kafka's defaults and labels them as such.
 pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
@@ -32,8 +32,13 @@ pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Wri
     });
     let timeout = answer.map_or(Some(DEFAULT_TIMEOUT), Answer::timeout);
     let driver = answer.and_then(|answer| answer.driver);
-    let restart_benefit =
-        |driver: Driver| format!("{}: {}", driver.description(), driver.restart_explanation());
+    let restart_benefit = |driver: Driver| {
+        format!(
+            "{}: {}",
+            driver.description(),
+            Driver::with_own_flag(Some(driver), driver.restart_explanation())
+        )
+    };
     let visibility_delay = |answer: &Answer| {
         Millis::from_wide(answer.inputs.commit_interval.wide() + answer.inputs.commit_latency.wide())
             .to_string()

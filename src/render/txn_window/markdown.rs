@@ -57,7 +57,7 @@ pub(crate) fn write(solution: &Solution, out: &mut dyn Write) -> io::Result<()> 
 #[cfg(feature = "system")]
 pub(crate) fn write_without_interval(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     write_header(answer, &summary::rows_without_interval(answer), out)?;
-    writeln!(out, "### Assumptions\n\n- {}", answer.restart_explanation())?;
+    writeln!(out, "### Assumptions\n\n- {}", answer.explain_pause())?;
     write_notes(&answer.notes, out)
 }
 
@@ -89,7 +89,7 @@ fn write_inputs(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
         .iter()
         .map(|(input, candidate)| {
             let value = candidate.value.format_with_unit(9);
-            let origin = escape_markdown(&candidate.origin.to_string());
+            let origin = escape_markdown(&candidate.origin.describe(answer.driver));
             vec![
                 answer.word_for(*input).to_owned(),
                 formula_symbol(*input).to_owned(),
@@ -255,7 +255,7 @@ fn write_remedies(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 
 fn write_assumptions(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "### Assumptions\n")?;
-    writeln!(out, "- {}", answer.restart_explanation())?;
+    writeln!(out, "- {}", answer.explain_pause())?;
     for constraint in
         messages::constraints(answer).iter().filter(|constraint| constraint.holds || !answer.has_transactions)
     {

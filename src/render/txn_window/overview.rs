@@ -197,7 +197,12 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
     let has_interval = overview.inputs.iter().any(|(name, _)| *name == InputName::CommitInterval);
     rows.extend(has_interval.then(|| longest_pause_statement(overview)));
     if let Some((restart, origin)) = &overview.shortest_restart {
-        rows.push(Statement("restart", restart.to_string(), format!("at least: {origin}")));
+        let name = Driver::name_for(overview.driver, InputName::Restart);
+        rows.push(Statement(
+            name,
+            restart.to_string(),
+            format!("at least: {}", origin.describe(overview.driver)),
+        ));
     }
     let consumers = "at worst for read_committed consumers: the timeout and one sweep";
     rows.push(Statement("stall", stall.to_string(), consumers.into()));

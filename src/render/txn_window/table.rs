@@ -2,6 +2,7 @@
 
 use comfy_table::{CellAlignment, ColumnConstraint, ContentArrangement, LineStyle, Table, TableStyle, Width};
 
+use crate::txn_window::driver::Driver;
 use crate::txn_window::{answer::Answer, millis::Millis, vary::Variation};
 
 /// Returns the table's heading and rows, shared by all output formats.
@@ -9,8 +10,10 @@ use crate::txn_window::{answer::Answer, millis::Millis, vary::Variation};
 pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec<Vec<String>>) {
     let with_tolerance = variation.rows.iter().any(|row| row.spare.is_some());
     let over_broker = variation.rows.iter().any(|row| row.excess().broker_max.is_some());
+    // "pause or restart" would make the table too wide.
+    let driver = answer.driver.unwrap_or(Driver::Plain);
     let mut heading = vec![
-        answer.word_for(variation.input).to_owned(),
+        Driver::word_for(Some(driver), variation.input).to_owned(),
         format!("timeout ×{}", answer.inputs.headroom),
         "worst stall".to_owned(),
     ];

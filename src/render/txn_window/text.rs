@@ -18,7 +18,6 @@ use crate::txn_window::latencies::Percentile;
 use crate::txn_window::millis::group_thousands;
 use crate::txn_window::note::Note;
 use crate::txn_window::sources::{Candidate, Origin};
-use crate::txn_window::window::Verdict;
 
 /// The separator between the titles of a merged window. Text output gives each title a line.
 pub(super) const TITLE_SEPARATOR: &str = "; also ";
@@ -49,6 +48,14 @@ pub(crate) fn write(
     if let Some(message) = messages::default_value(answer).filter(|_| verbose || answer.judgement.is_none()) {
         page.fill(MARGIN, MARGIN, &message, Style::new())?;
     }
+    if solution.needs_type_for_limits {
+        page.fill(
+            MARGIN,
+            MARGIN,
+            "the client's own limits may allow a shorter pause; --for checks them",
+            Style::new(),
+        )?;
+    }
     page.write_constraints(answer, verbose)?;
     page.write_remedies(answer)?;
     if verbose {
@@ -70,7 +77,7 @@ pub(crate) fn write(
     }
     if verbose {
         writeln!(page.out)?;
-        page.fill(MARGIN, MARGIN, answer.restart_explanation(), Style::new().dimmed())?;
+        page.fill(MARGIN, MARGIN, &answer.explain_pause(), Style::new().dimmed())?;
     } else if !answer.notes.iter().all(Note::is_unit_warning) {
         writeln!(page.out)?;
     }
@@ -256,17 +263,24 @@ impl<'a> Page<'a> {
     }
 
     fn write_remedies(&mut self, answer: &Answer) -> io::Result<()> {
-        let plain = Style::new();
-        if answer.window.verdict == Verdict::Fits {
-            return Ok(());
-        }
-        writeln!(self.out)?;
         if let Some(message) = messages::no_cheap_remedy_note(answer) {
-            self.fill(MARGIN, MARGIN, message, plain)?;
+            writeln!(self.out)?;
+            self.fill(MARGIN, MARGIN, message, Style::new())?;
         }
-        self.fill(MARGIN, MARGIN, "changes that make it fit, cheapest first:", Style::new().bold())?;
-        for remedy in &answer.mends {
-            self.fill("  - ", "    ", &messages::describe_remedy(remedy, answer), plain)?;
+
+        // The summary has the cheapest change.
+        let others = answer.mends.get(1..).unwrap_or_default();
+        if !others.is_empty() {
+            writeln!(self.out)?;
+            self.fill(
+                MARGIN,
+                MARGIN,
+                "other changes that make it fit, cheapest first:",
+                Style::new().bold(),
+            )?;
+        }
+        for remedy in others {
+            self.fill("  - ", "    ", &messages::describe_remedy(remedy, answer), Style::new())?;
         }
         Ok(())
     }
@@ -287,7 +301,7 @@ impl<'a> Page<'a> {
             (
                 answer.word_for(*input),
                 candidate.value.format_with_unit(9),
-                escaped(&candidate.origin.to_string()).into_owned(),
+                escaped(&candidate.origin.describe(answer.driver)).into_owned(),
             )
         };
         let rows: Vec<(&str, String, String)> = answer.origins.iter().map(row).collect();
@@ -311,6 +325,18 @@ impl<'a> Page<'a> {
         self.write_notes(notes.iter().filter(|note| !note.is_unit_warning()))
     }
 
+    /// Writes a label and its setting. A wrapped setting could not be pasted, so a long one gets a row of its own.
+    fn write_listed_line(&mut self, line: &str) -> io::Result<()> {
+        let is_too_wide = MARGIN.len() + line.chars().count() > self.style.width;
+
+        match line.split_once(": ").filter(|_| is_too_wide) {
+            Some((label, setting)) => {
+                writeln!(self.out, "{MARGIN}{label}:\n{MARGIN}{MARGIN}{}", setting.trim_start())
+            }
+            None => writeln!(self.out, "{MARGIN}{line}"),
+        }
+    }
+
     pub(super) fn write_notes<'n>(&mut self, notes: impl Iterator<Item = &'n Note>) -> io::Result<()> {
         for note in notes {
             let style = severity_style(note.severity, self.style);
@@ -323,8 +349,7 @@ impl<'a> Page<'a> {
                 Style::new(),
             )?;
             if let Some(mut lines) = note.listed_help() {
-                // A wrapped line could not be pasted.
-                lines.try_for_each(|line| writeln!(self.out, "{MARGIN}{}", escaped(line)))?;
+                lines.try_for_each(|line| self.write_listed_line(&escaped(line)))?;
             } else if let Some(help) = note.help_without_timeout() {
                 self.fill(MARGIN, MARGIN, &format!("help: {}", escaped(help)), Style::new())?;
             }

@@ -36,7 +36,7 @@ fn a_usage_error_suggests_the_intended_argument() {
         ("txn-window --restart=7m 30s", "write 7m30s"),
         ("explain exactly-once --visibility 1.5 min", "write 1.5min"),
         ("txn-window --tc 30s", "'--commit-interval'?"),
-        ("txn-window --R=30s", "'--restart'?"),
+        ("txn-window --R=30s", "'--pause'?"),
         ("txn-window --max 900s", "'--broker-max'?"),
         ("txn-window --transaction.timeout.ms 60000", "'--timeout'?"),
         ("txn-window --visibilty 1s", "'--visibility'"),

@@ -133,10 +133,11 @@ critical commit interval: 43 s   the longest that keeps the 2× headroom
     default        floor     recommended  ceiling               broker maximum
 
   stall    460 s   at worst; 455 s typically; 20 s to spare
-  floor    222 s   30 s commit interval + 12 s commit + 180 s restart
+  floor    222 s   30 s commit interval + 12 s commit + 180 s pause or restart
   target   444 s   floor × 2, rounded up to 450 s
   ceiling  470 s   480 s visibility − 10 s sweep (the broker allows 900 s)
   the default of 60 s is below the floor
+  the client's own limits may allow a shorter pause; --for checks them
 ";
     assert!(run.out.starts_with(expected), "{}", run.out);
     assert!(!run.out.contains('\u{1b}'), "no colour into a pipe");

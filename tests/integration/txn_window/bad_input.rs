@@ -39,7 +39,7 @@ fn missing_flags_are_an_error_without_a_terminal() {
     assert_eq!(nothing.status, 2);
     assert_eq!(
         nothing.err,
-        "error: --commit-interval, --commit-latency, --restart are missing: the floor cannot be calculated \
+        "error: --commit-interval, --commit-latency, --pause are missing: the floor cannot be calculated \
          without them\n"
     );
     let one = run("--commit-interval 30s --restart 180s --check");

@@ -140,7 +140,7 @@ fn a_window_that_cannot_be_checked_is_a_gap() {
     let (unknown, incomplete) = (ledger(450_000), ledger(450_000));
     unknown.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
     incomplete.write("ackward.toml", LEDGER_PIPELINE.replace("restart = \"180s\"\n", ""));
-    for (project, reason) in [(unknown, "the timeout is unknown"), (incomplete, "lacks `restart`")] {
+    for (project, reason) in [(unknown, "the timeout is unknown"), (incomplete, "lacks `pause`")] {
         let run = project.run_line("--format json");
         assert_eq!((run.status, &run.json()["not_checked"][0]["kind"]), (0, &"saved-window".into()));
         assert!(run.out.contains(reason), "{}", run.out);
@@ -234,7 +234,7 @@ fn removed_or_looser_inputs_get_the_notice_for_a_weakened_gate() {
     for (config, expected) in [
         (String::new(), Some("no longer has saved inputs")),
         (LEDGER_PIPELINE.replace("visibility = \"480s\"\n", ""), Some("no longer has `visibility`")),
-        (LEDGER_PIPELINE.replace("180s", "60s"), Some("has a `restart` of 60 s instead of 180 s")),
+        (LEDGER_PIPELINE.replace("180s", "60s"), Some("has a `pause` of 60 s instead of 180 s")),
         (format!("{LEDGER_PIPELINE}headroom = 1.5\n"), Some("has a `headroom` of 1.5 instead of 2")),
         (LEDGER_PIPELINE.replace("180s", "181s"), None),
         (LEDGER_PIPELINE.replace("\"ledger\"", "\"payouts\""), None),

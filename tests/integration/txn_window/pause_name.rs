@@ -17,15 +17,53 @@ fn pause_is_accepted_wherever_restart_is() {
 }
 
 #[test]
-fn both_names_are_an_error_and_save_keeps_only_restart() {
+fn both_names_are_an_error() {
     let project = ledger(450_000);
     project.write("ackward.toml", format!("{LEDGER_PIPELINE}pause = '3m'\n"));
     project.run_line("check").assert_status(2);
+}
 
-    project.write("ackward.toml", LEDGER_PIPELINE.replace("restart", "pause"));
-    run_in(&project, "producer.properties --pause 2m --save").assert_status(0);
-    let saved = project.read("ackward.toml");
-    assert!(saved.contains("restart = \"120s\"") && !saved.contains("pause"), "{saved}");
+#[test]
+fn save_keeps_the_name_and_the_comment_of_a_saved_pause() {
+    for name in ["restart", "pause"] {
+        let project = ledger(450_000);
+        let before =
+            LEDGER_PIPELINE.replace("restart", &format!("# the longest outage of last year\n{name}"));
+        project.write("ackward.toml", &before);
+
+        run_in(&project, "producer.properties --pause 2m --save").assert_status(0);
+        assert_eq!(project.read("ackward.toml"), before.replace("\"180s\"", "\"120s\""));
+    }
+}
+
+#[test]
+fn messages_and_a_new_window_say_restart_only_for_flink() {
+    for (driver, own, other) in
+        [("", "pause", "restart"), ("--for loop", "pause", "restart"), ("--for flink", "restart", "pause")]
+    {
+        for flags in [
+            "--commit-interval 30s --commit-latency 12s",
+            "--commit-interval 30s --commit-latency 12s --restart 0s -v",
+            &format!("{LEDGER} --format markdown"),
+        ] {
+            let text = all_text(&run(&format!("{driver} {flags}")));
+            assert!(text.contains(&format!("--{own}")) && !text.contains(&format!("--{other}")), "{text}");
+        }
+        let text = all_text(&run(&format!("{driver} {}", LEDGER.replace("180s", "180"))));
+        assert!(text.contains(&format!("{own} is 180 without")), "{text}");
+
+        let project = Project::repository(&[("producer.properties", PRODUCER)]);
+        run_in(&project, &format!("producer.properties {driver} {LEDGER} --save")).assert_status(0);
+        assert!(project.read("ackward.toml").contains(&format!("\n{own} = \"180s\"")));
+    }
+}
+
+#[test]
+fn json_keeps_the_name_restart() {
+    let report = run(&format!("{} --format json", LEDGER.replace("--restart", "--pause"))).json();
+
+    assert_eq!(report["inputs"]["restart_ms"], 180_000);
+    assert_eq!(report["origins"]["restart"], "--restart");
 }
 
 #[test]

@@ -23,7 +23,11 @@ fn save(project: &Project, flags: &str) -> String {
 fn a_new_pipeline_is_written_however_the_file_is_named() {
     for path in ["", ".", "producer.properties", "--producer producer.properties"] {
         let project = Project::repository(&[("producer.properties", &ledger_producer(60_000))]);
-        assert_eq!(save(&project, &format!("{path} {LEDGER} --pipeline ledger")), LEDGER_PIPELINE, "{path}");
+        assert_eq!(
+            save(&project, &format!("{path} {LEDGER} --pipeline ledger")),
+            LEDGER_PIPELINE.replace("restart", "pause"),
+            "{path}"
+        );
         assert_eq!(project.read("producer.properties"), ledger_producer(60_000));
     }
 }

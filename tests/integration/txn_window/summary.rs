@@ -98,3 +98,37 @@ fn help_and_explain_give_the_formula() {
         assert!(out.contains("critical commit interval") && out.contains("÷ headroom −"), "{out}");
     }
 }
+
+#[test]
+fn each_change_that_would_help_is_given_once() {
+    let text = super::all_text(&super::run(&super::LEDGER.replace("30s", "60s")));
+
+    for flag in ["--commit-interval 43s", "--pause 163s", "--visibility 514s", "--headroom 1.865"] {
+        assert_eq!(text.matches(flag).count(), 1, "{text}");
+    }
+}
+
+#[test]
+fn without_a_type_a_long_pause_gets_a_reminder_of_the_clients_limits() {
+    for (flags, is_reminded) in [
+        ("--pause 26s", true),
+        ("--pause 25s", false),
+        ("--pause 3m --for flink", false),
+        ("--pause 1h", false),
+    ] {
+        let text = super::run(&format!("--commit-interval 30s --commit-latency 12s {flags}")).out;
+        assert_eq!(text.contains("--for checks them"), is_reminded, "{text}");
+    }
+}
+
+#[test]
+fn a_long_line_to_paste_fits_the_terminal() {
+    let project =
+        crate::project::Project::repository(&[("src/main/resources/application.properties", super::SPRING)]);
+    let arguments = format!("txn-window . {}", super::LEDGER);
+
+    let mut command = project.command(&arguments.split(' ').collect::<Vec<_>>());
+    let text = crate::project::Run::of(command.env("COLUMNS", "80"), b"").out;
+    let line = text.lines().find(|line| line.contains("delivery.timeout.ms=")).unwrap();
+    assert!(line.len() <= 80 && line.ends_with("=210000"), "{text}");
+}

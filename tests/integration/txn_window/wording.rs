@@ -16,7 +16,11 @@ fn only_flink_or_an_unknown_application_is_sized_for_a_restart() {
                 all_text(&project.run_line(&format!(
                     "txn-window {inputs} {driver} --vary restart=1m,2m --format {format}"
                 )));
-            assert_eq!(out.contains("the restart"), has_restart, "{driver} {format}: {out}");
+            assert_eq!(
+                out.contains("the restart") || out.contains("pause or restart"),
+                has_restart,
+                "{driver} {format}: {out}"
+            );
         }
     }
 }

@@ -32,7 +32,7 @@ use crate::{
         rules::deployed::{DeployedClient, DeployedClients},
     },
     input::document::{Document, Gap},
-    txn_window::{answer::SolveError, inputs::InputName, sources::Origin},
+    txn_window::{answer::SolveError, driver::Driver, inputs::InputName, sources::Origin},
     workspace::{git::display_path_in, project::Pipeline},
 };
 
@@ -157,8 +157,9 @@ impl SavedWindows {
                 WindowStatus::Invalid(error) => Fit::UnknownInput(error.to_string()),
                 WindowStatus::Incomplete(_, proved) => {
                     let missing = client.newest().missing_inputs();
-                    let keys =
-                        join_and(&missing.iter().map(|input| format!("`{input}`")).collect::<Vec<_>>());
+                    let driver = client.newest().request.driver;
+                    let names = missing.iter().map(|input| format!("`{}`", Driver::name_for(driver, *input)));
+                    let keys = join_and(&names.collect::<Vec<_>>());
                     results
                         .violations
                         .extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));

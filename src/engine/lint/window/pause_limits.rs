@@ -81,6 +81,20 @@ pub(super) fn check_pause(
     (reached, searches.iter().find_map(LimitSearch::unknown_limits).or(unchecked_session))
 }
 
+/// Whether no limit was checked because the type of application is unknown, although the pause exceeds a default session.
+pub(super) fn needs_type(clients: &PausedClients<'_>, answer: &Answer) -> bool {
+    if answer.driver.is_some()
+        || answer.window.recommended.is_none()
+        || clients.request.client.family() != Family::Java
+    {
+        return false;
+    }
+
+    let search = LimitSearch::for_each_client(clients, answer).remove(0);
+    let session = search.setting(Role::Consumer, key::SESSION_TIMEOUT_MS);
+    search.measured_driver().is_none() && session.is_some_and(|session| session.current < search.needed)
+}
+
 /// A consumer's session, with what to say about raising it.
 struct Session {
     limit: PauseLimit,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{
     findings, job_limits,
     participant::{Participant, ParticipantKey, sets_timeout_in_code, timeout_owner},
-    pause_limits::{PausedClients, check_pause},
+    pause_limits::{PausedClients, check_pause, needs_type},
     pipeline::LocatedPipeline,
     requirements,
     transactional::TransactionUse,
@@ -225,6 +225,7 @@ impl Query {
             advised_timeout: solution.advice.timeout(),
         };
         let (reached, unknown_limits) = check_pause(&clients, solution.answer());
+        solution.needs_type_for_limits = reached.is_none() && needs_type(&clients, solution.answer());
         solution.set_pause_limits(reached);
         solution.unknown_limits.clone_from(&unknown_limits);
         let rejection = solution.advice.timeout().and_then(|timeout| self.rejection_by_brokers(timeout));

@@ -14,6 +14,7 @@ use crate::txn_window::{
     advice::Advice,
     answer::Answer,
     assessment::{Assessment, TimeoutProblem},
+    driver::Driver,
     headroom::Headroom,
     inputs::{InputName, KEY_LIMIT},
     millis::{Millis, group_thousands},
@@ -203,9 +204,10 @@ pub fn describe_remedy(remedy: &Remedy, answer: &Answer) -> String {
 pub fn no_cheap_remedy_note(answer: &Answer) -> Option<&'static str> {
     let cheap =
         answer.mends.iter().any(|remedy| matches!(remedy, Remedy::CommitInterval(_) | Remedy::Restart(_)));
-    (answer.window.verdict != Verdict::Fits && !cheap).then_some(match answer.word_for(InputName::Restart) {
-        "pause" => "shortening only the commit interval or only the pause is not enough",
-        _ => "shortening only the commit interval or only the restart is not enough",
+    (answer.window.verdict != Verdict::Fits && !cheap).then_some(match answer.driver {
+        Some(Driver::Flink) => "shortening only the commit interval or only the restart is not enough",
+        Some(_) => "shortening only the commit interval or only the pause is not enough",
+        None => "shortening only the commit interval or only the pause or restart is not enough",
     })
 }
 
@@ -246,7 +248,7 @@ mod tests {
     fn describes_a_window_that_fits() {
         let answer = solve_example(&[]);
         assert_eq!(headline(&answer), "fits");
-        assert_eq!(floor(&answer), "30 s commit interval + 12 s commit + 180 s restart");
+        assert_eq!(floor(&answer), "30 s commit interval + 12 s commit + 180 s pause or restart");
         assert_eq!(describe_required_timeout(&answer), "floor × 2, rounded up to 450 s");
         assert_eq!(ceiling(&answer), "480 s visibility − 10 s sweep (the broker allows 900 s)");
         assert_eq!(

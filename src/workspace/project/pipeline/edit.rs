@@ -2,7 +2,10 @@
 
 use toml_edit::{ArrayOfTables, DocumentMut, InlineTable, Item, RawString, Table, TableLike, Value};
 
-use crate::txn_window::inputs::{InputName, PAUSE_ALIAS};
+use crate::txn_window::{
+    driver::Driver,
+    inputs::{InputName, PAUSE_ALIAS},
+};
 
 /// New values for some keys of one pipeline.
 #[derive(Default)]
@@ -12,6 +15,8 @@ pub(crate) struct PipelineEdit {
     pub(crate) keys: Vec<(&'static str, String)>,
     /// The keys of `[pipeline.transaction]` to set, or to remove if they have no value.
     pub(crate) inputs: Vec<(&'static str, Option<String>)>,
+    /// The type of application, which decides the key of a new pause.
+    pub(crate) driver: Option<Driver>,
 }
 
 impl PipelineEdit {
@@ -63,13 +68,16 @@ impl PipelineEdit {
         let is_on_lines = pipeline.get("transaction").is_some_and(Item::is_table);
         let Some(inputs) = pipeline.entry("transaction").or_insert(empty).as_table_like_mut() else { return };
         for (key, value) in &self.inputs {
-            // A table with both names of this input would be invalid.
-            if *key == InputName::Restart.name() {
-                remove(inputs, PAUSE_ALIAS, is_on_lines);
+            // The pause keeps the name that it has in the table, and with it its place and its comments.
+            let mut key = *key;
+            if key == InputName::Restart.name() {
+                let existing = [key, PAUSE_ALIAS].into_iter().find(|name| inputs.contains_key(name));
+                key = existing.unwrap_or(Driver::name_for(self.driver, InputName::Restart));
             }
+
             match value {
                 // A factor is a number in TOML.
-                Some(value) if *key == "headroom" => {
+                Some(value) if key == "headroom" => {
                     set(inputs, key, value.parse().unwrap_or_else(|_| value.into()));
                 }
                 Some(value) => set(inputs, key, value.into()),

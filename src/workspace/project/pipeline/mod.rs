@@ -174,9 +174,8 @@ impl Transaction {
         for (input, duration) in times!(self) {
             let Some(Duration(parsed)) = duration else { continue };
             request.sources.offer_time(input, parsed.millis, origin(input));
-            request.notes.extend(
-                parsed.missing_unit_warning(input.name()).map(|warning| Note::warning(warning).about(input)),
-            );
+            let warning = parsed.missing_unit_warning(Driver::name_for(request.driver, input));
+            request.notes.extend(warning.map(|warning| Note::warning(warning).about(input)));
         }
         if let Some(Factor(headroom)) = self.headroom {
             request.sources.offer(

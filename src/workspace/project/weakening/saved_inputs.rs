@@ -5,6 +5,7 @@ use std::path::Path;
 use crate::{
     base::source::normalize_path,
     txn_window::{
+        driver::Driver,
         headroom::Headroom,
         inputs::{DEFAULT_BROKER_MAX, DEFAULT_SWEEP, InputName, times},
         millis::Millis,
@@ -73,11 +74,12 @@ fn looser_inputs(old: &Transaction, new: &Transaction) -> Vec<String> {
         };
         let millis =
             |value: Option<Duration>| -> Option<Millis> { value.map(|Duration(own)| own.millis).or(default) };
+        let name = Driver::name_for(new.driver, input);
         match (millis(before), millis(now)) {
             (Some(_), None) if input == InputName::CommitLatency && new.latencies.is_some() => {}
-            (Some(_), None) => changes.push(format!("no longer has `{input}`")),
+            (Some(_), None) => changes.push(format!("no longer has `{name}`")),
             (Some(before), Some(now)) if input.is_stricter(before, now) => {
-                changes.push(format!("has a `{input}` of {now} instead of {before}"));
+                changes.push(format!("has a `{name}` of {now} instead of {before}"));
             }
             _ => {}
         }
