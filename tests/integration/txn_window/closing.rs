@@ -78,3 +78,19 @@ fn another_client_of_the_same_file_is_not_named() {
         assert!(output.contains("Wrote ") && !output.contains(rule), "{output}");
     }
 }
+
+#[test]
+fn the_session_of_the_plan_gets_no_finding_while_its_window_is_saved() {
+    let project = Project::repository(&[
+        ("producer.properties", PRODUCER),
+        ("consumer.properties", &format!("bootstrap.servers=k:9092\n{CONSUMER}")),
+    ]);
+    let is_reported =
+        || project.run_line("check --format json").out.contains("session-timeout-for-slow-processing");
+
+    accept_defaults(&project, &format!("producer.properties --for loop {INPUTS}"), "3m");
+    assert!(project.read("consumer.properties").contains("session.timeout.ms=210000") && !is_reported());
+
+    project.write("ackward.toml", "");
+    assert!(is_reported());
+}

@@ -58,7 +58,6 @@ fn following_the_help_removes_each_reason() {
         ("does not allow it", fitting(), require("min = 460000"), 1),
         ("headroom needs", ledger_producer(300_000), require("max = 300000"), 1),
         ("below the floor", fitting().replace("450000", "${TIMEOUT}"), saved() + "timeout = '60s'", 1),
-        ("idempotence", fitting() + "enable.idempotence=false", saved(), 1),
         (
             "has no transactions",
             fitting(),
@@ -112,4 +111,15 @@ fn no_timeout_is_advised_under_two_phase_commit() {
     let report =
         project.json("txn-window producer.properties --commit-interval 1s --commit-latency 1s --restart 1s");
     assert_eq!(report["advice"]["action"], "keep");
+}
+
+#[test]
+fn a_producer_that_fails_to_start_gets_one_finding_unless_its_timeout_is_wrong_too() {
+    for (timeout, warnings) in [(450_000, 0), (60_000, 1)] {
+        let producer = ledger_producer(timeout) + "enable.idempotence=false";
+        let project = Project::with(&[(PRODUCER, &producer), ("ackward.toml", LEDGER_PIPELINE)]);
+
+        let run = project.run_line("check --format json");
+        assert_eq!((run.status, misfits(&run.json()).len()), (1, warnings), "{}", run.out);
+    }
 }

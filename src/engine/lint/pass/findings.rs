@@ -1,6 +1,6 @@
 //! Runs the rules on all loaded clients, and assigns each finding to the file that contains the value.
 
-use std::sync::Arc;
+use std::{collections::HashSet, sync::Arc};
 
 use super::{
     file_findings::{FileFindings, apply_file_settings},
@@ -232,7 +232,7 @@ fn add_reader_details(older: &mut Violation, of_pipeline: &Violation) {
     }
 }
 
-/// Adds the findings of the saved windows, and drops those that assume a broker maximum although it is known.
+/// Adds the findings of the saved windows, and drops those that the windows answer.
 fn add_window_results(
     all: &mut Vec<ClientViolation>,
     windows: &mut WindowResults,
@@ -244,8 +244,21 @@ fn add_window_results(
             || rule(found.violation.finding.rule).and_then(Rule::assumed_broker_setting)
                 != Some(BROKER_MAX_KEY)
     });
+    // The long session of a window's input is for its pause, and the window checks the time for processing.
+    all.retain(|found| {
+        let Finding { rule, file, .. } = &found.violation.finding;
+        *rule != rule_id::SESSION_TIMEOUT_FOR_SLOW_PROCESSING
+            || !windows.input_files.contains(inventory.files[file.0].document.source().name())
+    });
+
     let is_affected = |client: &ClientId| inventory.files[client.file].affected[client.part];
-    for WindowViolation { clients, violation, problems } in windows.violations.drain(..) {
+    let reported: HashSet<_> =
+        all.iter().map(|found| (found.violation.finding.rule, found.violation.finding.file)).collect();
+    for WindowViolation { clients, violation, problems, only_cause } in windows.violations.drain(..) {
+        if only_cause.is_some_and(|cause| reported.contains(&cause)) {
+            continue;
+        }
+
         // A window that is checked because of its other files, such as the broker's, affects every environment.
         let affects_all = !clients.iter().any(is_affected);
         all.extend(clients.iter().map(|client| ClientViolation {

@@ -88,7 +88,12 @@ pub(super) fn check(
             violation.finding.message =
                 format!("{} (assuming the broker in {})", violation.finding.message, maximum.origin);
             violation.advise(Clause::Note("name the producer's broker with --broker".into()));
-            WindowViolation { clients: clients.clone(), violation, problems: BTreeSet::new() }
+            WindowViolation {
+                clients: clients.clone(),
+                violation,
+                problems: BTreeSet::new(),
+                only_cause: None,
+            }
         });
         results.push((clients.clone(), found.collect()));
     }

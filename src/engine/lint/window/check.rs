@@ -11,6 +11,7 @@ use super::{
     covered_clients::file_and_only_loader,
     error::SizingError,
     fit::{ClientFit, Fit, WindowFits},
+    participant::Participant,
     plan::Planner,
     rejection::{SavedClient, WindowViolation},
     saved::SavedWindows,
@@ -32,6 +33,7 @@ use crate::{
         rules::deployed::{DeployedClient, DeployedClients},
     },
     input::document::{Document, Gap},
+    kafka::Role,
     txn_window::{answer::SolveError, driver::Driver, inputs::InputName, sources::Origin},
     workspace::{git::display_path_in, project::Pipeline},
 };
@@ -48,6 +50,8 @@ pub(crate) struct WindowResults {
     pub(crate) fits: WindowFits,
     /// The clients whose broker maximum is saved or defined in the project, so that the default one does not matter.
     pub(crate) with_broker_max: HashSet<ClientId>,
+    /// The files of the consumers whose poll interval a saved window checks.
+    pub(crate) input_files: HashSet<String>,
     /// The ids of the clients that have a saved window.
     pub(crate) sized: HashSet<String>,
     /// The pipelines that are invalid, by the file of their clients.
@@ -144,6 +148,13 @@ impl SavedWindows {
 
             let saved = SavedClient { located, client, id, window: client.judge() };
             results.violations.extend(saved.reached_limits(inventory));
+            if saved.window.error().is_none() {
+                let query = client.newest();
+                let streams = query.owner().filter(|owner| owner.role == Role::Streams);
+                let inputs = query.consumers().chain(streams).flat_map(Participant::sources);
+                results.input_files.extend(inputs.map(|file| file.name().to_owned()));
+            }
+
             let fit = match &saved.window.status {
                 WindowStatus::Fits | WindowStatus::Uncertain(_) => {
                     let part = client.id.map(|id| &inventory.files[id.file].parts()[id.part]);

@@ -17,6 +17,8 @@ pub(super) struct Misfit {
 }
 
 impl Misfit {
+    pub(super) const WILL_NOT_WORK: &str = "will-not-work";
+
     /// Returns the reasons, the most direct first. There is at least one unless the solution passes.
     pub(super) fn all(solution: &Solution) -> Vec<Self> {
         let answer = solution.answer();
@@ -63,7 +65,7 @@ impl Misfit {
         if !answer.transactions_work() {
             let error = answer.notes.iter().find(|note| note.severity == Severity::Error);
             let no_support = || format!("{} has no transactions", answer.clients.format_with_library());
-            add("will-not-work", error.map_or_else(no_support, |note| note.message.clone()));
+            add(Self::WILL_NOT_WORK, error.map_or_else(no_support, |note| note.message.clone()));
         }
         if solution.breaks_requirement {
             add("requirement", "[[require]] does not allow it".into());

@@ -16,7 +16,7 @@ use super::{
 use crate::{
     analysis::rule::Clause,
     analysis::{
-        finding::{Edit, FileId, Finding},
+        finding::{Edit, FileId, Finding, Severity},
         rule::{
             Violation,
             definition::{Argument, FileRule},
@@ -38,6 +38,8 @@ pub(crate) struct WindowViolation {
     pub(crate) violation: Violation,
     /// The names of the reasons why the timeout does not fit.
     pub(crate) problems: BTreeSet<String>,
+    /// The rule and the file of an error that is the only reason, so that its own finding says all.
+    pub(crate) only_cause: Option<(&'static str, FileId)>,
 }
 
 /// A client with one of its saved windows.
@@ -82,6 +84,11 @@ impl SavedClient<'_> {
         let mut result = self.violation(DOES_NOT_FIT, query, releases, &details, inventory);
         let problems = rejected.flat_map(|(_, solution)| Misfit::all(solution));
         result.problems = problems.map(|misfit| misfit.name.to_owned()).collect();
+        if result.problems.iter().all(|name| name == Misfit::WILL_NOT_WORK) {
+            let error = answer.notes.iter().find(|note| note.severity == Severity::Error);
+            result.only_cause = error
+                .and_then(|note| Some((note.rule?, FileId(inventory.index_named(&note.place.as_ref()?.0)?))));
+        }
 
         // If no timeout fits, the fix only writes the best available one.
         let violation = &mut result.violation;
@@ -169,6 +176,7 @@ impl SavedClient<'_> {
             clients: [vec![id], client.merged.clone()].concat(),
             violation,
             problems: BTreeSet::new(),
+            only_cause: None,
         }
     }
 }
