@@ -5,7 +5,10 @@ use crate::{
     cli::CliError,
     engine::sizing::{Query, takes_precedence},
     kafka::key,
-    render::txn_window::{plan, text},
+    render::{
+        escaped,
+        txn_window::{plan, text},
+    },
     txn_window::{
         advice::{Advice, Solution},
         answer::Answer,
@@ -52,6 +55,10 @@ pub(super) fn ask(
         }
     }
 
+    if args.fix || args.save {
+        other_changes.push("Without a change, --fix and --save still write their parts.".into());
+    }
+
     // There is no plan yet, so the screen has no notes about an advised timeout or its limits.
     let window = query.solve_window().map_err(|error| query_error(query, error))?;
     let style = prompter.terminal.look;
@@ -59,6 +66,9 @@ pub(super) fn ask(
     if args.verbose || !args.vary.is_empty() {
         writeln!(out)?;
         text::write(&window, args.verbose, style, out)?;
+        other_changes
+            .iter()
+            .try_for_each(|sentence| writeln!(out, "{}", style.fill_prose(&escaped(sentence), "", "")))?;
     } else {
         plan::write_without_fit(&window, &other_changes, style, out)?;
     }
@@ -121,7 +131,7 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Result<C
     };
     let describe_obstacle = |own: &Candidate| {
         format!(
-            "A {} of {value} would fit, but it is {} from {}.",
+            "A timeout would fit with a {} of {value}, but that is {} from {}.",
             answer.word_for(input),
             own.value,
             own.origin
@@ -154,7 +164,9 @@ fn describe_broker_change(maximum: Millis, visibility: Option<Millis>, answer: &
         _ => format!("Raising it from {current}"),
     };
 
-    format!("A broker maximum of {maximum} would fit{consumers}. {now} requires a rolling restart.")
+    format!(
+        "A timeout would fit with a broker maximum of {maximum}{consumers}. {now} requires a rolling restart."
+    )
 }
 
 /// Returns each statement with the timeout that it leads to.

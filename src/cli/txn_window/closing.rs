@@ -69,6 +69,9 @@ pub(super) fn report(
     }
 
     let mut notes = findings(answers, covered.iter().filter_map(|client| client.queries.last()))?;
+    if !notes.is_empty() {
+        prompter.say("These problems remain in the clients' files:")?;
+    }
     notes.extend(unique_in_order(solutions.filter_map(|solution| solution.unknown_limits.clone())));
     Ok(plan::write_notes(&notes, style, prompter.terminal.err())?)
 }
@@ -85,7 +88,8 @@ fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -
     if !windows[0].1.status.fails() {
         sentences.push(verdict(&windows));
     } else if solution.answer().mends.is_empty() {
-        sentences.extend(shortened_pause(&windows).map(|pause| format!("Until the timeout fits, {pause}.")));
+        sentences
+            .extend(shortened_pause(&windows).map(|pause| format!("With the files as they are, {pause}.")));
     }
     prompter.say(&sentences.join(" "))?;
 

@@ -1,15 +1,14 @@
 //! Shows the dialogue's plan with its price, and asks once whether to write it.
 
-use std::slice;
-
 use super::{
-    output, price,
+    price,
     proposal::{Parts, Proposal},
     save,
     solve::query_error,
     terminal_input::Prompter,
 };
 use crate::{
+    analysis::finding::Severity,
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
     engine::{lint::Notices, sizing::Risk},
@@ -78,17 +77,20 @@ pub(super) fn confirm(
 }
 
 /// Gives the price of what `--fix` and `--save` write although no timeout fits.
-pub(super) fn warn_of_flags(proposal: &Proposal<'_>, terminal: &mut Terminal) -> Result<(), CliError> {
+pub(super) fn warn_of_flags(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -> Result<(), CliError> {
     let Proposal { answers, solution, .. } = proposal;
     if answers.args.edits_timeout() {
         let shown = answers.query.solve_window().map_err(|error| query_error(&answers.query, error))?;
-        let mut rest = without_planned_advice(proposal);
+        let mut rest = (*solution).clone();
         shown.answer().notes.iter().for_each(|note| rest.remove_note(note));
-        output::print_notes(slice::from_ref(&rest), terminal);
+
+        prompter.say(&price::price_of_timeout(proposal).join(" "))?;
+        let style = prompter.terminal.error_style();
+        plan::write_notes(&rest.answer().notes, style, prompter.terminal.err())?;
     }
 
     if let Some(shortage) = save::describe_shortage(solution).filter(|_| answers.args.save) {
-        terminal.warning(&shortage);
+        prompter.terminal.warning(&shortage);
     }
     Ok(())
 }
@@ -122,8 +124,8 @@ fn ask_in_turn(
     if all.limits && chosen.timeout == all.timeout {
         let limits = proposal.limits.edits.iter().flat_map(|edit| &edit.limits);
         let keys = join_and(&unique_in_order(limits.map(|limit| &limit.key)));
-        let question = format!("write the limits? ({keys})");
-        let Some(reply) = prompter.ask_yes_or_no(&question, true, LIMITS_HELP)? else {
+        prompter.say(&format!("The client's limits are {keys}."))?;
+        let Some(reply) = prompter.ask_yes_or_no("write the limits?", true, LIMITS_HELP)? else {
             return Ok(None);
         };
         chosen.limits = reply;
@@ -140,10 +142,15 @@ fn ask_in_turn(
     Ok(Some(chosen))
 }
 
-/// Whether the timeout fits once these parts are written.
+/// Whether the window fits once these parts are written.
 fn fits(proposal: &Proposal<'_>, parts: Parts) -> bool {
     let new_timeout = if parts.timeout { proposal.timeouts.first_timeout() } else { None };
-    proposal.solution.fits_with(new_timeout)
+    // No timeout corrects an error in the files that is about none of the inputs, such as one that stops the producer.
+    let mut notes = proposal.solution.answer().notes.iter();
+    let has_error =
+        notes.any(|note| note.severity == Severity::Error && note.place.is_some() && note.about.is_none());
+
+    proposal.solution.fits_with(new_timeout) && !has_error
 }
 
 fn is_unsafe(proposal: &Proposal<'_>) -> bool {

@@ -9,43 +9,34 @@ use crate::{
 
 /// Returns the price of the written and the pasted lines, as one paragraph.
 pub(super) fn describe(proposal: &Proposal<'_>) -> String {
-    let Proposal { solution, timeouts, .. } = proposal;
-    let answer = solution.answer();
-
-    let mut sentences = Vec::new();
-    if let Some(timeout) =
-        timeouts.first_timeout().or(solution.advice.timeout()).or(solution.current_timeout())
-    {
-        let Assessment { stall_worst, survives, .. } = Assessment::of(timeout, &answer.inputs);
-        sentences.push(format!("After a crash, consumers stall for up to {stall_worst}."));
-
-        // A warning has the price of a lower timeout.
-        if answer.abort_loses_records() && !solution.lowers_timeout() {
-            sentences.push(format!("An outage above {} loses records.", survives.unwrap_or_default()));
-        }
-    }
-
+    let solution = proposal.solution;
     let limits = proposal.reached_limits();
+
+    let mut sentences = price_of_timeout(proposal);
     sentences.extend(price_of_limits(proposal, &limits));
-    sentences.extend(without_limits(proposal, &limits));
-    sentences.extend(limits.iter().filter(|limit| limit.required.is_none()).map(describe_remaining));
+    sentences.extend(price_of_pause(proposal, &limits));
     sentences.extend(solution.pause_limits.iter().flat_map(|reached| reached.caveats.clone()));
     if solution.needs_type_for_limits {
-        sentences
-            .push("The client's own limits may allow a shorter pause; give the application's type.".into());
+        sentences.push("The client's own limits may allow a shorter pause; --for checks them.".into());
     }
     sentences.join(" ")
 }
 
-/// Describes a limit that no line can raise.
-fn describe_remaining(limit: &PauseLimit) -> String {
-    format!(
-        "The {}'s limit of {} remains, and allows a pause of {}: {}.",
-        limit.client,
-        limit.current,
-        limit.longest_pause.unwrap_or_default(),
-        limit.setting()
-    )
+pub(super) fn price_of_timeout(proposal: &Proposal<'_>) -> Vec<String> {
+    let Proposal { solution, timeouts, .. } = proposal;
+    let answer = solution.answer();
+    let Some(timeout) = timeouts.first_timeout().or(solution.advice.timeout()).or(solution.current_timeout())
+    else {
+        return Vec::new();
+    };
+
+    let Assessment { stall_worst, survives, .. } = Assessment::of(timeout, &answer.inputs);
+    let mut sentences = vec![format!("After a crash, consumers stall for up to {stall_worst}.")];
+    // A warning has the price of a lower timeout.
+    if answer.abort_loses_records() && !solution.lowers_timeout() {
+        sentences.push(format!("An outage above {} loses records.", survives.unwrap_or_default()));
+    }
+    sentences
 }
 
 fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String> {
@@ -74,21 +65,45 @@ fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String
     sentences
 }
 
-fn without_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Option<String> {
-    limits.iter().find(|limit| limit.required.is_some())?;
-
-    let longest = proposal.solution.pause_limits.as_ref()?.longest_pause;
-    let condition = match proposal.solution.advice {
-        Advice::Set(_) => "With only the timeout",
-        Advice::Keep(_) | Advice::None => "Without these limits",
-    };
-    let result = match proposal.solution.answer().driver {
+/// Says which pause can abort a transaction without the limits, and which can even with them.
+fn price_of_pause(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String> {
+    let solution = proposal.solution;
+    let Some(reached) = &solution.pause_limits else { return Vec::new() };
+    let driver = solution.answer().driver;
+    let result = match driver {
         Some(Driver::Loop | Driver::Spring) => "a batch, which must then be processed again",
-        Some(Driver::Streams) => {
-            "a transaction. Streams reprocesses it, so leaving the limits is a fair choice"
-        }
-        Some(_) => "a transaction",
-        None => "a transaction. A consumer's session may allow even less; give the application's type",
+        _ => "a transaction",
     };
-    Some(format!("{condition}, a pause above {longest} can abort {result}."))
+    let remaining =
+        limits.iter().filter(|limit| limit.required.is_none()).min_by_key(|limit| limit.longest_pause);
+    let longest = reached.longest_pause;
+
+    let mut sentences = Vec::new();
+    if remaining.is_none_or(|limit| limit.longest_pause > Some(longest)) {
+        let condition = match solution.advice {
+            Advice::Set(_) => "With only the timeout",
+            Advice::Keep(_) | Advice::None => "Without these limits",
+        };
+        sentences.push(format!("{condition}, a pause above {longest} can abort {result}."));
+    }
+    if let Some(limit) = remaining {
+        let longest = limit.longest_pause.unwrap_or(longest);
+        sentences.push(format!("Even with this plan, a pause above {longest} can abort {result}."));
+        sentences.push(format!(
+            "The {}'s limit of {} remains: {}.",
+            limit.client,
+            limit.current,
+            limit.setting()
+        ));
+    }
+
+    match driver {
+        Some(Driver::Streams) => {
+            sentences.push("Streams reprocesses it, so leaving the limits is a fair choice.".into())
+        }
+        None => sentences
+            .push("A consumer's session may allow even less; run again with the application's type.".into()),
+        Some(_) => {}
+    }
+    sentences
 }

@@ -133,7 +133,7 @@ impl<'a> Proposal<'a> {
         Parts { timeout: all.timeout && args.edits_timeout(), limits: false, inputs: all.inputs && args.save }
     }
 
-    /// Returns the reached limits, apart from a timeout that the plan has already. Those of librdkafka can include it.
+    /// Returns the limits that the pause reaches. librdkafka's can include the timeout, which is left out if the plan sets it.
     pub(super) fn reached_limits(&self) -> Vec<PauseLimit> {
         let sets_timeout = matches!(self.solution.advice, Advice::Set(_));
         let mut limits = self.solution.pause_limits.clone().map(|reached| reached.limits).unwrap_or_default();

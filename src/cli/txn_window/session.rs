@@ -57,7 +57,7 @@ fn decide(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Statu
                 }
                 Reply::None => {
                     let proposal = Proposal::new(&answers, &solution)?;
-                    confirmation::warn_of_flags(&proposal, prompter.terminal)?;
+                    confirmation::warn_of_flags(&proposal, prompter)?;
                     return finish(&proposal, proposal.parts_of_flags(), prompter);
                 }
             }
@@ -110,7 +110,7 @@ fn print_command(
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     writeln!(terminal.out(), "{}", command(solution.answer(), &selection(answers.args, answers.found)))?;
-    if !save::can_save(&answers.query) && !answers.sizing.isolated {
+    if !save::can_save(&answers.query) && !answers.sizing.isolated && solution.answer().mends.is_empty() {
         terminal
             .note("to check this window on every commit, add the client's file and --save to that command");
     }

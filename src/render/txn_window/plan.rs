@@ -11,7 +11,6 @@ use crate::{
     render::{TextStyle, escaped},
     txn_window::{
         advice::{Advice, Solution},
-        assessment::Assessment,
         millis::Millis,
         note::Note,
         pause::PauseLimit,
@@ -93,9 +92,7 @@ pub(crate) fn write(
     page.write_summary(&rows)?;
     page.write_constraints(answer, false)?;
 
-    // The number line shows a default that must change.
     if answer.judgement.is_none()
-        && Assessment::of(answer.default_timeout, &answer.inputs).passes()
         && let Some(message) = messages::default_value(answer)
     {
         page.fill("", "", &message, Style::new())?;
@@ -116,6 +113,7 @@ pub(crate) fn write_without_fit(
     let answer = solution.answer();
     let mut rows = summary::window_rows(solution);
     rows.extend(summary::current_row(answer, Advice::None));
+    rows.extend(summary::poll_interval_row(answer));
 
     let reason = match answer.window.verdict {
         Verdict::HeadroomLost => {

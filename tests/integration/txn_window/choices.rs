@@ -62,7 +62,7 @@ fn the_last_answer_reaches_the_broker_maximum() {
     ];
 
     let text = unwrapped(&converse(&project, flags, &replies).1);
-    assert!(text.contains("A broker maximum of 2,484 s would fit. Raising it from 900 s requires"), "{text}");
+    assert!(text.contains("with a broker maximum of 2,484 s. Raising it from 900 s requires"), "{text}");
     assert!(project.read("ackward.toml").contains("broker-max = \"3600s\""), "{text}");
 }
 
@@ -94,6 +94,9 @@ fn flags_write_their_parts_after_enter() {
     let (_, output) = converse(&project, &format!("{TIGHT} --fix --save"), &[PAUSE, (WHICH, "")]);
 
     assert!(unwrapped(&output).contains("`ackward check` fails once they are saved"), "{output}");
+    for price in ["still write their parts", "stall for up to 480 s", "allow a pause of at most 40 s"] {
+        assert!(unwrapped(&output).contains(price), "{output}");
+    }
     assert!(project.read("producer.properties").contains("=470000"), "{output}");
     assert!(project.read("ackward.toml").contains("\"180s\""), "{output}");
 }
@@ -108,4 +111,12 @@ fn a_flag_that_lowers_the_timeout_of_flink_gets_its_price() {
         assert_eq!(unwrapped(&output).contains("the job survives an outage of"), is_priced, "{output}");
         assert_eq!(project.read("job.sql").contains("290000"), is_priced, "{output}");
     }
+}
+
+#[test]
+fn a_short_poll_interval_is_shown_before_any_choice() {
+    let flags = TIGHT.replace("plain", "loop --max-poll-interval 30s");
+
+    let (_, output) = converse(&producer(), &flags, &[PAUSE, (WHICH, "")]);
+    assert!(unwrapped(&output).contains("the consumer leaves its group"), "{output}");
 }

@@ -94,3 +94,24 @@ fn the_session_of_the_plan_gets_no_finding_while_its_window_is_saved() {
     project.write("ackward.toml", "");
     assert!(is_reported());
 }
+
+#[test]
+fn enter_writes_nothing_for_a_producer_that_fails_to_start() {
+    let text = format!("{PRODUCER}enable.idempotence=false\n");
+    let project = Project::repository(&[("producer.properties", &text)]);
+
+    let output = accept_defaults(&project, &format!("producer.properties --for plain {INPUTS}"), "3m");
+    assert_eq!(output.matches("error: ").count(), 1, "{output}");
+    assert!(project.read("producer.properties") == text && !output.contains("although"), "{output}");
+}
+
+#[test]
+fn a_session_that_the_broker_sets_remains_with_any_plan() {
+    let consumer = format!("bootstrap.servers=k:9092\n{CONSUMER}group.protocol=consumer\n");
+    let project =
+        Project::repository(&[("producer.properties", PRODUCER), ("consumer.properties", &consumer)]);
+
+    let output = accept_defaults(&project, &format!("producer.properties --for loop {INPUTS}"), "3m");
+    assert!(output.contains("Even with this plan, a pause above 25 s"), "{output}");
+    assert!(!output.contains("With only the timeout") && !output.contains("The window fits"), "{output}");
+}

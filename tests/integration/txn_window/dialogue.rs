@@ -26,8 +26,9 @@ fn copier(consumer: &str) -> Project {
 }
 
 /// Answers each question after its last words, and returns what a terminal of 80 columns shows.
-fn transcript(project: &Project, replies: &[(&str, &str)]) -> String {
-    let mut command = project.command(&["txn-window", "producer.properties"]);
+pub(super) fn transcript(project: &Project, flags: &str, replies: &[(&str, &str)]) -> String {
+    let mut command = project.command(&["txn-window"]);
+    command.args(flags.split_whitespace());
     command.stdin(Stdio::inherit()).env("TERM", "xterm").env("NO_COLOR", "1").env("COLUMNS", "80");
     let mut session = spawn_command(command, Some(20_000)).unwrap();
 
@@ -60,7 +61,7 @@ fn a_loop_takes_seven_questions_and_its_plan_fits_one_screen() {
     ];
 
     for offset_reset in ["", "auto.offset.reset=earliest\n"] {
-        let text = transcript(&copier(&format!("{CONSUMER}{offset_reset}")), &replies);
+        let text = transcript(&copier(&format!("{CONSUMER}{offset_reset}")), "producer.properties", &replies);
         let screen = &text[text.find("window:").unwrap()..text.find(PLAN).unwrap() + PLAN.len()];
 
         assert!(text.split_whitespace().count() <= 300, "{text}");
@@ -71,13 +72,25 @@ fn a_loop_takes_seven_questions_and_its_plan_fits_one_screen() {
         assert_eq!(text.contains("sets no auto.offset.reset"), offset_reset.is_empty(), "{text}");
 
         if !offset_reset.is_empty() {
-            let path = "docs/size-a-timeout.md";
-            let page = fs::read_to_string(path).unwrap().replace("\r\n", "\n");
-            let (before, rest) = page.split_once("```text\nSizing").unwrap();
-            let (_, after) = rest.split_once("```").unwrap();
-            assert_generated(path, &format!("{before}```text\n{text}```{after}"));
+            let tight = [&replies[..5], &[("] ", "300s"), ("[none] ", "")]].concat();
+            let without_fit =
+                transcript(&copier(&format!("{CONSUMER}{offset_reset}")), "producer.properties", &tight);
+            assert_documented(&text, &without_fit[without_fit.find("visibility limit (").unwrap()..]);
         }
     }
+}
+
+/// Compares the two transcripts with those of the manual.
+fn assert_documented(fitting: &str, without_fit: &str) {
+    let path = "docs/size-a-timeout.md";
+    let mut page = fs::read_to_string(path).unwrap().replace("\r\n", "\n");
+
+    for (start, text) in [("```text\nSizing", fitting), ("```text\nvisibility limit", without_fit)] {
+        let (before, rest) = page.split_once(start).unwrap();
+        let (_, after) = rest.split_once("```").unwrap();
+        page = format!("{before}```text\n{text}```{after}");
+    }
+    assert_generated(path, &page);
 }
 
 #[test]

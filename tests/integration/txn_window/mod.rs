@@ -47,6 +47,8 @@ mod repairs;
 mod reports;
 mod save;
 mod saved;
+#[cfg(unix)]
+mod screen;
 mod sessions;
 mod streams_binder;
 mod summary;

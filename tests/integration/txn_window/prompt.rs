@@ -476,10 +476,11 @@ fn a_wrong_answer_is_called_wrong_and_each_question_has_its_help() {
         ("what next?", ""),
         (PLAN, "some"),
         (TIMEOUT, ""),
-        ("write the limits? (max.block.ms and delivery.timeout.ms)", "q"),
+        (LIMITS, "q"),
     ];
     let output = unwrapped(&converse(&unsized_producer(), "", &replies).1);
 
+    assert!(output.contains("limits are max.block.ms and delivery.timeout.ms"), "{output}");
     assert!(
         output.contains("\"yse\" is not an answer") && output.contains("The sweep is how often"),
         "{output}"
