@@ -99,7 +99,7 @@ fn price_of_pause(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String>
 
     match driver {
         Some(Driver::Streams) => {
-            sentences.push("Streams reprocesses it, so leaving the limits is a fair choice.".into())
+            sentences.push("Streams reprocesses it, so leaving the limits is a fair choice.".into());
         }
         None => sentences
             .push("A consumer's session may allow even less; run again with the application's type.".into()),

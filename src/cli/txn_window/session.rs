@@ -53,7 +53,7 @@ fn decide(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Statu
             match choices::ask(&answers, &solution, prompter)? {
                 Reply::Changed(changed) => (answers.query, solution) = *changed,
                 Reply::OtherInput => {
-                    solution = prompt::change_inputs(&mut answers.query, solution, prompter)?
+                    solution = prompt::change_inputs(&mut answers.query, solution, prompter)?;
                 }
                 Reply::None => {
                     let proposal = Proposal::new(&answers, &solution)?;

@@ -223,7 +223,7 @@ fn size_loaded_file(path: &str) -> (Project, String) {
     project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms=150000\n"));
 
     let output = accept_defaults(&project, &format!("{path} --for plain {INPUTS}"), "3m");
-    assert!(output.contains("The window fits.") && !output.contains("which client"), "{output}");
+    assert!(output.contains("The timeout fits, but") && !output.contains("which client"), "{output}");
     (project, output)
 }
 

@@ -175,10 +175,10 @@ mp.messaging.incoming.refunds.session.timeout.ms=10000
     let out = Project::with(&[("application.properties", channels)]).run_line(&command).out;
     for part in [
         "a pause of at most 5 s",
-        "(now 45000):  mp.messaging.incoming.orders.session.timeout.ms=50000",
+        "(now 45000): mp.messaging.incoming.orders.session.timeout.ms=50000",
         "(now 10000 at application.properties:6): mp.messaging.incoming.refunds.session.timeout.ms=50000",
     ] {
-        assert!(out.contains(part), "{out}");
+        assert!(crate::project::unwrapped(&out).contains(part), "{out}");
     }
     // One consumer's poll interval is not another's, and no line lowers one.
     for (value, flags) in

@@ -58,7 +58,7 @@ fn last_screen(driver: &str, has_file: bool, visibility: &str) -> String {
     if driver == "unknown" {
         replies.insert(0, ("] ", driver));
     } else {
-        flags += &format!(" --for {driver}");
+        flags = format!("{flags} --for {driver}");
     }
 
     let text = transcript(&project, &flags, &replies);
