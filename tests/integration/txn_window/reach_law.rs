@@ -232,12 +232,12 @@ fn used_values(project: &Project, layout: Layout) -> UsedValues {
     values
 }
 
-/// Returns the keys that a command changes for the sized client.
+/// Returns the keys that a command changes for the sized client, and its output.
 fn assert_only_the_sized_client_changes(
     case: &Case,
     command: Command,
     before: &UsedValues,
-) -> BTreeSet<String> {
+) -> (BTreeSet<String>, String) {
     let project = case.project();
     let output = case.edit(&project, command);
     let after = used_values(&project, case.layout);
@@ -249,7 +249,7 @@ fn assert_only_the_sized_client_changes(
             changed.insert(key.clone());
         }
     }
-    changed
+    (changed, output)
 }
 
 /// Returns whether the commands write the timeout, and whether Enter writes a limit.
@@ -259,12 +259,21 @@ fn assert_law(case: &Case) -> (bool, bool) {
         assert!(before.keys().any(|(client, _)| client.contains(&format!("App{index}"))), "{case:?}");
     }
 
-    let by_enter = assert_only_the_sized_client_changes(case, Command::Enter, &before);
-    let writes_timeout = by_enter.contains(TIMEOUT);
-    for command in [Command::CheckFix, Command::FixSaved, Command::Fix, Command::SaveAndFix] {
-        let changed = assert_only_the_sized_client_changes(case, command, &before);
-        assert_eq!(changed.contains(TIMEOUT), writes_timeout, "{command:?} differs from Enter: {case:?}");
+    let run = |command| assert_only_the_sized_client_changes(case, command, &before);
+    let writes_timeout = run(Command::CheckFix).0.contains(TIMEOUT);
+    for command in [Command::FixSaved, Command::Fix, Command::SaveAndFix] {
+        assert_eq!(
+            run(command).0.contains(TIMEOUT),
+            writes_timeout,
+            "{command:?} differs from check: {case:?}"
+        );
     }
+
+    // Enter means no if the window would still fail for another reason, such as a commit interval that Streams rejects.
+    let (by_enter, output) = run(Command::Enter);
+    let is_objected_to = output.contains("after this plan");
+    assert_eq!(by_enter.contains(TIMEOUT), writes_timeout && !is_objected_to, "{case:?}\n{output}");
+
     (writes_timeout, by_enter.iter().any(|key| key != TIMEOUT))
 }
 
