@@ -63,9 +63,20 @@ impl<'a> ServiceClients<'a> {
                 .zip(producer.client())
                 .is_none_or(|(one, other)| may_run_together(one, other))
         });
+
+        // Every client has a link to each call in its module, so the calls of other producers are ruled out first.
+        let other_producers = peers.iter().filter(|peer| peer.role == Role::Producer && peer.id != id);
+        let links =
+            other_producers.filter_map(|peer| peer.document.client()).flat_map(|client| &client.offset_links);
+        let taken: Vec<_> = links.filter(|link| link.is_certain).map(|link| &link.route).collect();
+
         let mut pairing = Pairing::Nearby;
         let mut paired = Vec::new();
         for link in producer.client().into_iter().flat_map(|client| &client.offset_links) {
+            if !link.is_certain && taken.contains(&&link.route) {
+                continue;
+            }
+
             let (producers, is_producer_known) = users(&peers, &link.route, Role::Producer);
             let (consumers, is_consumer_known) = users(&peers, &link.route, Role::Consumer);
             if !producers.contains(&id) || consumers.is_empty() {
