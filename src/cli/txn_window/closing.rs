@@ -49,12 +49,19 @@ pub(super) fn report(
     let fitting = solutions.clone().filter(|solution| solution.fits_with(None));
     let limits =
         fitting.filter_map(|solution| solution.pause_limits.as_ref()).flat_map(|reached| &reached.limits);
+    let is_enough = limits.clone().all(|limit| limit.required.is_some())
+        && windows.iter().all(|(_, window)| !window.status.fails());
     let mut lines: Vec<_> = limits.filter_map(LineToPaste::for_limit).collect();
 
     let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows)];
     let shown = proposal.lines_to_paste();
     if !lines.is_empty() && lines.iter().all(|line| shown.contains(line)) {
-        sentences.push("To change that, set the lines above.".into());
+        let step = if is_enough {
+            "To change that, set the lines above."
+        } else {
+            "The lines above do not change that alone."
+        };
+        sentences.push(step.into());
         lines.clear();
     }
     prompter.say(&sentences.join(" "))?;

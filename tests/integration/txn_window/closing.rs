@@ -115,3 +115,14 @@ fn a_session_that_the_broker_sets_remains_with_any_plan() {
     assert!(output.contains("Even with this plan, a pause above 25 s"), "{output}");
     assert!(!output.contains("With only the timeout") && !output.contains("The window fits"), "{output}");
 }
+
+#[test]
+fn the_lines_to_paste_are_no_remedy_for_a_session_that_the_broker_sets() {
+    let text = format!(
+        "{SPRING}spring.kafka.consumer.group-id=till\nspring.kafka.consumer.properties.group.protocol=consumer\n"
+    );
+    let project = Project::repository(&[("src/main/resources/application.properties", &text)]);
+
+    let output = accept_defaults(&project, &format!(". --for spring {INPUTS}"), "3m");
+    assert!(output.contains("do not change that alone") && !output.contains("To change that"), "{output}");
+}
