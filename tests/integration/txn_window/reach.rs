@@ -260,6 +260,23 @@ fn one_connector_never_shortens_the_timeout_of_its_worker() {
 }
 
 #[test]
+fn a_worker_whose_connectors_are_elsewhere_gets_only_an_unsafe_fix() {
+    for (flag, is_written) in [("", false), (" --unsafe-fixes", true)] {
+        let project = worker_with_connectors("connectors", 60_000);
+
+        let files = "worker/connect-distributed.properties connectors/a.json";
+        let run = super::run_in(&project, &format!("{files} {} --fix{flag}", super::LEDGER));
+        let text = super::all_text(&run);
+        assert_eq!(
+            text.contains("every other connector of this worker would get it too"),
+            !is_written,
+            "{text}"
+        );
+        assert_eq!(project.read("worker/connect-distributed.properties").contains("=450000"), is_written);
+    }
+}
+
+#[test]
 fn a_worker_that_is_named_alone_stands_for_its_connectors() {
     let project = worker_with_connectors("worker", 60_000);
 

@@ -3,7 +3,7 @@
 use super::{participant::Participant, query::Query, sizer::Sizer};
 use crate::{
     input::client::{EvidenceLevel, Override},
-    kafka::{Role, key},
+    kafka::key,
     txn_window::advice::Solution,
 };
 
@@ -53,10 +53,7 @@ impl Obstacle {
         }
 
         // A worker can run connectors that no file beside it shows.
-        if owner.role == Role::ConnectWorker
-            && query.writer().is_some_and(|writer| writer.role == Role::Connector)
-            && solution.lowers_timeout()
-        {
+        if query.connector_on_owning_worker().is_some() && solution.lowers_timeout() {
             return Some(Self::Other(
                 "the edit would shorten the timeout of all connectors of this worker".into(),
             ));

@@ -442,6 +442,8 @@ impl<'a> Planner<'a> {
         }
         if !others.is_empty() {
             risks.push(Risk::ChangesOtherClients(describe_clients(&others)));
+        } else if edit.reach.misses_connectors(query) {
+            risks.push(Risk::ChangesOtherClients("every other connector of this worker".into()));
         }
 
         // A line in code changes no other client, not even one whose saved window would accept the value.

@@ -100,6 +100,12 @@ impl Query {
         self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
     }
 
+    /// Returns the writer if it is a connector whose worker has to set the timeout.
+    pub(super) fn connector_on_owning_worker(&self) -> Option<&Participant> {
+        let writer = self.writer()?;
+        (writer.role != self.owner()?.role).then_some(writer)
+    }
+
     /// Whether `other` is about the same writer, although its files may have been edited.
     pub(crate) fn has_same_writer(&self, other: &Self) -> bool {
         self.writer().is_some_and(|own| other.writer().map(Participant::key) == Some(own.key()))

@@ -5,6 +5,7 @@ use std::{cell::RefCell, collections::HashMap, rc::Rc};
 use super::{
     error::SizingError,
     participant::{Participant, ParticipantKey},
+    query::Query,
     reload::{EditedFiles, Readers, inputs_for, reload},
     sizer::Sizer,
     transactional::TransactionUse,
@@ -149,6 +150,13 @@ impl Reach {
         self.changed.iter().any(|own| {
             other.changed.iter().any(|client| client.key == own.key && client.branch == own.branch)
         })
+    }
+
+    /// Whether the edit is on a worker that the files do not link to the connector of `query`. Its other connectors are then
+    /// unknown, although each of them gets the new value.
+    pub(super) fn misses_connectors(&self, query: &Query) -> bool {
+        let Some(connector) = query.connector_on_owning_worker() else { return false };
+        self.changed.iter().all(|client| client.key != connector.key())
     }
 
     pub(super) fn has_reader(&self, client: &Participant) -> bool {

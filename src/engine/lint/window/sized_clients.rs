@@ -8,8 +8,7 @@ impl Query {
     /// and its worker.
     pub(super) fn sized_writers(&self) -> impl Iterator<Item = &Participant> {
         let only_loader = self.owner().and_then(Participant::only_loader);
-        let connector =
-            self.writer().filter(|writer| self.owner().is_some_and(|owner| owner.role != writer.role));
+        let connector = self.connector_on_owning_worker();
         self.owner().into_iter().chain(connector).chain(&self.writer_variants).chain(only_loader)
     }
 
