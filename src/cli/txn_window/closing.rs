@@ -53,7 +53,7 @@ pub(super) fn report(
         && windows.iter().all(|(_, window)| !window.status.fails());
     let mut lines: Vec<_> = limits.filter_map(LineToPaste::for_limit).collect();
 
-    let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows)];
+    let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows, answers)?];
     let shown = proposal.lines_to_paste();
     if !lines.is_empty() && lines.iter().all(|line| shown.contains(line)) {
         let step = if is_enough {
@@ -93,7 +93,7 @@ fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -
     let windows = [("", CheckedWindow::judge(std::slice::from_ref(&answers.query)))];
     let mut sentences = vec!["Nothing was written.".to_owned()];
     if !windows[0].1.status.fails() {
-        sentences.push(verdict(&windows));
+        sentences.push(verdict(&windows, answers)?);
     } else if solution.answer().mends.is_empty() {
         sentences
             .extend(shortened_pause(&windows).map(|pause| format!("With the files as they are, {pause}.")));
@@ -156,28 +156,42 @@ fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<
     Ok(covered)
 }
 
-fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
+fn verdict(windows: &[(&str, CheckedWindow<'_>)], answers: &Answers<'_>) -> Result<String, CliError> {
     if let Some((place, window)) = windows.iter().find(|(_, window)| window.status.fails()) {
         let step = window.next_step().map(|step| format!("; {step}")).unwrap_or_default();
-        return format!("The window does not fit yet{place}{step}.");
+        return Ok(format!("The window does not fit yet{place}{step}."));
     }
 
     let pause = shortened_pause(windows);
+    if let Some(doubt) = describe_doubt(windows, answers)? {
+        let pause = pause.map(|pause| format!(" Also, {pause}.")).unwrap_or_default();
+        return Ok(format!("{doubt}{pause}"));
+    }
+
+    Ok(match pause {
+        Some(pause) => format!("The timeout fits, but the client gives up sooner: {pause}."),
+        None if windows.is_empty() => "The window was not checked again.".into(),
+        None => "The window fits.".into(),
+    })
+}
+
+/// Says why a client may run with other values than those that fit.
+fn describe_doubt(
+    windows: &[(&str, CheckedWindow<'_>)],
+    answers: &Answers<'_>,
+) -> Result<Option<String>, CliError> {
     for (place, window) in windows {
         let doubt = match &window.status {
             WindowStatus::Fits | WindowStatus::Rejected => continue,
             WindowStatus::Uncertain(note) => note.line(),
             WindowStatus::Incomplete(error, _) | WindowStatus::Invalid(error) => error.to_string(),
         };
-        let pause = pause.map(|pause| format!(" Also, {pause}.")).unwrap_or_default();
-        return format!("The window is not confirmed{place}: {doubt}.{pause}");
+        return Ok(Some(format!("The window is not confirmed{place}: {doubt}.")));
     }
 
-    match pause {
-        Some(pause) => format!("The timeout fits, but the client gives up sooner: {pause}."),
-        None if windows.is_empty() => "The window was not checked again.".into(),
-        None => "The window fits.".into(),
-    }
+    let sized: Vec<_> = windows.iter().filter_map(|(_, window)| window.deciding()).collect();
+    let doubt = answers.sizing.describe_timeout_override(&sized)?;
+    Ok(doubt.map(|doubt| format!("The window is not confirmed: {doubt}.")))
 }
 
 /// Says how long a pause the clients survive, if that is less than the user asked for.

@@ -214,11 +214,7 @@ fn describe_doubt(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> Option<Stri
         return Some(note.line());
     }
 
-    // A given timeout confirms the value below an override.
-    let unconfirmed = sized.iter().filter(|(_, solution)| !solution.has_given_timeout());
-    let queries: Vec<_> = unconfirmed.map(|(query, _)| *query).collect();
-    let place = sizing.first_timeout_override(&queries).ok()??;
-    Some(format!("{place} may override the timeout"))
+    sizing.describe_timeout_override(sized).unwrap_or_else(|error| Some(error.to_string()))
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.

@@ -12,6 +12,7 @@ use crate::{
         window::{Participant, ParticipantKey, Query, SizingError, participants},
     },
     input::client::Override,
+    txn_window::advice::Solution,
     workspace::git::display_path,
 };
 
@@ -46,10 +47,18 @@ impl Sizing {
         Ok(overrides)
     }
 
-    /// Returns the place of a line that may replace the timeout of one of these writers.
-    pub(crate) fn first_timeout_override(&self, queries: &[&Query]) -> Result<Option<String>, SizingError> {
-        let overrides = self.timeout_overrides(queries, &[])?;
-        Ok(overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line())).min())
+    /// Names a line that may replace the timeout of one of these windows, so that it is not said to fit.
+    pub(crate) fn describe_timeout_override(
+        &self,
+        sized: &[(&Query, &Solution)],
+    ) -> Result<Option<String>, SizingError> {
+        // A given timeout confirms the value below an override.
+        let unconfirmed = sized.iter().filter(|(_, solution)| !solution.has_given_timeout());
+        let queries: Vec<_> = unconfirmed.map(|(query, _)| *query).collect();
+
+        let overrides = self.timeout_overrides(&queries, &[])?;
+        let places = overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line()));
+        Ok(places.min().map(|place| format!("{place} may override the timeout")))
     }
 
     /// Returns a client's repository, or else the directory of its `ackward.toml`, or else the working directory.

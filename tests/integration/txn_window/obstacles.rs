@@ -7,7 +7,10 @@ use super::{
     reach::{SHARED, TILL, module, saved_window, writer},
     run_in,
 };
-use crate::{poms::BOOT_POM, project::Project};
+use crate::{
+    poms::BOOT_POM,
+    project::{Project, unwrapped},
+};
 
 const APPLICATION: &str = "src/main/resources/application.properties";
 const SPRING_TIMEOUT: &str = "spring.kafka.producer.properties.transaction.timeout.ms";
@@ -228,4 +231,15 @@ fn a_fitting_timeout_below_an_override_is_not_confirmed() {
     );
     let text = closing();
     assert!(text.contains("not confirmed: run.sh:1 may override") && !text.contains("now passes"), "{text}");
+}
+
+#[test]
+fn the_dialogue_does_not_confirm_a_timeout_below_an_override() {
+    for (name, is_confirmed) in [("TRANSACTION_TIMEOUT_MS", false), ("LINGER_MS", true)] {
+        let project = service(450_000, &script_that_sets(name));
+
+        let output = unwrapped(&accept_defaults(&project, &format!("{APPLICATION} {INPUTS}"), "10s"));
+        assert_eq!(output.contains("The window fits"), is_confirmed, "{output}");
+        assert_eq!(output.contains("run.sh:2 may override the timeout"), !is_confirmed, "{output}");
+    }
 }
