@@ -236,6 +236,12 @@ impl Answer {
         matches!(self.origin(InputName::BrokerMax), None | Some(Origin::Default(_)))
     }
 
+    /// Whether no timeout fits until an input changes.
+    #[cfg(feature = "system")]
+    pub(crate) const fn needs_other_inputs(&self) -> bool {
+        !self.mends.is_empty()
+    }
+
     /// Describes the cheapest change of an input after which a timeout fits. `None` if one fits already.
     pub(crate) fn input_to_change(&self) -> Option<String> {
         Some(self.mends.first()?.describe(&self.inputs, self.driver))

@@ -94,7 +94,7 @@ fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -
     let mut sentences = vec!["Nothing was written.".to_owned()];
     if !windows[0].1.status.fails() {
         sentences.push(verdict(&windows, answers)?);
-    } else if solution.answer().mends.is_empty() {
+    } else if !solution.answer().needs_other_inputs() {
         sentences
             .extend(shortened_pause(&windows).map(|pause| format!("With the files as they are, {pause}.")));
     }

@@ -89,7 +89,9 @@ pub(super) fn warn_of_flags(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>
         plan::write_notes(&rest.answer().notes, style, prompter.terminal.err())?;
     }
 
-    if let Some(shortage) = save::describe_shortage(solution).filter(|_| answers.args.save) {
+    if answers.args.save
+        && let Some(shortage) = save::describe_shortage(solution)
+    {
         prompter.terminal.warning(&shortage);
     }
     Ok(())

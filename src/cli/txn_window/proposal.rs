@@ -197,8 +197,9 @@ impl<'a> Proposal<'a> {
         }
 
         let edited = self.edited_files(parts);
-        let config = self.saving.as_ref().filter(|_| parts.inputs).map(|saving| saving.config.name());
+        let saving = if parts.inputs { self.saving.as_ref() } else { None };
         if !args.diff {
+            let config = saving.map(|saving| saving.config.name());
             output::require_writable(edited.keys().map(String::as_str).chain(config), sizing)?;
         }
 
@@ -213,9 +214,7 @@ impl<'a> Proposal<'a> {
             }
         }
 
-        if let Some(saving) = &self.saving
-            && parts.inputs
-        {
+        if let Some(saving) = saving {
             for saved in save::write(args, &saving.sizing, &windows)? {
                 written.files.push(saved.path);
                 written.pipeline = Some(saved.name);

@@ -258,7 +258,9 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
 /// Returns a warning if no timeout fits the inputs that are to be saved.
 pub(super) fn describe_shortage(solution: &Solution) -> Option<String> {
     let answer = solution.answer();
-    answer.mends.first()?;
+    if !answer.needs_other_inputs() {
+        return None;
+    }
 
     Some(format!("{}, so `ackward check` fails once they are saved", answer.describe_shortage()))
 }

@@ -49,7 +49,7 @@ fn decide(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Statu
     };
 
     loop {
-        if !solution.answer().mends.is_empty() {
+        if solution.answer().needs_other_inputs() {
             match choices::ask(&answers, &solution, prompter)? {
                 Reply::Changed(changed) => (answers.query, solution) = *changed,
                 Reply::OtherInput => {
@@ -110,7 +110,8 @@ fn print_command(
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     writeln!(terminal.out(), "{}", command(solution.answer(), &selection(answers.args, answers.found)))?;
-    if !save::can_save(&answers.query) && !answers.sizing.isolated && solution.answer().mends.is_empty() {
+    if !save::can_save(&answers.query) && !answers.sizing.isolated && !solution.answer().needs_other_inputs()
+    {
         terminal
             .note("to check this window on every commit, add the client's file and --save to that command");
     }

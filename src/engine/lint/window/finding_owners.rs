@@ -30,8 +30,7 @@ impl Query {
             has_role && !is_of_other && client.reads(file.source())
         };
 
-        let clients = self.participants.iter().chain(&self.other_consumers).chain(&self.writer_variants);
-        clients
+        self.all_participants()
             .filter(|client| client.role != Role::Broker)
             .flat_map(|client| client.loaders.iter().chain([client]))
             .any(is_about)

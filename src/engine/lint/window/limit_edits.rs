@@ -56,7 +56,7 @@ pub(crate) fn find<'a>(
     let mut uses = Vec::new();
     // The lines for librdkafka can include the timeout, which has its own edit.
     for limit in limits.iter().filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
-        let clients = all_clients(query).filter(|client| has_limit(client, limit, query));
+        let clients = query.all_participants().filter(|client| has_limit(client, limit, query));
         uses.extend(clients.map(|client| (file_for_limits(client).name(), (client, limit))));
     }
 
@@ -120,7 +120,7 @@ pub(crate) fn raised_limits(
     for limit in limits {
         let has_it = |client: &Participant| has_limit(client, limit, query);
         let owners: Vec<_> =
-            all_clients(query).filter(|one| has_it(one) || one.loaders.iter().any(has_it)).collect();
+            query.all_participants().filter(|one| has_it(one) || one.loaders.iter().any(has_it)).collect();
 
         if !owners.is_empty() && owners.iter().all(|owner| edits.iter().any(|edit| edit.raises(limit, owner)))
         {
@@ -133,10 +133,6 @@ pub(crate) fn raised_limits(
 /// Returns the file that takes a client's new limits.
 fn file_for_limits(client: &Participant) -> &Source {
     client.file_for_new_lines.as_ref().unwrap_or(client.document.source())
-}
-
-fn all_clients(query: &Query) -> impl Iterator<Item = &Participant> {
-    query.participants.iter().chain(&query.other_consumers).chain(&query.writer_variants)
 }
 
 /// Whether a limit is one of this client. Several environments of a declared client can share its line.

@@ -139,6 +139,12 @@ impl Query {
         self.owner().is_some_and(|owner| owner.is_in_main_code() || !owner.loaders.is_empty())
     }
 
+    /// Returns the participants, with the further consumers and the writer's variants.
+    #[cfg(feature = "system")]
+    pub(super) fn all_participants(&self) -> impl Iterator<Item = &Participant> {
+        self.participants.iter().chain(&self.other_consumers).chain(&self.writer_variants)
+    }
+
     /// Returns the consumers whose offsets the transactions may commit.
     pub(super) fn consumers(&self) -> impl Iterator<Item = &Participant> {
         self.participants.iter().chain(&self.other_consumers).filter(|one| one.role == Role::Consumer)
