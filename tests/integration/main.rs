@@ -24,6 +24,7 @@ mod fix;
 mod formats;
 mod guarantees;
 mod hook;
+mod idempotence_advice;
 mod imports;
 mod layout;
 mod library;

@@ -11,7 +11,7 @@ use crate::{
         client::{CaveatEffect, FileSpan, LayeredClient, split_own_name},
         document::Entry,
     },
-    kafka::{DeliveryGuarantee, KeyId, Value, key},
+    kafka::{DeliveryGuarantee, IDEMPOTENCE_CONDITIONS, KeyId, Value, key},
     model::resolve::{ResolvedClient, section_prefix},
 };
 
@@ -28,6 +28,9 @@ pub(crate) struct DecidingLines {
     pub(crate) has_code: bool,
     /// Each delivery setting with its strong value, as a file without code must write it.
     pub(crate) remedies: Vec<(&'static str, String)>,
+    /// The settings that would stop the producer once idempotence or a transactional id is back, each with a line that
+    /// does not.
+    pub(crate) conflicts: Vec<(&'static str, String)>,
     /// Whether the framework lacks something that it needs to create the client.
     pub(crate) may_not_be_created: bool,
     /// The guarantees for which source code may supply a value that was not read.
@@ -140,6 +143,7 @@ impl DecidingLines {
                 caveat.effect == CaveatEffect::Decides && caveat.at.is_none() && caveat.remedy.is_some()
             }),
             remedies: remedies.collect(),
+            conflicts: conflicts_with_idempotence(client),
             mode: written.map_or_else(|| DeliveryMode::of(client), DeliveryMode::of),
             open_layers: layered
                 .map_or(0, |own| own.layers.iter().filter(|layer| layer.open.is_some()).count()),
@@ -150,6 +154,29 @@ impl DecidingLines {
     pub(crate) fn setting(&self, key: &str) -> Option<&SettingLine> {
         self.settings.iter().filter(|line| line.key == key).min_by_key(|line| line.is_known)
     }
+}
+
+/// Returns [`DecidingLines::conflicts`]. Go's clients have fields instead of keys, so their remedies name no line.
+fn conflicts_with_idempotence(client: &ResolvedClient<'_>) -> Vec<(&'static str, String)> {
+    let effective = &client.effective;
+    if effective.version.family().is_go() {
+        return Vec::new();
+    }
+
+    let mut keys = IDEMPOTENCE_CONDITIONS.to_vec();
+    keys.retain(|key| effective.conflicts_with_idempotence(*key) == Some(true));
+    if effective.value(key::ENABLE_IDEMPOTENCE) == Some(&Value::Boolean(false)) {
+        keys.push(key::ENABLE_IDEMPOTENCE);
+    }
+
+    let mut conflicts = Vec::new();
+    for key in keys {
+        // Idempotence raises a default that conflicts with it.
+        let Some(entry) = client.entry(key) else { continue };
+        let value = effective.value_for_idempotence(key);
+        conflicts.push((key.name(), assignment(client.document, Some(entry), key.name(), value)));
+    }
+    conflicts
 }
 
 /// Whether a library, a caller or a map that code builds at run time may decide a guarantee.

@@ -234,10 +234,8 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         Reason::Keystore => Some(diagnose_store(refusal, &text, cx)),
         _ => None,
     };
-    if refusal.reason == Reason::TransactionalNeedsIdempotence {
-        details.arguments.extend(idempotence::steps_to_enable(cx).map(|steps| (Argument::Remedy, steps)));
-    }
     details.edits = replacement_edit(refusal, &text, &details, cx).into_iter().collect();
+    idempotence::add_steps_to_start(refusal.reason, &mut details, cx);
     details
 }
 

@@ -3,12 +3,15 @@
 use std::borrow::Cow;
 
 use super::{
-    Era, Reason,
+    Effective, Era, Reason,
     problem::Impact,
     resolution::{LoggedValue, Resolution},
 };
 use crate::{
-    base::text::{intern, join_and},
+    base::{
+        text::{intern, join_and},
+        version::Family,
+    },
     kafka::{KeyId, Value, key, rules_out_idempotence},
 };
 
@@ -220,5 +223,34 @@ pub(super) fn resolve_in_flight(config: &mut Resolution<'_>, era: Era, idempoten
         }
     } else if conflicts(config, key) == Some(true) {
         config.reject(Reason::IdempotenceNeedsInFlight5, key, &[key_enabling_idempotence(config)], throws);
+    }
+}
+
+impl Effective<'_> {
+    /// Whether this producer cannot be idempotent with its value of `key`. Returns `None` if the value is unknown.
+    pub(crate) fn conflicts_with_idempotence(&self, key: KeyId) -> Option<bool> {
+        let value = self.value(key)?;
+        if key == key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION
+            && self.is_set(key)
+            && self.allows_one_in_flight()
+        {
+            return Some(value.as_number()? != 1);
+        }
+        rules_out_idempotence(key, value)
+    }
+
+    /// Returns a value of `key` that does not conflict with idempotence.
+    pub(crate) fn value_for_idempotence(&self, key: KeyId) -> &'static str {
+        match key {
+            key::ACKS => "all",
+            key::RETRIES => "2147483647",
+            key::ENABLE_IDEMPOTENCE => "true",
+            _ if self.allows_one_in_flight() => "1",
+            _ => "5",
+        }
+    }
+
+    fn allows_one_in_flight(&self) -> bool {
+        self.version.family() == Family::Java && Era::of(self.version) == Era::OneInFlight
     }
 }

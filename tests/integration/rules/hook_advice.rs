@@ -113,7 +113,7 @@ fn follow_help(
             }
             // The bad example may differ in several settings, each of which has a finding.
             for (place, help) in all_helps {
-                set_value(&change.project, place.split(':').next().unwrap(), help);
+                set_values(&change.project, place.split(':').next().unwrap(), help);
             }
             change.expect_pass(step)?;
             continue;
@@ -128,9 +128,18 @@ fn follow_help(
     Ok(())
 }
 
-/// Follows a step that starts with `set KEY=VALUE` in a properties file or a Python call. Returns `None` for any other step.
-fn set_value(project: &Project, path: &str, step: &str) -> Option<()> {
-    let line = step.strip_prefix("set ")?.split([' ', ',', ';']).next()?;
+/// Follows a step such as `set KEY=VALUE and KEY=VALUE` in a properties file or a Python call. Ignores any other step.
+fn set_values(project: &Project, path: &str, step: &str) {
+    let words = step.strip_prefix("set ").unwrap_or_default().split([' ', ',', ';']);
+    for line in words.filter(|word| !["", "and"].contains(word)) {
+        if set_value(project, path, line).is_none() {
+            return;
+        }
+    }
+}
+
+/// Writes `KEY=VALUE`. Returns `None` for any other word.
+fn set_value(project: &Project, path: &str, line: &str) -> Option<()> {
     let (key, _) = line.split_once('=')?;
     let text = project.read(path);
     if path.rsplit('.').next() == Some("py") {

@@ -10,6 +10,7 @@ use crate::{
             client_context::ClientContext,
             definition::{Argument, KeyRef, Variant},
             fixes,
+            message::Details,
             report::ClientProblem,
         },
     },
@@ -21,9 +22,8 @@ use crate::{
     kafka::{
         IDEMPOTENCE_CONDITIONS as CONDITIONS, KeyId,
         key::{ACKS, ENABLE_IDEMPOTENCE, MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION as IN_FLIGHT, RETRIES},
-        rules_out_idempotence,
     },
-    model::effective::Era,
+    model::effective::{Era, Reason},
 };
 
 pub(super) fn check_acks(cx: &ClientContext<'_>) -> Option<ClientProblem> {
@@ -48,14 +48,44 @@ pub(super) fn check_in_flight(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     (disables_idempotence(ACKS, cx) != Some(true)).then(|| problem_for_cause(IN_FLIGHT, cx).variant(variant))
 }
 
-/// Returns the steps that make a producer idempotent, if it fails to start because it is not.
-pub(in crate::analysis::rule) fn steps_to_enable(cx: &ClientContext<'_>) -> Option<String> {
+/// Adds the steps that let a producer start, if it fails for `reason` because of a conflict with idempotence.
+pub(in crate::analysis::rule) fn add_steps_to_start(
+    reason: Reason,
+    details: &mut Details,
+    cx: &ClientContext<'_>,
+) {
+    let producer = cx.own.effective;
+    let conflicts =
+        producer.refusals.iter().filter(|refusal| is_idempotence_conflict(refusal.reason)).count();
+    // The other rules have a help and a fix of their own, which are enough for a single conflict.
+    let is_transactional = reason == Reason::TransactionalNeedsIdempotence;
+    if !is_idempotence_conflict(reason) || !is_transactional && conflicts == 1 {
+        return;
+    }
+
     let causes: Vec<_> = CONDITIONS
         .into_iter()
         .filter(|key| is_set(*key, cx) && disables_idempotence(*key, cx) == Some(true))
         .collect();
-    let problem = with_help_and_fix(ClientProblem::new([]), &causes, is_set(ENABLE_IDEMPOTENCE, cx), cx);
-    problem.details.argument(Argument::Remedy).map(str::to_owned)
+    let must_enable = is_transactional && is_set(ENABLE_IDEMPOTENCE, cx);
+    let steps = with_help_and_fix(ClientProblem::new([]), &causes, must_enable, cx).details;
+    details.arguments.extend(steps.arguments);
+
+    // With enable.idempotence=false, either that line or the transactional id may be the mistake.
+    if is_transactional && producer.setting(ENABLE_IDEMPOTENCE).is_some_and(|setting| setting.by.is_none()) {
+        details.edits = steps.edits;
+    }
+}
+
+const fn is_idempotence_conflict(reason: Reason) -> bool {
+    matches!(
+        reason,
+        Reason::IdempotenceNeedsAcksAll
+            | Reason::IdempotenceNeedsRetries
+            | Reason::IdempotenceNeedsInFlight1
+            | Reason::IdempotenceNeedsInFlight5
+            | Reason::TransactionalNeedsIdempotence
+    )
 }
 
 /// Reports that 3.0.0 and 3.1.0 fail to enable idempotence by default, unless a setting is known to disable
@@ -139,21 +169,20 @@ fn with_help_and_fix(
     cx: &ClientContext<'_>,
 ) -> ClientProblem {
     let anchor = problem.keys.iter().copied().find(|key| cx.entry(*key).is_some());
-    let set = |key: KeyId, value| {
+    let set = |key: KeyId| {
+        let value = cx.own.effective.value_for_idempotence(key);
         (format!("set {}={value}", key.name()), fixes::set_value_change(cx.own, key, value, anchor))
     };
     let steps = causes.iter().map(|key| match *key {
-        ACKS => set(ACKS, "all"),
-        // Removing the line could uncover another retries=0, with which an idempotent producer fails to start.
-        RETRIES if must_enable => set(RETRIES, "2147483647"),
-        RETRIES => (
+        // With enable.idempotence=true, removing the line could uncover another retries=0 that stops the producer.
+        RETRIES if !must_enable => (
             "remove retries=0".into(),
             fixes::explicit_entry(cx.own, RETRIES).and_then(|entry| entry.removal_edit()),
         ),
-        key => set(key, "5"),
+        key => set(key),
     });
     let (steps, changes): (Vec<_>, Vec<_>) =
-        steps.chain(must_enable.then(|| set(ENABLE_IDEMPOTENCE, "true"))).unzip();
+        steps.chain(must_enable.then(|| set(ENABLE_IDEMPOTENCE))).unzip();
     // With enable.idempotence=true, a cause that is left would stop the producer.
     if !must_enable
         || CONDITIONS.iter().all(|key| causes.contains(key) || disables_idempotence(*key, cx) == Some(false))
@@ -166,7 +195,7 @@ fn with_help_and_fix(
 
 /// Whether the value of one of the [`CONDITIONS`] rules out idempotence. `None` if it is unknown.
 fn disables_idempotence(key: KeyId, cx: &ClientContext<'_>) -> Option<bool> {
-    rules_out_idempotence(key, cx.own.effective.value(key)?)
+    cx.own.effective.conflicts_with_idempotence(key)
 }
 
 fn is_set(key: KeyId, cx: &ClientContext<'_>) -> bool {

@@ -277,16 +277,21 @@ impl<'a> Loss<'a> {
         let current = self.cell().and_then(|cell| self.change.current_line(cell));
         let removed = self.change.removed_line();
         match (current.filter(|line| removed.is_none() || lines.is_new(&line.at)), removed) {
-            (Some(SettingLine { remedy: Some(line), .. }), _) => format!("set {line}"),
+            (Some(SettingLine { remedy: Some(line), key, .. }), _) => self.step_to_set(key, line),
             (None, Some(SettingLine { remedy: Some(line), key, .. })) => {
                 let is_respelled = now.is_of_plain_file() && before.lines.remedies != now.lines.remedies;
                 let current = now.lines.remedies.iter().find(|(own, _)| is_respelled && own == key);
-                format!("set {}", current.map_or(line, |(_, line)| line))
+                self.step_to_set(key, current.map_or(line, |(_, line)| line))
             }
             (Some(line), _) if lines.is_new(&line.at) => UNDO_LINE.into(),
-            (_, Some(_)) => "restore the deleted setting".into(),
+            (_, Some(deleted)) => match &self.conflicts_with(deleted.key)[..] {
+                [] => "restore the deleted setting".into(),
+                lines => format!("restore the deleted setting, and set {}", join_and(lines)),
+            },
             _ if before.releases != now.releases && !now.releases.is_empty() => {
-                let or_setting = self.idempotence_setting().map(|line| format!(", or set {line}"));
+                let or_setting = self
+                    .idempotence_setting()
+                    .map(|line| format!(", or {}", self.step_to_set(key::ENABLE_IDEMPOTENCE.name(), line)));
                 format!(
                     "go back to {}{}",
                     before.releases.format_with_library(),
@@ -295,6 +300,23 @@ impl<'a> Loss<'a> {
             }
             _ => "undo this change".into(),
         }
+    }
+
+    /// Words the step that writes `line` for the key `name`, with all lines that the producer then needs to start.
+    fn step_to_set(&self, name: &str, line: &str) -> String {
+        let mut lines = self.conflicts_with(name);
+        lines.push(line);
+        format!("set {}", join_and(&lines))
+    }
+
+    /// Returns the other lines to set if the key `name` enables idempotence.
+    fn conflicts_with(&self, name: &str) -> Vec<&'a str> {
+        if ![key::ENABLE_IDEMPOTENCE.name(), key::TRANSACTIONAL_ID.name()].contains(&name) {
+            return Vec::new();
+        }
+
+        let conflicts = self.change.client.now.lines.conflicts.iter();
+        conflicts.filter(|(key, _)| *key != name).map(|(_, line)| line.as_str()).collect()
     }
 
     /// Returns the line that restores idempotence, if the client only lost that as a default.
