@@ -94,11 +94,29 @@ pub(super) fn write(
     }
     let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
     if targets.iter().any(is_text) && !args.mend.diff && run.piped.is_none() {
+        if args.quiet && args.known.diff_base.is_some() {
+            write_assumption(args, run, result, terminal)?;
+        }
         for line in how_to_accept(args, &terminal.arguments, run, result.stale_baseline.as_deref()) {
             writeln!(terminal.out(), "{}", escaped(&line))?;
         }
     }
     Ok(())
+}
+
+/// Says if a change is blocked on an assumed release. The summary would, but the hook hides it.
+fn write_assumption(
+    args: &CheckArgs,
+    run: &Run,
+    result: &GateResult,
+    terminal: &mut Terminal,
+) -> io::Result<()> {
+    let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
+    let Some(line) = verdict(args, run, result, &run.report).assumption_behind(&blocking) else {
+        return Ok(());
+    };
+
+    writeln!(terminal.out(), "{line}")
 }
 
 /// Whether the terminal gets a summary, so that standard error need not repeat it.

@@ -195,6 +195,21 @@ impl RunVerdict<'_> {
 
     /// Returns the line about assumed releases. Verbose output has notes instead.
     pub(crate) fn assumed_release(&self) -> Option<String> {
+        Some(format!("Assumed {}.", self.describe_assumption()?))
+    }
+
+    /// Returns that line for output without a summary, if one of the `blocking` findings is for an assumed release.
+    pub(crate) fn assumption_behind(&self, blocking: &[&Finding]) -> Option<String> {
+        let rows = self.clients.iter().filter(|client| client.is_release_assumed);
+        let assumed = rows.fold(self.assumed, |all, client| all.union(client.releases));
+        if !blocking.iter().any(|finding| finding.clients.overlaps(assumed)) {
+            return None;
+        }
+        Some(format!("This check assumed {}.", self.describe_assumption()?))
+    }
+
+    /// Names the assumed releases, and the way to set the real one.
+    fn describe_assumption(&self) -> Option<String> {
         if self.is_verbose {
             return None;
         }
@@ -210,9 +225,9 @@ impl RunVerdict<'_> {
         // Naming the release does not help if it is newer than all known ones.
         let is_newer = !rows.is_empty() && rows.iter().all(|client| client.is_release_newer);
         if is_newer || self.release_problem.is_some_and(|problem| problem.names_flag) {
-            return Some(format!("Assumed {assumed}{scope}{problem}."));
+            return Some(format!("{assumed}{scope}{problem}"));
         }
-        Some(format!("Assumed {assumed}{scope}{problem}; set it with --client or `client` in ackward.toml."))
+        Some(format!("{assumed}{scope}{problem}; set it with --client or `client` in ackward.toml"))
     }
 
     fn exclusion_hint(&self) -> Option<String> {

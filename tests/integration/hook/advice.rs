@@ -189,3 +189,24 @@ fn the_help_names_the_line_for_its_comment() {
 
     assert!(out.contains("REASON above producer.properties:2"), "{out}");
 }
+
+#[test]
+fn a_quiet_block_names_the_release_that_it_assumed() {
+    let named = ("billing/ackward.toml", "client = '3.9.1'\n");
+    let strong = "bootstrap.servers=k:9092\nacks=all\n";
+    let base = [named, ("billing/producer.properties", strong), ("orders/producer.properties", strong)];
+
+    for (directory, line, flags, count) in [
+        ("orders", "acks=1", " --quiet", 1),
+        ("orders", "acks=1", "", 0),
+        ("orders", "acks=-1", " --quiet", 0),
+        ("billing", "acks=1", " --quiet", 0),
+    ] {
+        let path = format!("{directory}/producer.properties");
+        let project = super::staged(&base, &[(&path, &strong.replace("acks=all", line))]);
+
+        let out = project.run_line(&format!("{}{flags}", super::HOOK)).out;
+        assert_eq!(out.matches("This check assumed kafka-clients").count(), count, "{out}");
+        assert!(count == 0 || out.contains("`client` in ackward.toml"), "{out}");
+    }
+}
