@@ -253,7 +253,9 @@ impl Mistake<'_> {
         if !others.is_empty() {
             merged.message = format!("{} (also {})", merged.message, others.join(", "));
         }
-        if let Some(rule) = self.rules.iter().find(|rule| rule.label.is_some() && rule.span == merged.span) {
+        if let Some(rule) =
+            self.rules.iter().find(|rule| rule.span == merged.span && self.suits_label_of(rule))
+        {
             merged.label.clone_from(&rule.label);
         }
         for related in all.iter().flat_map(|finding| &finding.related) {
@@ -282,6 +284,12 @@ impl Mistake<'_> {
         }
         advice.write_to(&mut merged);
         merged
+    }
+
+    /// Whether a rule's label describes this mistake. It does not if it says that another key is missing.
+    fn suits_label_of(&self, rule: &Finding) -> bool {
+        let Some(absent) = rule.absent_key() else { return rule.label.is_some() };
+        self.shortfalls.iter().filter_map(|(_, facts)| facts.key).any(|key| absent.ends_with(key.name()))
     }
 
     /// Describes the comment for a loss that other rules report too. Only one that names them all accepts it.

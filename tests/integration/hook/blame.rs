@@ -574,3 +574,19 @@ fn removing_the_only_statement_of_the_release_weakens_the_gate() {
     assert_eq!(outcome(&[CLIENT, file], &removal), "gate-weakened");
     assert_eq!(outcome(&[CLIENT, file, build], &removal), "");
 }
+
+#[test]
+fn a_deleted_setting_is_not_labelled_with_another_missing_key() {
+    let consumer = "bootstrap.servers=k:9092\ngroup.id=payments\n";
+    let before = [
+        super::CLIENT,
+        ("producer.properties", "bootstrap.servers=k:9092\ntransactional.id=payments\n"),
+        ("consumer.properties", &format!("{consumer}isolation.level=read_committed\n")),
+    ];
+
+    let out = super::staged(&before, &[("consumer.properties", consumer)]).run_line(super::HOOK).out;
+    assert!(
+        out.contains("isolation.level is not set") && !out.contains("enable.auto.commit is not set"),
+        "{out}"
+    );
+}

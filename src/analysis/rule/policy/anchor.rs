@@ -82,7 +82,13 @@ fn representative_span(finding: &Finding, input: &RuleInput<'_>) -> Option<Span>
 impl Finding {
     /// Whether the finding points at a line only because its one key is not set.
     pub(crate) fn is_about_absent_key(&self) -> bool {
-        matches!(&self.keys[..], [key] if self.label.as_deref() == Some(&absent_label(key)))
+        self.keys.len() == 1 && self.absent_key().is_some()
+    }
+
+    /// Returns the finding's first key, if it points at another line because that key is not set.
+    pub(crate) fn absent_key(&self) -> Option<&str> {
+        let key = self.keys.first()?;
+        (self.label.as_deref() == Some(&absent_label(key))).then_some(key)
     }
 }
 
