@@ -91,6 +91,8 @@ pub(crate) struct LayeredClient {
     pub(crate) metadata: ClientMetadata,
     /// Whether the layers are the client's entire configuration, as `--complete` declares for a file.
     pub(crate) is_complete: bool,
+    /// Whether no unread code can add a key. Unlike `is_complete`, this also holds for one branch of the code.
+    pub(crate) has_all_keys: bool,
     /// Whether only the application's variables or served files are known. The lowest layer is then open.
     pub(crate) lacks_application_files: bool,
     /// Whether code sets `sasl.jaas.config` if the deployment supplies it.
@@ -209,6 +211,7 @@ impl LayeredClient {
             listeners: Vec::new(),
             metadata: ClientMetadata::default(),
             is_complete: false,
+            has_all_keys: false,
             lacks_application_files: false,
             has_guarded_login: false,
             replaced_by: None,

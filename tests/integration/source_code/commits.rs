@@ -131,3 +131,28 @@ fn go_has_the_same_timer() {
                 for {\nm, err := c.ReadMessage(-1)\nif err == nil {\nstore(m.Value)\nc.CommitMessage(m)\n}\n}\n}\n";
     assert!(reports_loss(&Project::with(&[("main.go", code)])));
 }
+
+#[test]
+fn a_consumer_without_a_group_in_any_branch_does_not_commit() {
+    for (statement, is_reported) in [
+        (r#"if (name != null) p.put("client.id", name);"#, false),
+        (r#"if (name != null) p.put("group.id", name);"#, true),
+    ] {
+        let code = format!(
+            r#"import org.apache.kafka.clients.consumer.KafkaConsumer;
+class Replies {{
+    Object open(String name) {{
+        var p = new java.util.Properties();
+        p.put("bootstrap.servers", "k:9092");
+        p.put("isolation.level", "read_committed");
+        {statement}
+        return new KafkaConsumer<>(p, keys(), values());
+    }}
+}}"#
+        );
+
+        let project = crate::project::Project::repository(&[("Replies.java", &code)]);
+        let out = project.run_line("check --client 3.9.1").out;
+        assert_eq!(out.contains("read-committed-with-auto-commit"), is_reported, "{out}");
+    }
+}

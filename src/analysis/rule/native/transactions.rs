@@ -30,6 +30,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let is_prefixed = cx.own.file.is_prefixed();
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
+        && !cx.own.file.document.client().is_some_and(|client| client.has_all_keys)
         && cx.inner.is_none()
         && (!is_prefixed || cx.own.file.edition >= Edition::V2027_2);
     let commits = client.guarantees.auto_commit.unwrap_or(setting.value == Value::Boolean(true));

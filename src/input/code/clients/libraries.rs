@@ -58,10 +58,11 @@ pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClie
     if client.library.family() == Family::Java && !matches!(library, KAFKA | SPRING | UNKNOWN_LIBRARY) {
         client.framework_commits.get_or_insert(FrameworkCommits::NotSeen);
     }
-    // In a branch, a required key may be missing only because the code guards against bad input.
     // A build may replace the placeholders in a resource.
     let loads_file = client.layers.iter().any(|layer| layer.document.is_some());
-    client.is_complete = library == KAFKA && !loads_file && !code.is_branch && !client.is_open();
+    client.has_all_keys = library == KAFKA && !loads_file && !client.is_open();
+    // In a branch, a required key may be missing only because the code guards against bad input.
+    client.is_complete = client.has_all_keys && !code.is_branch;
     connectors::check_connector_options(client, code);
     if library == SPRING && code.target.role == Role::Producer {
         append_client_id_counter(client);
