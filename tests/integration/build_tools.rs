@@ -157,3 +157,29 @@ fn spring_boot_1_manages_the_spring_kafka_of_a_library() {
     ]);
     assert!(reason.starts_with("a guess") && reason.contains("0.10.1.1"), "{reason}");
 }
+
+#[test]
+fn a_file_beside_the_modules_has_the_release_of_those_that_use_kafka() {
+    let root = "<project><parent><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>\
+        <version>3.3.5</version></parent><groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>\
+        <modules><module>web</module><module>services</module></modules></project>";
+    let module = |name: &str, above: &str, body: &str| {
+        format!(
+            "<project><parent><groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>\
+             <relativePath>{above}/pom.xml</relativePath></parent><artifactId>{name}</artifactId>{body}</project>"
+        )
+    };
+    let clients = "<dependencies><dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>\
+        <version>3.0.0</version></dependency></dependencies>";
+
+    for (dependencies, release) in [(clients, "3.0.0"), ("", "3.7.1")] {
+        let project = crate::project::Project::repository(&[
+            ("pom.xml", root),
+            ("web/pom.xml", &module("web", "..", "")),
+            ("services/pom.xml", &module("services", "..", "<modules><module>orders</module></modules>")),
+            ("services/orders/pom.xml", &module("orders", "../..", dependencies)),
+            ("docker/producer.properties", "bootstrap.servers=k:9092\nacks=all\n"),
+        ]);
+        assert_eq!(project.json("check docker")["files"][0]["clients"], serde_json::json!([release]));
+    }
+}

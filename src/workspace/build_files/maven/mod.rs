@@ -2,7 +2,7 @@
 
 mod resolve;
 
-use std::{iter, path::Path};
+use std::{collections::VecDeque, iter, path::Path};
 
 use super::{
     evidence::{ArtifactKind, DeclaredRelease, Evidence},
@@ -16,7 +16,8 @@ use crate::input::{
 /// The maximum number of modules to inspect for one POM.
 const MAX_MODULES: usize = 200;
 
-/// Detects the releases of the POM in a directory, falling back to those of its modules.
+/// Detects the releases of the POM in a directory. A POM with modules has no code, so those of its modules that use Kafka
+/// come first, and its other modules last.
 pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     let path = directory.join(POM);
     let Some(project) = MavenProject::read(&path, files) else {
@@ -26,15 +27,28 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
             .and_then(|source| Pom::syntax_error(&String::from_utf8_lossy(source.bytes())));
         return error.map(|(line, cause)| Evidence::invalid_xml(&path, line, &cause)).into_iter().collect();
     };
-    let own = releases_per_profile(&project, files);
-    let module_releases = || {
-        let modules = project.chain[0].modules.iter().take(MAX_MODULES);
-        let releases = modules.filter_map(|module| {
-            Some(releases_per_profile(&MavenProject::read(&directory.join(module), files)?, files))
-        });
-        releases.flatten().collect()
+    let modules = modules_of(&project, directory, files);
+    let with_kafka = modules.iter().filter(|module| resolve::may_use_kafka(module, files));
+    let groups = [with_kafka.collect(), vec![&project], Vec::from_iter(&modules)];
+
+    let releases_of = |group: Vec<&MavenProject>| {
+        group.into_iter().flat_map(|project| releases_per_profile(project, files)).collect()
     };
-    Evidence::first_understood(iter::once(own).chain(iter::once_with(module_releases)))
+    Evidence::first_understood(groups.into_iter().map(releases_of))
+}
+
+/// Returns the modules of the project in a directory, and theirs.
+fn modules_of(project: &MavenProject, directory: &Path, files: &Files) -> Vec<MavenProject> {
+    let mut pending: VecDeque<_> = project.chain[0].modules.iter().map(|name| directory.join(name)).collect();
+    let mut modules = Vec::new();
+    while modules.len() < MAX_MODULES
+        && let Some(directory) = pending.pop_front()
+    {
+        let Some(module) = MavenProject::read(&directory, files) else { continue };
+        pending.extend(module.chain[0].modules.iter().map(|name| directory.join(name)));
+        modules.push(module);
+    }
+    modules
 }
 
 /// Resolves the release with the default profiles, and then with each profile in turn. The active profile

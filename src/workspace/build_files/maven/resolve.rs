@@ -40,6 +40,11 @@ pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<E
     Some(found.mark_as_guess(unread.map(|name| format!("{name} may manage another version"))))
 }
 
+/// Whether one of a project's dependencies may bring kafka-clients. A managed version alone brings nothing.
+pub(super) fn may_use_kafka(project: &MavenProject, files: &Files) -> bool {
+    !find_candidates(project, files).is_empty()
+}
+
 /// Whether a dependency is named like a fork of Kafka and is not a module of the repository.
 fn is_fork(project: &MavenProject, dependency: &PomDependency, files: &Files) -> bool {
     matches!(ArtifactKind::of(&dependency.group, &dependency.artifact), Some(ArtifactKind::Fork))
