@@ -260,3 +260,17 @@ fn a_map_with_only_consumer_keys_is_reported_for_a_producer() {
         assert_eq!(run.findings().len(), expected, "{code}");
     }
 }
+
+#[test]
+fn a_spark_job_that_reads_files_and_writes_to_kafka_has_a_producer() {
+    let scala = r#"import org.apache.spark.sql.SparkSession
+object Job {
+  def run(spark: SparkSession): Unit =
+    spark.read.parquet("/lake").write.format("kafka").option("kafka.acks", "1").save()
+}"#;
+
+    let report = crate::project::Project::with(&[("Job.scala", scala)]).json("guarantees --client 3.9.1");
+    let rows = report["clients"].as_array().unwrap().iter();
+    let rows: Vec<_> = rows.map(|row| format!("{} {}", row["role"], row["guarantees"]["acks-all"])).collect();
+    assert_eq!(rows, [r#""producer" false"#]);
+}

@@ -152,6 +152,14 @@ impl Machine<'_> {
 
     pub(super) fn call_builder_method(&mut self, mut map: usize, call: Call<'_>) -> Option<SymbolicValue> {
         let builder = self.heap.maps[map].builder.clone()?;
+        // Spark's `read.parquet(…)` returns data, whose `write` starts another client.
+        if call.operands.is_empty()
+            && !builder.target.accessors.is_empty()
+            && let Some(target) = self.target_of_accessor(call.name)
+        {
+            return Some(self.construct(target, call));
+        }
+
         let ClientTarget { lifecycle, methods, .. } = *builder.target;
         let effect = methods.iter().find(|(name, _)| **name == **call.name).map(|(_, effect)| *effect);
         let copy = |machine: &mut Self, map| {

@@ -79,7 +79,7 @@ impl Machine<'_> {
     }
 
     /// Looks up the client builder returned by a zero-argument method such as Spark's `readStream`.
-    fn target_of_accessor(&self, method: &str) -> Option<&'static ClientTarget> {
+    pub(super) fn target_of_accessor(&self, method: &str) -> Option<&'static ClientTarget> {
         let unit = &self.frame.class.unit;
         let is_imported = |package| unit.imports.iter().any(|import| import.path.starts_with(package));
         unit.dialect.targets.iter().find(|target| {
