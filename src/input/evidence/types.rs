@@ -98,3 +98,10 @@ pub(crate) struct LibraryUse {
     /// Whether the name is called, rather than used as a type.
     pub(crate) is_called: bool,
 }
+
+impl Evidence {
+    /// Whether this is code that defines a Streams topology.
+    pub(crate) fn is_topology(&self) -> bool {
+        matches!(self.subject, Subject::Use(_)) && self.role == Some(Role::Streams)
+    }
+}

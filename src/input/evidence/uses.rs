@@ -131,6 +131,11 @@ impl<'a> KafkaImport<'a> {
         is_named && !mentions(declared, NOT_FOR_RECORDS) && !mentions(self.import.path, NOT_FOR_RECORDS)
     }
 
+    /// Whether a name is that of a Streams topology, or of its builder.
+    fn is_topology(&self, declared: &str, is_certain: bool) -> bool {
+        self.is_all_kafka && (declared.starts_with("StreamsBuilder") || is_certain && declared == "Topology")
+    }
+
     /// Returns the use of a client, if `declared` names one. `is_certain` tells whether the name is known to come
     /// from this import.
     fn client(
@@ -146,6 +151,8 @@ impl<'a> KafkaImport<'a> {
         let calls = self.library.map_or(&[][..], |library| library.calls);
         let role = if let Some((_, role)) = calls.iter().find(|(call, _)| name.is_called && is_call(call)) {
             *role
+        } else if self.is_topology(declared, is_certain) {
+            Some(Role::Streams)
         } else if self.library.is_none()
             && (name.is_called || name.text != "client")
             && self.is_general_client(declared, is_certain)

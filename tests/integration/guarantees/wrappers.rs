@@ -43,6 +43,28 @@ fn wrapped_producers_are_unread_from_preset_2026_4() {
 }
 
 #[test]
+fn a_topology_that_a_library_starts_is_unread() {
+    let code = |import: &str, member: &str| {
+        format!("import org.apache.kafka.streams.{import};\nclass Sorter extends Launcher {{ {member} }}\n")
+    };
+    let topology = code("StreamsBuilder", r#"void define(StreamsBuilder b) { b.stream("a").to("b"); }"#);
+    let serdes = code("kstream.Consumed", "Object consumed() { return Consumed.with(a(), b()); }");
+    let settings = "application.id=sorter\nbootstrap.servers=k:9092\n";
+
+    for (code, file, expected) in [(&topology, "", 1), (&serdes, "", 0), (&topology, settings, 0)] {
+        let project = Project::repository(&[
+            ("pom.xml", "<project/>"),
+            ("src/main/java/Sorter.java", code),
+            ("src/main/resources/streams.properties", file),
+        ]);
+        assert_eq!(unread_count(&project), expected, "{code}{file}");
+
+        project.write("ackward.toml", "preset = '2026.3'\n");
+        assert_eq!(unread_count(&project), 0, "{code}{file}");
+    }
+}
+
+#[test]
 fn imports_comments_other_names_and_tests_are_not_clients() {
     let code = "from faststream.kafka import KafkaBroker\n# KafkaBroker()\nb = TestKafkaBroker(a)\n";
     assert_eq!(unread_count(&Project::with(&[("a.py", code), ("test_a.py", CLIENTS[2].1)])), 0);

@@ -200,6 +200,7 @@ impl<'a> Accounting<'a> {
             Subject::ConnectorClass if file.has_clients() && file.document.has_parse_error() => Read,
             Subject::Binding | Subject::Functions => self.binding(evidence, searched),
             Subject::Use(_) if searched.has_gap_in(line) => Read,
+            Subject::Use(_) if evidence.is_topology() => self.topology(searched),
             Subject::Use(used) if self.accounts_for_use(used, evidence.role, searched) => Read,
             Subject::Dependency(name) if self.accounts_for_dependency(name, searched) => Harmless,
             _ => UnreadClient,
@@ -439,6 +440,16 @@ impl<'a> Accounting<'a> {
             && !self.has_related_client(&service, Some(Role::Consumer))
     }
 
+    /// Returns the standing of a Streams topology. A library may start it, with settings that are not in view.
+    fn topology(&self, Searched { path, .. }: &Searched<'_>) -> Standing {
+        let service = service_of(path, self.cache);
+        let whole = build_root(&service, self.cache).unwrap_or(&service);
+        if !self.request.covers(whole) || self.has_related_client(&service, Some(Role::Streams)) {
+            return Read;
+        }
+        UnreadClient
+    }
+
     fn accounts_for_use(
         &self,
         used: &LibraryUse,
@@ -538,16 +549,17 @@ fn services_with_camel(files: &[LoadedFile], found: &Unaccounted, cache: &Files)
 }
 
 const ADDRESSES_ROUND: u8 = 4;
-const LAST_ROUND: u8 = 5;
+const LAST_ROUND: u8 = 6;
 
 /// Returns the round in which a piece of evidence is accounted for. The surest evidence of a client comes first.
 fn round_of(evidence: &Evidence) -> u8 {
     match &evidence.subject {
+        _ if evidence.is_topology() => LAST_ROUND,
         Subject::Use(used) if used.library.is_some_and(|library| library.support == Support::Read) => 2,
         Subject::Setting { .. } => 1,
         Subject::Address { .. } if evidence.section.is_container => 3,
         Subject::Address { .. } => ADDRESSES_ROUND,
-        Subject::Dependency(_) => LAST_ROUND,
+        Subject::Dependency(_) => 5,
         Subject::Functions => 3,
         _ => 0,
     }

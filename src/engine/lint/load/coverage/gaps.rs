@@ -122,7 +122,8 @@ impl FileGaps {
         let mut exceptions = BTreeMap::new();
         for members in groups.into_values().flat_map(split_constructions) {
             let file = |at: usize| &files[unaccounted[at].0];
-            let mut roles = members.iter().map(|(_, one)| one.role);
+            // Streams has both a producer and a consumer.
+            let mut roles = members.iter().map(|(_, one)| one.role.filter(|_| !one.is_topology()));
             let role = roles.next().flatten().filter(|first| roles.all(|other| other == Some(*first)));
             let mut places = Vec::new();
             for (at, one) in &members {
@@ -240,6 +241,7 @@ fn first_preset(evidence: &Evidence, file: &LoadedFile) -> Option<InputKind> {
         .iter()
         .any(|part| name.contains(part));
     match &evidence.subject {
+        _ if evidence.is_topology() => Some(InputKind::WrapperLibraries),
         Subject::Use(used) => (!is_client_library(used)).then_some(InputKind::WrapperLibraries),
         Subject::Tool(tool) if tool.is_of_framework() => Some(InputKind::UnmodelledFeatures),
         Subject::Tool(_) | Subject::Dependency(_) => Some(InputKind::UnreadTools),
@@ -297,6 +299,11 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
             format!(
                 "{tool} values or patches may configure a client; pipe `{command}` to `ackward -`, then exclude the file"
             ),
+        ),
+        (Subject::Use(used), _) if evidence.is_topology() => Gap::new(
+            "unresolved-client",
+            "clients configured at run time",
+            format!("no application or file configures the Streams topology of this {}", used.name),
         ),
         (Subject::Use(used), _) => match used.library.map(|library| library.support) {
             Some(Support::Read)
