@@ -143,3 +143,29 @@ fn a_counter_that_is_named_like_a_key_fails_no_requirement() {
 
     project.run_line("check --client 3.9.1 --require idempotent").assert_status(0);
 }
+
+#[test]
+fn the_options_of_an_sql_table_are_no_mention_of_another_client() {
+    let source = r#"import org.apache.flink.connector.kafka.source.KafkaSource;
+class Orders { Object source = KafkaSource.builder().setBootstrapServers("k:9092").setGroupId("g").build(); }"#;
+
+    let table = r#"return " WITH ('connector' = 'kafka', 'topic' = '" + topic + "',"
+        + " 'properties.bootstrap.servers' = 'k:9092')";"#;
+
+    for (statement, preset, status) in [
+        (table, "2026.4", 1),
+        (table, "2026.3", 0),
+        (r#"return other.set("bootstrap.servers", topic);"#, "2026.4", 0),
+    ] {
+        let project = Project::repository(&[
+            ("ackward.toml", &format!("client = '3.9.1'\npreset = '{preset}'\n")),
+            ("pom.xml", "<project/>"),
+            ("src/main/java/Orders.java", source),
+            (
+                "src/main/java/Clauses.java",
+                &format!("class Clauses {{ String sink(String topic) {{\n{statement} }} }}"),
+            ),
+        ]);
+        project.run_line("check --require idempotent").assert_status(status);
+    }
+}

@@ -102,10 +102,23 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
     };
     let mut gaps = gaps_outside_tests(file);
     gaps.retain(|gap| gap.has_row && !(file.is_mention && gap.span.is_none()));
-    gaps.retain(|gap| !(gap.is_address && file.is_in_listed_service));
+    gaps.retain(|gap| !only_mentions_listed_client(gap, file));
     gaps.retain(|gap| !(gap.is_outside && file.opens_listed_client));
     gaps.retain(|gap| !NON_HIDING_GAP_KINDS.contains(&gap.kind) && !belongs_to_listed_client(gap));
     gaps
+}
+
+/// Whether a gap is about an address that the listed clients of its service probably use. An option of a Flink SQL
+/// table never is one, because each table has its own client.
+fn only_mentions_listed_client(gap: &Gap, file: &LoadedFile) -> bool {
+    if !gap.is_address || !file.is_in_listed_service {
+        return false;
+    }
+
+    let source = file.document.source();
+    let is_table_option =
+        gap.span.is_some_and(|span| source.text(source.whole_line(span.start)).contains("'properties."));
+    !(is_table_option && file.task.applied.settings.preset.value.includes(Edition::V2026_4))
 }
 
 /// Whether code sets a value such as `acks=1` that leads to no known client. Its pseudo-client has no row, so only its
