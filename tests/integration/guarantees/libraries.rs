@@ -63,3 +63,23 @@ fn a_binding_without_an_application_is_unread() {
     let run = project.run_line("check --require acks-all --format concise");
     assert!(run.status == 1 && run.out.contains("channels.properties:1"), "{}", run.out);
 }
+
+#[test]
+fn a_library_that_enables_auto_configuration_is_no_application() {
+    let pom = "<project><dependencies><dependency><groupId>org.springframework.boot</groupId>\
+               <artifactId>spring-boot-autoconfigure</artifactId><version>3.3.5</version></dependency>\
+               <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>\
+               <version>3.2.4</version></dependency></dependencies></project>";
+
+    for (method, status) in
+        [("", 1), ("public static void main(String[] args) { SpringApplication.run(News.class, args); }", 0)]
+    {
+        let code = format!(
+            "import org.springframework.kafka.core.KafkaTemplate;\n@EnableAutoConfiguration class News {{\n\
+             @Autowired KafkaTemplate<String, String> template;\n\
+             void send() {{ template.send(\"news\", \"a\"); }}\n{method} }}"
+        );
+        let project = Project::repository(&[("pom.xml", pom), ("src/main/java/News.java", &code)]);
+        project.run_line("check --require idempotent").assert_status(status);
+    }
+}

@@ -10,7 +10,7 @@ use super::{
     selection::{DEFAULT_CONTAINER_FACTORY, selected_container_factories},
     spare_maps::{called_references, has_no_settings, spare_maps},
     unread_libraries::roles_of_unread_libraries,
-    visibility::{APPLICATION, Surroundings, scanned_factory},
+    visibility::{Surroundings, main_classes, scanned_factory},
 };
 use crate::{
     base::rule_id,
@@ -132,7 +132,7 @@ impl Wiring {
         };
         let mut wiring = Self {
             declared: declared_bindings(index, &cx.surroundings),
-            application: index.mentions(&APPLICATION).into_iter().next(),
+            application: main_classes(index).into_iter().next(),
             ..Self::default()
         };
         let uses = [

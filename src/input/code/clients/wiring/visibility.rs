@@ -13,7 +13,8 @@ use crate::{
     input::application::Application,
     input::code::ir::Modifiers,
     input::code::{
-        build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, source_file::SourceFile,
+        build::ModuleListing, ir::simple_name, keys::is_delivery_key, module::Module, site::Location,
+        source_file::SourceFile,
     },
     input::evidence::{without_comments, words},
     input::layout::{Dependencies, Dependency, runtime_modules, source_root},
@@ -22,6 +23,10 @@ use crate::{
 
 /// The words that mark the main class of a Spring Boot application.
 pub(super) const APPLICATION: [&str; 2] = ["SpringBootApplication", "EnableAutoConfiguration"];
+
+/// The words with which code starts a Spring Boot application.
+const LAUNCHERS: [&str; 4] =
+    ["SpringApplication", "SpringApplicationBuilder", "SpringBootServletInitializer", "runApplication"];
 
 /// The words that show that XML or an adapter of Spring Integration may use any bean.
 const INDIRECT_USES: [&str; 2] = ["ImportResource", "integration.kafka"];
@@ -45,6 +50,13 @@ const WORDS: [&str; 15] = [
     "cloud.stream",
 ];
 
+/// Returns the annotations of a module's main classes. Libraries use `EnableAutoConfiguration` too, so it counts only if
+/// the module starts an application.
+pub(super) fn main_classes(index: &BeanIndex<'_>) -> Vec<Location> {
+    let annotations = if index.has_any(&LAUNCHERS) { &APPLICATION[..] } else { &APPLICATION[..1] };
+    index.mentions(annotations)
+}
+
 /// The [`WORDS`] that occur in the other modules of a build.
 #[derive(Default)]
 pub(super) struct Surroundings {
@@ -67,7 +79,7 @@ struct WordsByModule(BTreeMap<PathBuf, BTreeSet<&'static str>>);
 impl Surroundings {
     pub(super) fn of(index: &BeanIndex<'_>) -> Self {
         let module = index.module;
-        let Some(main_class) = index.mentions(&APPLICATION).pop() else { return Self::default() };
+        let Some(main_class) = main_classes(index).pop() else { return Self::default() };
         let dependencies = module.dependencies();
         let mut found = Self::in_other_modules(module, dependencies);
         if module.build().is_complete
