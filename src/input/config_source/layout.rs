@@ -15,7 +15,7 @@ use crate::{
 pub(crate) const EXTENSIONS: [&str; 3] = ["yaml", "yml", "properties"];
 
 /// The directories in which a framework looks for files.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct ResourceLayout {
     /// The application's resource directory.
     pub(crate) resources: PathBuf,

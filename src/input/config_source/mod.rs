@@ -32,4 +32,4 @@ pub(crate) use layout::{
 pub(crate) use names::{relaxed_name, split_list, variable_name};
 pub(crate) use outside::are_outside_locations;
 pub(crate) use property::{Property, PropertySource};
-pub(crate) use repository::{ConfigRepository, SearchLocation, ServedScope, file_stem};
+pub(crate) use repository::{ConfigRepository, SearchLocation, ServedScope, ServerOverride, file_stem};

@@ -5,8 +5,10 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use crate::input::client::SettingLocation;
+
 /// The directories that a config server searches, and the files in them.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) struct ConfigRepository {
     pub(crate) directory: PathBuf,
     pub(crate) locations: Vec<SearchLocation>,
@@ -20,6 +22,14 @@ pub(crate) struct ConfigRepository {
     pub(crate) clients: Vec<(PathBuf, Vec<String>)>,
     /// Why the server may send other properties than these files have, as the end of "the config server …".
     pub(crate) doubt: Option<&'static str>,
+    pub(crate) overrides: Vec<ServerOverride>,
+}
+
+/// A property that a config server sends to every application, above all of its files.
+#[derive(Clone)]
+pub(crate) struct ServerOverride {
+    pub(crate) name: String,
+    pub(crate) location: SettingLocation,
 }
 
 /// A directory that matches a search path, with the values of that path's placeholders.

@@ -20,9 +20,11 @@ use crate::{
     input::client::LayerValue,
     input::config_source::{
         ConfigRepository, EXTENSIONS, Environment, LaunchContext, Level, Property, PropertySource,
-        ServedScope, are_outside_locations, is_yaml, path_for_profile, profile_of, split_list,
+        ServedScope, ServerOverride, are_outside_locations, is_yaml, path_for_profile, profile_of,
+        split_list,
     },
-    input::document::{Gap, Limit},
+    input::document::{Gap, Limit, UNKNOWN},
+    input::yaml::Shape,
 };
 
 const IMPORT_DEPTH: Limit = Limit::new(64, "levels of nested imports");
@@ -261,6 +263,8 @@ impl<'a> ConfigData<'a> {
             unreadable.push(Gap::unresolved_import(&subject, "is missing or has no Spring files"));
         }
         own.unreadable.append(&mut unreadable);
+
+        own.environment.levels.extend(override_level(repository));
         own
     }
 
@@ -532,6 +536,22 @@ impl<'a> ConfigData<'a> {
             None => Some("names a file that is missing or unreadable"),
         }
     }
+}
+
+/// Returns the overrides of a config server. Their values are unknown, because the profile of the server is.
+fn override_level(repository: &ConfigRepository) -> Option<Level> {
+    if repository.overrides.is_empty() {
+        return None;
+    }
+
+    let properties = repository.overrides.iter().cloned().map(|ServerOverride { name, location }| Property {
+        name,
+        text: UNKNOWN.to_owned(),
+        shape: Shape::Text,
+        location,
+    });
+    let level = Level::new(Arc::new(PropertySource::new(None, properties)), false);
+    Some(Level { served: Some(ServedScope { is_shared: true, profile: None }), ..level })
 }
 
 /// Returns the scheme of an import from a server, such as `vault`. The rest of the location may hold a secret.

@@ -118,6 +118,22 @@ fn overrides_of_the_server_count_for_a_declared_repository() {
 }
 
 #[test]
+fn an_override_counts_where_a_client_refers_to_it() {
+    let orders = "spring.kafka.producer.acks: ${shop.durability}\nshop.durability: all\n";
+
+    for (name, expected) in [
+        ("shop.durability", "orders null"),
+        ("shop.acks", "orders true"),
+        ("logging.level.org.apache.kafka", "orders true"),
+        ("spring.profiles.include", "orders null"),
+    ] {
+        let server = format!("spring.cloud.config.server.overrides.{name}: 1\n");
+        let files = [DECLARED, (SERVER, &server), (MODULE, IMPORT), ("config/orders.yml", orders)];
+        assert_eq!(rows(&files), [expected], "{name}");
+    }
+}
+
+#[test]
 fn client_in_code_gets_a_served_property() {
     let code = r#"import org.apache.kafka.clients.producer.KafkaProducer;
 import org.springframework.beans.factory.annotation.Value;

@@ -16,18 +16,19 @@ use crate::{
         application::paths::application_files,
         assembly::{ConfigServer, Files},
         config_source::{
-            AppFramework, ConfigRepository, Environment, LaunchContext, ResourceLayout, Versions, file_stem,
-            is_bootstrap_file,
+            AppFramework, ConfigRepository, Environment, LaunchContext, PropertyDefinition, ResourceLayout,
+            ServerOverride, Versions, file_stem, is_bootstrap_file, relaxed_name,
         },
         spring::{Spring, requested_names},
     },
-    kafka::DeliveryUse,
 };
 
 const SERVER: &str = "spring.cloud.config.server";
 const LOCATIONS: &str = "spring.cloud.config.server.native.search-locations";
 const CLIENT_LIBRARIES: [&str; 2] = ["cloud-starter-config", "cloud-config-client"];
 const SERVER_LIBRARIES: [&str; 1] = ["cloud-config-server"];
+const CLIENT_PREFIXES: [&str; 4] =
+    ["spring.kafka.", "spring.cloud.stream.", "spring.cloud.function.", "spring.profiles."];
 const HAS_OVERRIDES: &str = "has `overrides`";
 
 /// The Spring Cloud Config settings in a module's own files.
@@ -37,8 +38,8 @@ struct ConfigUse {
     server: Option<Arc<ConfigServer>>,
     /// The application names that the module asks a server for.
     names: Vec<String>,
-    /// Whether the module runs a server whose `overrides` may be for a Kafka client, whatever its backend.
-    overrides_kafka: bool,
+    /// The `overrides` of the module's server, whatever its backend.
+    overrides: Vec<ServerOverride>,
 }
 
 impl ConfigUse {
@@ -71,7 +72,7 @@ impl ConfigUse {
                 names: sorted_unique(
                     all.iter().filter_map(|one| requested_names(one, is_client(one))).flatten(),
                 ),
-                overrides_kafka: override_names(&all).any(|name| may_be_for_kafka(&name)),
+                overrides: overrides(&all),
             }
         })
     }
@@ -105,7 +106,7 @@ fn native_server(
     } else if written.is_empty() && environments.iter().any(uses_kafka) {
         Some("has no `search-locations`, and may withhold the files that it loads itself")
     } else {
-        override_names(environments).next().map(|_| HAS_OVERRIDES)
+        (!overrides(environments).is_empty()).then_some(HAS_OVERRIDES)
     };
     Some(ConfigServer {
         defined_in: layout.resources.clone(),
@@ -115,16 +116,22 @@ fn native_server(
     })
 }
 
-/// Returns the names of the properties that a server sends to every application.
-fn override_names(environments: &[Environment]) -> impl Iterator<Item = String> {
-    let definitions =
-        environments.iter().flat_map(|one| one.definitions_under(&format!("{SERVER}.overrides")));
-    definitions.map(|definition| definition.property.name.to_lowercase())
+/// Returns the properties that a server sends to every application, under any of its profiles.
+fn overrides(environments: &[Environment]) -> Vec<ServerOverride> {
+    let prefix = format!("{SERVER}.overrides");
+    let definitions = environments.iter().flat_map(|one| one.definitions_under(&prefix));
+    definitions
+        .map(|PropertyDefinition { property, .. }| ServerOverride {
+            name: property.name_after(&prefix).to_owned(),
+            location: property.location.clone(),
+        })
+        .collect()
 }
 
-/// Whether a property is named like a setting of a Kafka client, or like the value for its placeholder.
-fn may_be_for_kafka(name: &str) -> bool {
-    name.contains("kafka") || name.contains("cloud.stream.") || DeliveryUse::Code.is_suggested_by(name)
+/// Whether a property can create a client, or choose its settings.
+fn shapes_clients(property: &ServerOverride) -> bool {
+    let name = relaxed_name(&property.name);
+    CLIENT_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
 }
 
 /// Returns the directories that a config server with the `native` profile searches by default. A directory is omitted
@@ -169,8 +176,8 @@ struct Servers {
     all: Vec<Arc<ConfigServer>>,
     /// The resource directory of each client, and its server.
     clients: Vec<(PathBuf, Arc<ConfigServer>)>,
-    /// Whether one of the modules runs a server whose `overrides` may be for a Kafka client.
-    overrides_kafka: bool,
+    /// The `overrides` of all servers.
+    overrides: Vec<ServerOverride>,
 }
 
 impl Servers {
@@ -181,7 +188,7 @@ impl Servers {
                 project.modules(directory, files).iter().map(|one| one.join(MAIN_RESOURCES)).collect();
             let uses: Vec<_> = modules.iter().map(|one| ConfigUse::of(one, files)).collect();
             let mut all: Vec<_> = uses.iter().filter_map(|one| one.server.clone()).collect();
-            let overrides_kafka = uses.iter().any(|one| one.overrides_kafka);
+            let overrides = uses.iter().flat_map(|one| &one.overrides).cloned().collect();
 
             let clients = modules.into_iter().filter(|one| !ConfigUse::of(one, files).names.is_empty());
             let clients: Vec<_> = clients
@@ -192,7 +199,7 @@ impl Servers {
                 .collect();
             all.splice(..0, clients.iter().map(|(_, server)| Arc::clone(server)));
             all.dedup_by(|a, b| a.defined_in == b.defined_in);
-            Self { all, clients, overrides_kafka }
+            Self { all, clients, overrides }
         })
     }
 }
@@ -212,8 +219,10 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
         let servers = Servers::around(&directory, files);
         let clients = servers.clients.iter().filter(|(_, own)| own.defined_in == *defined_in);
         let is_supported = patterns.iter().all(|pattern| search_paths::is_supported(pattern));
-        let is_overridden = *is_declared && servers.overrides_kafka;
-        let doubt = doubt.or(is_overridden.then_some(HAS_OVERRIDES));
+
+        // A declared repository may belong to any server of the project.
+        let overrides = if *is_declared { servers.overrides.clone() } else { Vec::new() };
+        let doubt = doubt.or(overrides.iter().any(shapes_clients).then_some(HAS_OVERRIDES));
 
         let mut repository = ConfigRepository {
             directory,
@@ -226,6 +235,7 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
                 .map(|(root, _)| (root.clone(), ConfigUse::of(root, files).names.clone()))
                 .collect(),
             doubt: doubt.or((!is_supported).then_some("has a search path that cannot be resolved")),
+            overrides,
             ..ConfigRepository::default()
         };
         names::add_files(&mut repository, true, files);
