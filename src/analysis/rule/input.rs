@@ -34,6 +34,8 @@ pub(in crate::analysis) struct RuleInput<'a> {
     pub(in crate::analysis) releases: VersionSet,
     /// Whether the user chose the releases, rather than a build file or an image.
     pub(super) is_release_given: bool,
+    /// Whether neither the user nor the project names the release.
+    pub(super) is_release_guessed: bool,
     /// Whether the user specified the file's role; see [`CheckTarget`].
     pub(super) is_role_given: bool,
     pub(super) is_test: bool,
@@ -106,6 +108,7 @@ impl<'a> RuleInput<'a> {
             document,
             releases: target.releases,
             is_release_given: !options.as_named,
+            is_release_guessed: target.is_release_guessed,
             is_role_given: target.is_role_given,
             is_test: target.is_test,
             is_beside_streams: target.is_beside_streams,

@@ -45,6 +45,8 @@ impl<'a> File<'a> {
 pub(crate) struct CheckTarget<'a> {
     pub(crate) file: File<'a>,
     pub(crate) releases: VersionSet,
+    /// Whether neither the user nor the project names the release.
+    pub(crate) is_release_guessed: bool,
     /// Whether the user specified the file's role, which confirms that its settings reach a client.
     pub(crate) is_role_given: bool,
     /// Whether the file is in a directory of tests.
@@ -65,6 +67,7 @@ impl<'a> CheckTarget<'a> {
         Self {
             file: File { ..*file },
             releases,
+            is_release_guessed: false,
             is_role_given: true,
             is_test: false,
             is_beside_streams: false,

@@ -68,10 +68,10 @@ fn every_slip_in_every_key_is_reported() {
         let expected: BTreeSet<_> = one_in(7, expected).collect();
         let lines =
             |form: &str| expected.iter().map(|(name, _)| form.replace("NAME", name)).collect::<String>();
-        let project = Project::with(&[("a.properties", &(lines("NAME=1\n") + "clusters=a,b\n"))]);
+        let project = Project::with(&[("a.properties", &(lines("NAME=77\n") + "clusters=a,b\n"))]);
         let mut commands = vec![format!("check a.properties --role {role}")];
         if let Some(construction) = construction {
-            let puts = lines("p.put(\"NAME\", \"1\");\n");
+            let puts = lines("p.put(\"NAME\", \"77\");\n");
             project.write("A.java", format!("class A {{ void run() {{ var p = new java.util.Properties();\n{puts}{construction}; }} }}"));
             commands.push("check A.java".into());
         }

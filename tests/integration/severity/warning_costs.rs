@@ -248,3 +248,32 @@ fn a_registry_that_is_missing_only_without_a_profile_is_an_info() {
         }
     }
 }
+
+#[test]
+fn an_ignored_line_that_asks_for_the_default_is_an_info() {
+    let streams = "bootstrap.servers=k:9092\napplication.id=a\n";
+    let spring = "spring.kafka.consumer.group-id=g\nspring.kafka.consumer.";
+    let old_preset = "client = '3.9.1'\npreset = '2027.2'";
+
+    for (settings, name, start, line, status) in [
+        (CLIENT, "consumer", CONSUMER, "max.poll.record=500", 0),
+        (CLIENT, "consumer", CONSUMER, "max.poll.record=50", 1),
+        (CLIENT, "consumer", CONSUMER, "max.poll.record=500\nmax.poll.records=50", 1),
+        (CLIENT, "consumer", CONSUMER, "enable.auto.comit=true", 1),
+        (old_preset, "consumer", CONSUMER, "max.poll.record=500", 1),
+        ("", "consumer", CONSUMER, "max.poll.record=500", 1),
+        ("", "consumer", CONSUMER, "fetch.max.waits.ms=500", 0),
+        (CLIENT, "streams", streams, "max.poll.record=1000", 0),
+        (CLIENT, "streams", streams, "max.poll.record=500", 1),
+        (CLIENT, "streams", streams, "num.stream.thread=1", 0),
+        (CLIENT, "streams", streams, "num.stream.thread=2", 1),
+        (CLIENT, "streams", streams, "num.stream.thread=1\nnum.stream.threads=2", 1),
+        (CLIENT, "application", spring, "session.timeout.ms=45000", 0),
+        (CLIENT, "application", spring, "session.timeout.ms=30000", 1),
+    ] {
+        let file = format!("{name}.properties");
+        let project = Project::with(&[("ackward.toml", settings), (&file, &format!("{start}{line}\n"))]);
+        let run = project.run_line("check --format concise");
+        assert_eq!(run.status, status, "{settings} {line}: {}", run.out);
+    }
+}

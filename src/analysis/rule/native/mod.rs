@@ -31,6 +31,7 @@ mod transactions;
 mod values;
 
 pub use self::foreign::{Foreign, KeyOwner};
+pub(in crate::analysis) use self::names::closest_known_key;
 pub(crate) use self::names::intended_key;
 use super::{
     client_context::ClientContext,

@@ -64,6 +64,11 @@ pub(crate) fn intended_key(finding: &Finding) -> Option<String> {
     if let Some(key) = finding.keys.get(1) {
         return Some(key.clone());
     }
+    closest_known_key(raw_key).map(|(prefix, name)| format!("{prefix}{name}"))
+}
+
+/// Returns the prefix of a misnamed key, and the known key that the rest of it resembles.
+pub(in crate::analysis) fn closest_known_key(raw_key: &str) -> Option<(String, &'static str)> {
     let raw_key = raw_key.trim_matches(['"', '\'']);
     // An environment variable's name maps to a key in this way, after its prefix.
     let is_variable = !raw_key.contains(|char: char| char == '.' || char.is_lowercase());
@@ -79,7 +84,7 @@ pub(crate) fn intended_key(finding: &Finding) -> Option<String> {
         let known = || FrameworkKey::all().map(|key| key.name).chain(KeyOwner::Broker.keys());
         let others = || nearest::closest_name(known(), name);
         let slip = || Some(slips::closest_by_slip(name, known().chain(KeyId::all().map(KeyId::name)))?.1);
-        Some(format!("{prefix}{}", client_key.map(KeyId::name).or_else(others).or_else(slip)?))
+        Some((prefix.to_owned(), client_key.map(KeyId::name).or_else(others).or_else(slip)?))
     })
 }
 

@@ -8,12 +8,16 @@ use crate::{
             definition::{PolicyFlag, rule},
             edition::Edition,
             input::RuleInput,
-            native::{Foreign, NameNote, intended_key},
+            native::{Foreign, NameNote, closest_known_key, intended_key},
         },
     },
-    base::rule_id,
+    base::{
+        rule_id,
+        version::{Family, Version, VersionSet},
+    },
     input::evidence::mentions,
-    kafka::key,
+    kafka::{KeyId, Value, key},
+    model::framework::FrameworkKey,
 };
 
 /// Parts of the names, in any library, that concern delivery, transactions or security. They have no separators.
@@ -62,4 +66,43 @@ pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> 
         return false;
     }
     foreign.meant.is_none_or(|replacement| !foreign.takes_value && input.sets_key(replacement))
+}
+
+/// Whether the intended key of an ignored line has the line's value anyway.
+pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    if input.edition < Edition::V2027_3
+        || !calls_key_unread(finding)
+        || concerns_delivery_or_security(finding)
+    {
+        return false;
+    }
+    // These findings may stand for a whole block, or for the line of another client.
+    if matches!(finding.rule, rule_id::BINDING_SETTING_MISPLACED | rule_id::SETTING_UNREAD_BY_QUARKUS) {
+        return false;
+    }
+
+    let [raw_key] = finding.keys.as_slice() else { return false };
+    let Some(entry) = entries(finding, input.document).next() else { return false };
+    let Some((_, name)) = closest_known_key(raw_key) else { return false };
+    let releases = if input.is_release_guessed { VersionSet::ALL } else { finding.clients };
+    input.document.family() == Family::Java
+        && releases.iter().all(|release| runs_with(input, name, entry.value, release))
+}
+
+/// Whether the key called `name` has `value` on a release, in every client of the file that knows the key.
+fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -> bool {
+    let mut framework_keys = FrameworkKey::all().filter(|key| key.releases.contains(release));
+    let Some(key) = KeyId::named(name) else {
+        let Some(own) = framework_keys.find(|key| key.name == name) else { return false };
+        let has_default = !input.frameworks.is_empty() && input.document.last(name).is_none();
+        return has_default && Value::parse(own.kind, value).is_ok_and(|value| value == own.default.value());
+    };
+
+    let configs = input.configs();
+    let clients: Vec<_> = configs.iter().flat_map(|config| config.resolve(release)).collect();
+    let settings: Vec<_> = clients.iter().filter_map(|client| client.effective.setting(key)).collect();
+    !settings.is_empty()
+        && settings
+            .iter()
+            .all(|one| Value::parse(one.definition.kind, value).is_ok_and(|value| value == one.value))
 }

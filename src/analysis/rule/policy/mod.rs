@@ -118,6 +118,7 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::environment_may_override, Action::Warning("the environment may override it")),
     (reasons::ignored_setting_is_redundant, Action::Info("another setting has the same effect")),
     (ignored_keys::is_harmless_leftover, Action::Info("nothing is lost without this setting")),
+    (ignored_keys::asks_for_the_default, Action::Info("the client has this value by default")),
     (reasons::logs_in_with_kerberos, Action::Info("a Kerberos login usually comes from a JAAS file")),
     (reasons::schema_registry_url_is_unused, Action::Info("no serializer uses Schema Registry")),
     (reasons::preset_predates_the_warning, Action::Info("the preset is older than the warning")),

@@ -176,6 +176,11 @@ impl Context {
     /// Builds the rule target for a file or one of its clients, using its path and the project settings.
     pub(crate) fn target<'a>(&self, task: &Task, file: &File<'a>, releases: VersionSet) -> CheckTarget<'a> {
         CheckTarget {
+            is_release_guessed: file
+                .document
+                .parts_or_self()
+                .iter()
+                .any(|part| task.applied.is_release_guessed(part)),
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
             is_beside_streams: task.applied.selection.build.uses_streams,
