@@ -4,6 +4,7 @@
 
 use super::client::ResolvedClient;
 use crate::{
+    input::client::BranchVariation,
     input::document::{ClientKind, Entry},
     kafka::{KeyId, is_secret_key, java_trim, key},
     model::effective::is_placeholder_of,
@@ -83,6 +84,12 @@ pub(crate) fn uses_default(entry: Entry<'_>) -> bool {
         Some(provenance) if !provenance.referenced.is_empty() => provenance.uses_default,
         _ => entry.document().text(entry.value_span).contains("${"),
     }
+}
+
+/// Whether a value applies only if nothing supplies another at run time, in a file or in code.
+pub(crate) fn is_fallback(entry: Entry<'_>) -> bool {
+    let variation = entry.setting().and_then(|setting| setting.variation);
+    variation == Some(BranchVariation::Fallback) || uses_default(entry)
 }
 
 fn is_deployed_key(name: &str) -> bool {

@@ -22,7 +22,7 @@ mod settings;
 mod startup;
 mod template;
 
-pub(crate) use blanks::{is_blank_template, is_intentionally_blank, uses_default};
+pub(crate) use blanks::{is_blank_template, is_fallback, is_intentionally_blank, uses_default};
 pub(crate) use client::{OverriddenValue, ResolvedClient, overridden_values};
 pub use client_ref::ClientRef;
 pub use config::ClientConfig;

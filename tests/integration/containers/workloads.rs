@@ -23,53 +23,56 @@ fn workload_with(name: &str, variables: &[(&str, &str)]) -> String {
 #[test]
 fn unused_sasl_settings_are_an_info_if_each_production_workload_sets_the_protocol() {
     let login = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n\
-                 spring.kafka.properties.security.protocol=${BUS_PROTOCOL:PLAINTEXT}\n\
                  spring.kafka.properties.sasl.mechanism=PLAIN\n\
                  spring.kafka.properties.sasl.jaas.config=${BUS_LOGIN}\n";
-    let secure = ("BUS_PROTOCOL", "SASL_SSL");
+    let variable = "SPRING_KAFKA_PROPERTIES_SECURITY_PROTOCOL";
+    let secure = (variable, "SASL_SSL");
     let profile = |name| ("SPRING_PROFILES_ACTIVE", name);
     let with_protocol = ("deploy/eu.yaml", workload_with("eu", &[secure]));
     let without = |path| (path, workload_with("us", &[("TZ", "UTC")]));
-    let compose = |variable| {
+    let compose = |variable: &str| {
         ("compose.yaml", format!("services:\n  dues:\n    build: .\n    environment:\n      - {variable}\n"))
     };
 
-    for (file, deployment, is_excused) in [
-        ("application", vec![], false),
-        ("application", vec![with_protocol.clone()], true),
-        ("application", vec![with_protocol.clone(), without("deploy/us.yaml")], false),
-        ("application", vec![with_protocol.clone(), compose("TZ=UTC")], true),
-        ("application", vec![compose("BUS_PROTOCOL=SASL_SSL")], false),
-        ("application", vec![("deploy/dev/eu.yaml", workload_with("eu", &[secure]))], false),
-        ("application", vec![("deploy/eu.yaml", workload_with("eu", &[("BUS_PROTOCOL", "SSL")]))], false),
+    let in_eu = || vec![("deploy/eu.yaml", workload_with("eu", &[secure, profile("prod-eu")]))];
+
+    // The two answers are for a literal protocol, and for the fallback of a variable.
+    for (file, deployment, answers) in [
+        ("application", vec![], [false, true]),
+        ("application", vec![with_protocol.clone()], [true, true]),
+        ("application", vec![with_protocol.clone(), without("deploy/us.yaml")], [false, false]),
+        ("application", vec![with_protocol.clone(), compose("TZ=UTC")], [true, true]),
+        ("application", vec![compose(&format!("{variable}=SASL_SSL"))], [false, true]),
+        ("application", vec![("deploy/dev/eu.yaml", workload_with("eu", &[secure]))], [false, true]),
+        ("application", vec![("deploy/eu.yaml", workload_with("eu", &[(variable, "SSL")]))], [false, false]),
         (
             "application",
             vec![("deploy/eu.yaml", workload("eu", "envFrom: [{ secretRef: { name: bus } }]"))],
-            false,
+            [false, true],
         ),
-        (
-            "application-prod-eu",
-            vec![("deploy/eu.yaml", workload_with("eu", &[secure, profile("prod-eu")]))],
-            true,
-        ),
-        (
-            "application-prod-us",
-            vec![("deploy/eu.yaml", workload_with("eu", &[secure, profile("prod-eu")]))],
-            false,
-        ),
+        ("application-prod-eu", in_eu(), [true, true]),
+        ("application-prod-us", in_eu(), [false, true]),
     ] {
         let project = Project::repository(&[
             ("pom.xml", BOOT_POM),
             ("Dockerfile", "FROM eclipse-temurin:21\n"),
             ("src/main/resources/application.properties", "spring.application.name=dues\n"),
         ]);
-        project.write(&format!("src/main/resources/{file}.properties"), login);
         for (path, text) in &deployment {
             project.write(path, text);
         }
 
-        let findings = failing(&project, "check --select sasl-settings-unread");
-        assert_eq!(findings.is_empty(), is_excused, "{file} with {deployment:?}: {findings:?}");
+        for (protocol, is_excused) in ["PLAINTEXT", "${BUS_PROTOCOL:PLAINTEXT}"].into_iter().zip(answers) {
+            let settings = format!("{login}spring.kafka.properties.security.protocol={protocol}\n");
+            project.write(&format!("src/main/resources/{file}.properties"), settings);
+
+            let findings = failing(&project, "check --select sasl-settings-unread");
+            assert_eq!(
+                findings.is_empty(),
+                is_excused,
+                "{protocol} in {file} with {deployment:?}: {findings:?}"
+            );
+        }
     }
 }
 

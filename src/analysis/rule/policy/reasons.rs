@@ -21,7 +21,7 @@ use crate::{
     input::{evidence::mentions, layout::is_source_code},
     kafka::{Client, KeyId, Role, family::lookup, java_trim, key},
     model::effective::is_placeholder_of,
-    model::resolve::{are_exclusive, is_intentionally_blank, uses_default},
+    model::resolve::{are_exclusive, is_fallback, is_intentionally_blank, uses_default},
 };
 
 /// Whether the finding is a run-time problem in a framework-created client. Such a client may never send or
@@ -141,11 +141,9 @@ pub(super) fn is_scheme_in_localhost_fallback(input: &RuleInput<'_>, finding: &F
         |address: &str| ["localhost:", "127.0.0.1:", "[::1]:"].iter().any(|host| address.starts_with(host));
     finding.rule == rule_id::ADDRESS_SCHEME_IGNORED
         && input.sets_key(key::SECURITY_PROTOCOL)
-        && entries(finding, input.document).next().is_some_and(|entry| {
-            let is_fallback =
-                entry.setting().is_some_and(|setting| setting.variation == Some(BranchVariation::Fallback));
-            (is_fallback || uses_default(entry)) && entry.value.split("://").skip(1).all(is_local)
-        })
+        && entries(finding, input.document)
+            .next()
+            .is_some_and(|entry| is_fallback(entry) && entry.value.split("://").skip(1).all(is_local))
 }
 
 pub(super) fn value_is_intentionally_blank(input: &RuleInput<'_>, finding: &Finding) -> bool {

@@ -56,6 +56,8 @@ pub(crate) enum DowngradeReason<'a> {
     LoginInFile { path: &'a str },
     /// The workloads that run the client set the security protocol. This is the manifest of one.
     ProtocolInWorkload { path: &'a str },
+    /// The security protocol is only the fallback of a variable, which a deployment may set.
+    ProtocolIsFallback,
     /// Only a start without a profile lacks the setting, and this profile for production supplies it.
     SetInProduction { profile: &'a str },
 }
@@ -94,6 +96,7 @@ impl Violation {
             DowngradeReason::KeyInCode => (Severity::Info, "source code may read the key"),
             DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
             DowngradeReason::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
+            DowngradeReason::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),
             DowngradeReason::SetInProduction { .. } => {
                 (Severity::Info, "a production profile has the setting")
             }
@@ -146,6 +149,11 @@ impl Violation {
                 self.replace_advice(Advice::new(format!(
                     "{path} sets security.protocol; set it wherever else this client needs it"
                 )));
+            }
+            DowngradeReason::ProtocolIsFallback => {
+                self.replace_advice(Advice::new(
+                    "check that each deployment replaces the fallback of security.protocol",
+                ));
             }
             DowngradeReason::SetInProduction { profile } => {
                 self.advise(Clause::Note(format!(

@@ -1,4 +1,4 @@
-//! Lowers a missing security protocol in a module's settings if its workloads supply one.
+//! Lowers a missing security protocol in a module's settings if a deployment can supply one.
 //!
 //! A client without the protocol of its brokers cannot connect at all, so a mistake that slips through is noticed at once.
 //! That does not hold for a lost guarantee, and no other rule trusts a deployment in this way.
@@ -15,6 +15,7 @@ use crate::{
         reader::{configured_module, is_compose},
     },
     kafka::key,
+    model::resolve::is_fallback,
 };
 
 /// A module's client as one container runs it.
@@ -29,7 +30,8 @@ struct Deployed<'a> {
 #[derive(Default)]
 pub(crate) struct ClientsInContainers<'a>(OnceLock<HashMap<&'a Path, Vec<Deployed<'a>>>>);
 
-/// Lowers a finding of `part` to an info if every production workload with its profile sets a protocol.
+/// Lowers a finding of `part` to an info if every production workload with its profile sets a protocol. It also
+/// does so if the protocol is only a fallback, unless such a workload is seen to run with it.
 pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     violation: &mut Violation,
     part: &Document,
@@ -40,8 +42,15 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     if ![rule_id::SASL_SETTINGS_UNREAD, rule_id::SECURITY_PROTOCOL_MISSING].contains(&rule) {
         return;
     }
+    let Some(client) = part.client() else { return };
+
     // The finding of a workload is about what really runs.
-    let Some(client) = part.client().filter(|client| !runs_in_workload(client)) else { return };
+    if runs_in_workload(client) {
+        if has_fallback_protocol(part) && may_get_unread_variables(client) {
+            violation.downgrade(DowngradeReason::ProtocolIsFallback);
+        }
+        return;
+    }
 
     let deployed = in_containers.copies_of(client, inventory);
     // A client in code has no copy for a container that changes none of its settings.
@@ -61,16 +70,32 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
             && may_be_production_workload(copy.container, inventory)
             && !copy.has_early_profiles()
     });
-    let Some(workloads) = running_profiles_of(part, in_production.collect()) else { return };
+    let in_production: Vec<_> = in_production.collect();
+    let runs_with_fallback = in_production
+        .iter()
+        .any(|copy| has_fallback_protocol(copy.part) && !may_get_unread_variables(copy.client));
 
     let sets_protocol = |copy: &&Deployed<'_>| match copy.protocol() {
         Some("SASL_PLAINTEXT" | "SASL_SSL") => true,
         Some("SSL") => rule == rule_id::SECURITY_PROTOCOL_MISSING,
         _ => false,
     };
-    if workloads.iter().all(sets_protocol) {
+    if let Some(workloads) = running_profiles_of(part, in_production)
+        && workloads.iter().all(sets_protocol)
+    {
         violation.downgrade(DowngradeReason::ProtocolInWorkload { path: &workloads[0].container.manifest });
+    } else if has_fallback_protocol(part) && !runs_with_fallback {
+        violation.downgrade(DowngradeReason::ProtocolIsFallback);
     }
+}
+
+fn may_get_unread_variables(client: &LayeredClient) -> bool {
+    client.unread_sources().next().is_some()
+}
+
+fn has_fallback_protocol(part: &Document) -> bool {
+    part.last(key::SECURITY_PROTOCOL.name())
+        .is_some_and(|entry| entry.known_value().is_some() && is_fallback(entry))
 }
 
 /// Returns the workloads that run the profiles of `part`, or `None` unless each profile has one.
