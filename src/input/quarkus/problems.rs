@@ -66,6 +66,8 @@ fn check_property_name(name: &str, value: &str, kafka_channels: &HashSet<&str>) 
     let unquoted = name.replace('"', "");
     let is_for_kafka = match channel {
         Some((channel, _)) => kafka_channels.contains(channel.trim_matches('"')),
+        // The maps of Dev Services need quotes around a key with a dot, such as the name of a topic.
+        None if name.starts_with("quarkus.kafka.devservices.") => false,
         None => ["kafka.", "kafka-streams.", "mp.messaging.", "quarkus.kafka"]
             .iter()
             .any(|prefix| unquoted.starts_with(prefix)),

@@ -299,3 +299,16 @@ fn quarkus_ignores_settings_nested_under_a_dotted_yaml_key() {
         [("setting-unread-by-quarkus", &"\"mp.messaging\".incoming.prices.connector".to_owned())]
     );
 }
+
+#[test]
+fn quarkus_reads_a_quoted_key_of_its_own_maps() {
+    for (line, expected) in [
+        ("quarkus.kafka.devservices.topic-partitions.\"orders.created\"=3", false),
+        ("kafka.\"group.id\"=billing", true),
+    ] {
+        let text = format!("mp.messaging.incoming.orders.connector=smallrye-kafka\n{line}\n");
+        let report = lint("application.properties", text, "3.9.1").expect("a known release");
+        let is_unread = report.findings.iter().any(|finding| finding.rule == "setting-unread-by-quarkus");
+        assert_eq!(is_unread, expected, "{line}");
+    }
+}
