@@ -67,6 +67,11 @@ impl<'a> DeliveryName<'a> {
         let stem = SUFFIXES.iter().find_map(|suffix| strip_ending(name, suffix)).unwrap_or(name);
         let (key, ending, prefix) = delivery_name_endings()
             .find_map(|(key, ending)| Some((key, ending, strip_ending(stem, ending)?)))?;
+        // A broker's client for ZooKeeper has requests in flight too.
+        if strip_ending(prefix, "zookeeper").is_some() {
+            return None;
+        }
+
         // `stacks` and `callbacks` are other words, but `REQUIREDACKS` is not.
         let starts_word = !prefix.ends_with(|last: char| last.is_ascii_alphabetic())
             || name[prefix.len()..].starts_with('A')

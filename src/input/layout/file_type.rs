@@ -62,7 +62,7 @@ impl FileType {
         let (extension, is_template) = extension(&name);
         match extension {
             _ if PROPERTIES.contains(&extension) => Self::Properties,
-            _ if PROSE.contains(&extension) => Self::Prose,
+            _ if PROSE.contains(&extension) || is_rotated_log(&name) => Self::Prose,
             _ if SOURCE_CODE.contains(&extension) => Self::SourceCode,
             _ if SCRIPTS.contains(&extension) => Self::Script,
             _ if OTHER_CONFIGURATION.contains(&extension) => Self::OtherConfiguration,
@@ -70,6 +70,12 @@ impl FileType {
             _ => Self::Unknown,
         }
     }
+}
+
+/// Whether a number or a date follows `.log`, as in `server.log.2024-03-01-10`.
+fn is_rotated_log(name: &str) -> bool {
+    name.trim_end_matches(|last: char| last.is_ascii_digit() || matches!(last, '.' | '-' | '_'))
+        .ends_with(".log")
 }
 
 /// Whether a file with this name is read when checking a directory.

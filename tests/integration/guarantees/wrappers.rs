@@ -169,3 +169,19 @@ class Orders { Object source = KafkaSource.builder().setBootstrapServers("k:9092
         project.run_line("check --require idempotent").assert_status(status);
     }
 }
+
+#[test]
+fn a_rotated_log_and_zookeeper_take_no_guarantee_away() {
+    for (name, line, status) in [
+        ("kafka/server.log.2024-03-01-10", "max.in.flight.requests.per.connection = 10", 0),
+        ("kafka/server.2024-03-01-10", "max.in.flight.requests.per.connection = 10", 1),
+        ("kafka/server.2024-03-01-10", "zookeeper.max.in.flight.requests = 10", 0),
+    ] {
+        let project = Project::repository(&[
+            ("producer.properties", "bootstrap.servers=k:1\nacks=all\n"),
+            (name, &format!("KafkaConfig values:\n\t{line}\n")),
+        ]);
+
+        project.run_line("check --client 3.9.1 --require idempotent").assert_status(status);
+    }
+}
