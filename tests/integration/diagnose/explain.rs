@@ -285,11 +285,14 @@ fn lost_records_are_explained_with_the_default_error_handler_of_spring() {
 
 #[test]
 fn a_transactional_call_of_librdkafka_that_times_out_is_not_a_lost_connection() {
-    for (call, expected) in [
-        ("commit_transaction", "transaction-call-timed-out"),
-        ("init_transactions", "transaction-init-timed-out"),
+    for (text, expected) in [
+        ("Transactional API operation (commit_transaction) timed out", "transaction-call-needs-abort"),
+        ("Transactional API operation (init_transactions) timed out", "transaction-init-timed-out"),
+        ("Timed out waiting for operation to finish, retry call to resume", "transaction-call-timed-out"),
+        ("Transactional operation timed out", "transaction-call-timed-out"),
+        ("Failed to flush all outstanding messages within the API timeout", "transaction-call-timed-out"),
     ] {
-        let error = format!("Transactional API operation ({call}) timed out (_TIMED_OUT)");
+        let error = format!("{text} (_TIMED_OUT)");
         assert_eq!(symptom_id(&error), expected, "{error}");
     }
 }
