@@ -171,8 +171,9 @@ fn a_file_beside_the_modules_has_the_release_of_those_that_use_kafka() {
     };
     let clients = "<dependencies><dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>\
         <version>3.0.0</version></dependency></dependencies>";
+    let for_tests = clients.replace("</version>", "</version><scope>test</scope>");
 
-    for (dependencies, release) in [(clients, "3.0.0"), ("", "3.7.1")] {
+    for (dependencies, release) in [(clients, "3.0.0"), (&for_tests, "3.7.1"), ("", "3.7.1")] {
         let project = crate::project::Project::repository(&[
             ("pom.xml", root),
             ("web/pom.xml", &module("web", "..", "")),

@@ -40,9 +40,9 @@ pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<E
     Some(found.mark_as_guess(unread.map(|name| format!("{name} may manage another version"))))
 }
 
-/// Whether one of a project's dependencies may bring kafka-clients. A managed version alone brings nothing.
+/// Whether a dependency outside of tests may bring kafka-clients to a project. A managed version alone brings nothing.
 pub(super) fn may_use_kafka(project: &MavenProject, files: &Files) -> bool {
-    !find_candidates(project, files).is_empty()
+    !find_candidates(project, |dependency| !dependency.is_test, files).is_empty()
 }
 
 /// Whether a dependency is named like a fork of Kafka and is not a module of the repository.
@@ -193,7 +193,7 @@ struct DependencyPath {
 
 /// Returns the release from the nearest dependency in the tree. At equal depth, the first one declared wins.
 fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
-    let candidates = find_candidates(project, files);
+    let candidates = find_candidates(project, |_| true, files);
     let known = || candidates.iter().filter_map(|item| Some((item, item.evidence.as_ref()?)));
     let recognised = || known().filter(|(_, evidence)| evidence.says != DeclaredRelease::Unclear);
     let (winner, evidence) =
@@ -213,16 +213,22 @@ fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<E
 }
 
 /// Finds the dependencies that may pull in kafka-clients, searching breadth first through the build's
-/// modules.
-fn find_candidates(root: &MavenProject, files: &Files) -> Vec<DependencyPath> {
+/// modules. The search starts at those dependencies of `root` that `is_start` accepts.
+fn find_candidates(
+    root: &MavenProject,
+    is_start: fn(&PomDependency) -> bool,
+    files: &Files,
+) -> Vec<DependencyPath> {
     let mut found = Vec::new();
     let mut seen = HashSet::default();
     let mut pending = VecDeque::from([(root.clone(), Vec::new())]);
     while let Some((project, path)) = pending.pop_front() {
         let is_root = path.is_empty();
         let level = path.len() + 1;
-        let mut dependencies: Vec<_> =
-            project.dependencies().filter(|(_, item)| is_root || item.is_exported).collect();
+        let mut dependencies: Vec<_> = project
+            .dependencies()
+            .filter(|(_, item)| if is_root { is_start(item) } else { item.is_exported })
+            .collect();
         // A variant of kafka-clients does not depend on the main artifact.
         dependencies.retain(|(_, item)| !(item.is_variant && item.artifact == CLIENTS));
         for (index, (pom, dependency)) in dependencies.into_iter().enumerate() {
