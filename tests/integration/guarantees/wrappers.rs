@@ -51,12 +51,21 @@ fn a_topology_that_a_library_starts_is_unread() {
     let serdes = code("kstream.Consumed", "Object consumed() { return Consumed.with(a(), b()); }");
     let settings = "application.id=sorter\nbootstrap.servers=k:9092\n";
 
-    for (code, file, expected) in [(&topology, "", 1), (&serdes, "", 0), (&topology, settings, 0)] {
+    for (code, file, expected) in [
+        (&topology, "", 1),
+        (&serdes, "", 0),
+        (&topology, "sorter/src/main/resources/streams.properties", 0),
+        (&topology, "config/streams.properties", 0),
+        (&topology, "other/src/main/resources/streams.properties", 1),
+    ] {
         let project = Project::repository(&[
-            ("pom.xml", "<project/>"),
-            ("src/main/java/Sorter.java", code),
-            ("src/main/resources/streams.properties", file),
+            ("sorter/pom.xml", "<project/>"),
+            ("sorter/src/main/java/Sorter.java", code),
+            ("other/pom.xml", "<project/>"),
         ]);
+        if !file.is_empty() {
+            project.write(file, settings);
+        }
         assert_eq!(unread_count(&project), expected, "{code}{file}");
 
         project.write("ackward.toml", "preset = '2026.3'\n");

@@ -63,6 +63,8 @@ pub(super) struct Accounting<'a> {
     unread_libraries: HashSet<(PathBuf, Option<Role>)>,
     /// The services that have production code.
     with_code: OnceCell<HashSet<PathBuf>>,
+    /// The result of `finds_streams_outside_modules`.
+    has_streams_outside_modules: OnceCell<bool>,
     /// The results of `has_related_client`.
     related: RefCell<HashMap<(PathBuf, Option<Role>), bool>>,
 }
@@ -160,6 +162,7 @@ impl<'a> Accounting<'a> {
             with_camel,
             unread_libraries: HashSet::new(),
             with_code: OnceCell::new(),
+            has_streams_outside_modules: OnceCell::new(),
             related: RefCell::default(),
         }
     }
@@ -444,10 +447,21 @@ impl<'a> Accounting<'a> {
     fn topology(&self, Searched { path, .. }: &Searched<'_>) -> Standing {
         let service = service_of(path, self.cache);
         let whole = build_root(&service, self.cache).unwrap_or(&service);
-        if !self.request.covers(whole) || self.has_related_client(&service, Some(Role::Streams)) {
+        if !self.request.covers(whole)
+            || self.has_related_client(&service, Some(Role::Streams))
+            || *self.has_streams_outside_modules.get_or_init(|| self.finds_streams_outside_modules())
+        {
             return Read;
         }
         UnreadClient
+    }
+
+    /// Whether a file in no module configures Streams. Any module may be started with that file.
+    fn finds_streams_outside_modules(&self) -> bool {
+        self.files.iter().filter(|file| file.classification.roles().contains(&Role::Streams)).any(|file| {
+            let path = self.cache.path(file.document.source());
+            deployed_module(path.parent().unwrap_or(&path), self.cache).is_none()
+        })
     }
 
     fn accounts_for_use(
