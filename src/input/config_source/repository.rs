@@ -29,6 +29,7 @@ pub(crate) struct ConfigRepository {
 #[derive(Clone)]
 pub(crate) struct ServerOverride {
     pub(crate) name: String,
+    pub(crate) text: String,
     pub(crate) location: SettingLocation,
 }
 

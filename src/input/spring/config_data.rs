@@ -257,14 +257,15 @@ impl<'a> ConfigData<'a> {
             own.roots.insert(0, answer);
             own.overrides_variables = self.context.layout.served_name.is_none();
         }
-        unreadable.extend(request.doubts(&own.environment(), self.context.layout.served_name.is_none()));
+        let stacked = own.environment();
+        unreadable.extend(request.doubts(&stacked, self.context.layout.served_name.is_none()));
         if repository.files.is_empty() {
             let subject = format!("the config server's directory `{}`", file_name(&repository.directory));
             unreadable.push(Gap::unresolved_import(&subject, "is missing or has no Spring files"));
         }
         own.unreadable.append(&mut unreadable);
 
-        own.environment.levels.extend(override_level(repository));
+        own.environment.levels.extend(override_level(repository, &stacked));
         own
     }
 
@@ -538,13 +539,16 @@ impl<'a> ConfigData<'a> {
     }
 }
 
-/// Returns the overrides of a config server. Their values are unknown, because the profile of the server is.
-fn override_level(repository: &ConfigRepository) -> Option<Level> {
-    if repository.overrides.is_empty() {
+/// Returns the overrides of a config server that may change `environment`. Their values are unknown, because the profile
+/// of the server is.
+fn override_level(repository: &ConfigRepository, environment: &Environment) -> Option<Level> {
+    let mut overrides = repository.overrides.clone();
+    overrides.retain(|property| environment.text(&property.name).as_deref() != Some(property.text.trim()));
+    if overrides.is_empty() {
         return None;
     }
 
-    let properties = repository.overrides.iter().cloned().map(|ServerOverride { name, location }| Property {
+    let properties = overrides.into_iter().map(|ServerOverride { name, location, .. }| Property {
         name,
         text: UNKNOWN.to_owned(),
         shape: Shape::Text,

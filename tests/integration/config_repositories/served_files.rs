@@ -134,6 +134,25 @@ fn an_override_counts_where_a_client_refers_to_it() {
 }
 
 #[test]
+fn an_override_is_not_followed_if_it_repeats_the_value_or_the_preset_is_old() {
+    let orders = "spring.kafka.producer.acks: ${shop.durability}\nshop.durability: all\n";
+
+    for (preset, value, expected) in
+        [("2026.4", "1", "orders null"), ("2026.4", "all", "orders true"), ("2026.3", "1", "orders true")]
+    {
+        let settings = format!("preset = '{preset}'\n{}", DECLARED.1);
+        let server = format!("spring.cloud.config.server.overrides.shop.durability: {value}\n");
+        let files = [
+            ("ackward.toml", &*settings),
+            (SERVER, &server),
+            (MODULE, IMPORT),
+            ("config/orders.yml", orders),
+        ];
+        assert_eq!(rows(&files), [expected], "{value} under {preset}");
+    }
+}
+
+#[test]
 fn client_in_code_gets_a_served_property() {
     let code = r#"import org.apache.kafka.clients.producer.KafkaProducer;
 import org.springframework.beans.factory.annotation.Value;
