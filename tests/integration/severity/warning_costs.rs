@@ -270,6 +270,7 @@ fn an_ignored_line_that_asks_for_the_default_is_an_info() {
         (CLIENT, "streams", streams, "num.stream.thread=1\nnum.stream.threads=2", 1),
         (CLIENT, "application", spring, "session.timeout.ms=45000", 0),
         (CLIENT, "application", spring, "session.timeout.ms=30000", 1),
+        (CLIENT, "application", spring, "session.timeout.ms=${SESSION:45000}", 1),
     ] {
         let file = format!("{name}.properties");
         let project = Project::with(&[("ackward.toml", settings), (&file, &format!("{start}{line}\n"))]);

@@ -17,7 +17,7 @@ use crate::{
     },
     input::evidence::mentions,
     kafka::{KeyId, Value, key},
-    model::framework::FrameworkKey,
+    model::{framework::FrameworkKey, resolve::is_fallback},
 };
 
 /// Parts of the names, in any library, that concern delivery, transactions or security. They have no separators.
@@ -83,6 +83,11 @@ pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> 
 
     let [raw_key] = finding.keys.as_slice() else { return false };
     let Some(entry) = entries(finding, input.document).next() else { return false };
+    // A deployment may ask for another value than the fallback.
+    if is_fallback(entry) {
+        return false;
+    }
+
     let Some((_, name)) = closest_known_key(raw_key) else { return false };
     let releases = if input.is_release_guessed { VersionSet::ALL } else { finding.clients };
     input.document.family() == Family::Java
