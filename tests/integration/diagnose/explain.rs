@@ -286,10 +286,10 @@ fn lost_records_are_explained_with_the_default_error_handler_of_spring() {
 #[test]
 fn a_transactional_call_of_librdkafka_that_times_out_is_not_a_lost_connection() {
     for (text, expected) in [
-        ("Transactional API operation (commit_transaction) timed out", "transaction-call-needs-abort"),
+        ("Transactional API operation (commit_transaction) timed out", "transaction-call-may-need-abort"),
         ("Transactional API operation (init_transactions) timed out", "transaction-init-timed-out"),
         ("Timed out waiting for operation to finish, retry call to resume", "transaction-call-timed-out"),
-        ("Transactional operation timed out", "transaction-call-timed-out"),
+        ("Transactional operation timed out", "transaction-call-may-need-abort"),
         ("Failed to flush all outstanding messages within the API timeout", "transaction-call-timed-out"),
     ] {
         let error = format!("{text} (_TIMED_OUT)");
