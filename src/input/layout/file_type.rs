@@ -74,8 +74,8 @@ impl FileType {
 
 /// Whether a number or a date follows `.log`, as in `server.log.2024-03-01-10`.
 fn is_rotated_log(name: &str) -> bool {
-    name.trim_end_matches(|last: char| last.is_ascii_digit() || matches!(last, '.' | '-' | '_'))
-        .ends_with(".log")
+    let stem = name.trim_end_matches(|last: char| last.is_ascii_digit() || matches!(last, '.' | '-' | '_'));
+    extension(stem).0 == "log"
 }
 
 /// Whether a file with this name is read when checking a directory.

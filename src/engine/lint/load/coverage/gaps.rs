@@ -271,11 +271,38 @@ fn library_name(LibraryUse { package, library, .. }: &LibraryUse) -> String {
     }
 }
 
+fn in_code(reason: String) -> Gap {
+    Gap::new("source-code", "source code", reason)
+}
+
+/// Describes code that uses a Kafka library, although no reader found its client.
+fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Gap {
+    let client = evidence.role.map_or("client", Role::name);
+    let unresolved = |subject: String| {
+        let reason = format!("no application or file configures the {subject}");
+        Gap::new("unresolved-client", "clients configured at run time", reason)
+    };
+    if evidence.is_topology() {
+        return unresolved(format!("Streams topology of this {}", used.name));
+    }
+
+    match used.library.map(|library| library.support) {
+        Some(Support::Read) if crate::input::reader::is_read_as_code(file.document.source().file_name()) => {
+            unresolved(format!("{client} that {} uses", used.name))
+        }
+        None if !used.package.is_empty() => in_code(format!(
+            "{} is a {client} from {}, whose settings are not read",
+            used.name,
+            library_name(used)
+        )),
+        _ => in_code(format!("{} client settings in source code", library_name(used))),
+    }
+}
+
 fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
     const REVIEW: &str = "review them, then exclude the file";
     const LINK: &str = "link its container to the code with [[service]], or exclude the file";
     let client = evidence.role.map_or("client", Role::name);
-    let in_code = |reason: String| Gap::new("source-code", "source code", reason);
     let is_resource = || file.document.source().contains_any(&["apiVersion:"]);
     let is_container = evidence.section.is_container;
     match (&evidence.subject, unsupported_format(file)) {
@@ -300,28 +327,7 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
                 "{tool} values or patches may configure a client; pipe `{command}` to `ackward -`, then exclude the file"
             ),
         ),
-        (Subject::Use(used), _) if evidence.is_topology() => Gap::new(
-            "unresolved-client",
-            "clients configured at run time",
-            format!("no application or file configures the Streams topology of this {}", used.name),
-        ),
-        (Subject::Use(used), _) => match used.library.map(|library| library.support) {
-            Some(Support::Read)
-                if crate::input::reader::is_read_as_code(file.document.source().file_name()) =>
-            {
-                Gap::new(
-                    "unresolved-client",
-                    "clients configured at run time",
-                    format!("no application or file configures the {client} that {} uses", used.name),
-                )
-            }
-            None if !used.package.is_empty() => in_code(format!(
-                "{} is a {client} from {}, whose settings are not read",
-                used.name,
-                library_name(used)
-            )),
-            _ => in_code(format!("{} client settings in source code", library_name(used))),
-        },
+        (Subject::Use(used), _) => describe_use(used, evidence, file),
         (Subject::Dependency(name), _) => {
             in_code(format!("the service depends on {name}, but no client was found in its code"))
         }
