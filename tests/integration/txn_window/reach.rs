@@ -284,3 +284,11 @@ fn a_worker_that_is_named_alone_stands_for_its_connectors() {
         .assert_status(0);
     assert!(project.read("worker/connect-distributed.properties").contains("=450000"));
 }
+
+#[test]
+fn a_file_with_only_an_address_gets_the_timeout_of_its_named_role() {
+    let project = Project::repository(&[("kafka.properties", "bootstrap.servers=k:9092\n")]);
+
+    run_in(&project, &format!("--producer kafka.properties {FITTING} --fix")).assert_status(0);
+    assert_eq!(project.read("kafka.properties"), "bootstrap.servers=k:9092\ntransaction.timeout.ms=450000\n");
+}

@@ -94,7 +94,9 @@ impl<'a> Reloader<'a> {
     ) -> Result<(Reach, Readers), SizingError> {
         let before = self.readers(clients, changed)?;
         let texts: Vec<_> = self.edited.iter().chain(changed.iter().copied()).collect();
-        let after = reload(self.sizer, clients, &inputs_for(self.sizer, clients, changed), &texts)?;
+        // A new key may show which role a plain file has. The file is still compared in the roles that it had before.
+        let expected: Vec<_> = clients.iter().copied().chain(before.values().flatten()).collect();
+        let after = reload(self.sizer, &expected, &inputs_for(self.sizer, clients, changed), &texts)?;
 
         let mut changed = Vec::new();
         for (key, branches) in &*before {
