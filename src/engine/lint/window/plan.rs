@@ -349,7 +349,9 @@ impl<'a> Planner<'a> {
         }
 
         let writer = self.writer_for(owner, query);
-        if writer.owner.timeout(query.request.client) == Some(advised) {
+        // An earlier round may have written the value. A default does not count, because the driver may have another.
+        let release = query.request.client;
+        if writer.owner.timeout_entry(release).is_some() && writer.owner.timeout(release) == Some(advised) {
             return Ok(Ok(None));
         }
 
