@@ -2,12 +2,11 @@
 
 use std::{fs, process::Stdio};
 
-use rexpect::session::spawn_command;
-
 use super::{
     hook::misfits,
-    prompt::{PLAN, accept_all, accept_defaults, converse, send_line, start_session},
+    prompt::{PLAN, accept_all, accept_defaults, converse, start_session},
     prompt_limits::{CONSUMER, INPUTS, PAUSE, PRODUCER},
+    terminal::Session,
 };
 use crate::{
     generated::assert_generated,
@@ -30,14 +29,14 @@ pub(super) fn transcript(project: &Project, flags: &str, replies: &[(&str, &str)
     let mut command = project.command(&["txn-window"]);
     command.args(flags.split_whitespace());
     command.stdin(Stdio::inherit()).env("TERM", "xterm").env("NO_COLOR", "1").env("COLUMNS", "80");
-    let mut session = spawn_command(command, Some(20_000)).unwrap();
+    let mut session = Session::start(command);
 
     let mut output = String::new();
     for (end, reply) in replies {
-        output += &(session.exp_string(end).unwrap() + end);
-        send_line(&mut session, reply);
+        output += &(session.read_until(end) + end);
+        session.send_line(reply);
     }
-    output += &session.exp_eof().unwrap();
+    output += &session.read_to_end();
 
     // The session reads each byte as a character.
     let text = String::from_utf8(output.chars().map(|byte| u8::try_from(byte).unwrap()).collect()).unwrap();
@@ -144,11 +143,10 @@ fn escape_goes_back_to_the_consumer_and_then_to_the_type() {
         (OFFSETS, "\u{1b}"),
         ("application? [loop]", "plain\r"),
     ] {
-        session.exp_string(question).unwrap();
-        session.send(keys).unwrap();
-        session.flush().unwrap();
+        session.read_until(question);
+        session.send(keys);
     }
-    assert!(!session.exp_string("commit interval (").unwrap().contains(OFFSETS));
+    assert!(!session.read_until("commit interval (").contains(OFFSETS));
 }
 
 #[test]

@@ -52,6 +52,8 @@ mod screen;
 mod sessions;
 mod streams_binder;
 mod summary;
+#[cfg(unix)]
+mod terminal;
 mod trials;
 mod wording;
 

@@ -2,14 +2,9 @@
 
 use std::process::Command;
 
-use rexpect::{
-    ReadUntil,
-    session::{PtySession, spawn_command},
-};
-
+use super::terminal::Session;
 use crate::project::{Project, unwrapped};
 
-const TIMEOUT_MS: Option<u64> = Some(20_000);
 const TYPE: &str = "application?";
 const INTERVAL: &str = "commit interval (";
 const LATENCY: &str = "commit latency (";
@@ -21,7 +16,7 @@ const CTRL_A: &str = "\u{1}";
 const CTRL_U: &str = "\u{15}";
 const CTRL_W: &str = "\u{17}";
 
-pub(super) fn start_session(project: &Project, flags: &[&str]) -> PtySession {
+pub(super) fn start_session(project: &Project, flags: &[&str]) -> Session {
     let mut command = Command::new(env!("CARGO_BIN_EXE_ackward"));
     command
         .arg("txn-window")
@@ -30,105 +25,92 @@ pub(super) fn start_session(project: &Project, flags: &[&str]) -> PtySession {
         .env("TERM", "xterm")
         .env("COLUMNS", "120")
         .current_dir(project.path());
-    spawn_command(command, TIMEOUT_MS).unwrap()
+    Session::start(command)
 }
 
 /// Starts a session, and answers that the type of application is unknown.
-fn start_without_type(project: &Project, flags: &[&str]) -> PtySession {
+fn start_without_type(project: &Project, flags: &[&str]) -> Session {
     let mut session = start_session(project, flags);
-    session.exp_string(TYPE).unwrap();
-    send_line(&mut session, "unknown");
+    session.read_until(TYPE);
+    session.send_line("unknown");
     session
 }
 
-pub(super) fn send_line(session: &mut PtySession, text: &str) {
-    session.send(text).unwrap();
-    session.send("\r").unwrap();
-    session.flush().unwrap();
-}
-
-fn reply_to(session: &mut PtySession, question: &str, reply: &str) {
-    session.exp_string(question).unwrap();
-    send_line(session, reply);
+fn reply_to(session: &mut Session, question: &str, reply: &str) {
+    session.read_until(question);
+    session.send_line(reply);
 }
 
 #[test]
 fn the_prompt_collects_inputs_allows_changes_and_prints_the_command() {
     let project = Project::repository(&[]);
     let mut session = start_session(&project, &[]);
-    session.exp_string(TYPE).unwrap();
-    send_line(&mut session, "");
-    session.exp_string(INTERVAL).unwrap();
-    send_line(&mut session, "30x");
-    session.exp_string("unknown unit").unwrap();
-    session.exp_string(INTERVAL).unwrap();
-    send_line(&mut session, "30s");
-    session.exp_string(LATENCY).unwrap();
-    send_line(&mut session, "12s");
-    session.exp_string(PAUSE).unwrap();
-    send_line(&mut session, "3m");
-    session.exp_string(VISIBILITY).unwrap();
-    send_line(&mut session, "480000");
-    session.exp_string("add a unit").unwrap();
-    session.exp_string(VISIBILITY).unwrap();
-    send_line(&mut session, &format!("{UP}ms"));
-    session.exp_string("Set these lines:\r\n  producer  transaction.timeout.ms=450000").unwrap();
+    session.read_until(TYPE);
+    session.send_line("");
+    session.read_until(INTERVAL);
+    session.send_line("30x");
+    session.read_until("unknown unit");
+    session.read_until(INTERVAL);
+    session.send_line("30s");
+    session.read_until(LATENCY);
+    session.send_line("12s");
+    session.read_until(PAUSE);
+    session.send_line("3m");
+    session.read_until(VISIBILITY);
+    session.send_line("480000");
+    session.read_until("add a unit");
+    session.read_until(VISIBILITY);
+    session.send_line(&format!("{UP}ms"));
+    session.read_until("Set these lines:\r\n  producer  transaction.timeout.ms=450000");
     reply_to(&mut session, CHANGE, "yes");
-    session.exp_string("what next?").unwrap();
-    send_line(&mut session, "4");
-    session.exp_string(PAUSE).unwrap();
-    send_line(&mut session, "360s");
+    session.read_until("what next?");
+    session.send_line("4");
+    session.read_until(PAUSE);
+    session.send_line("360s");
     // Match around the arrows between the numbers, because the session reads only ASCII.
     for moved in ["changed: floor 222 s ", " 402 s, best available 450 s ", " 470 s, stall 460 s "] {
-        session.exp_string(moved).unwrap();
+        session.read_until(moved);
     }
-    session.exp_string("what next?").unwrap();
-    send_line(&mut session, "");
+    session.read_until("what next?");
+    session.send_line("");
     reply_to(&mut session, WHICH, "");
-    session
-        .exp_string(
-            "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause \
+    session.read_until(
+        "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause \
             360s --visibility 480s",
-        )
-        .unwrap();
-    session.exp_eof().unwrap();
+    );
+    session.read_to_end();
 }
 
 #[test]
 fn escape_goes_back_and_invalid_input_repeats_the_prompt() {
     let project = Project::repository(&[]);
     let mut session = start_without_type(&project, &["--isolated", "--visibility", "480s"]);
-    session.exp_string(INTERVAL).unwrap();
-    send_line(&mut session, "5s");
-    session.exp_string(LATENCY).unwrap();
-    session.send(ESCAPE).unwrap();
-    session.flush().unwrap();
-    session.exp_string(INTERVAL).unwrap();
-    send_line(&mut session, "0");
+    session.read_until(INTERVAL);
+    session.send_line("5s");
+    session.read_until(LATENCY);
+    session.send(ESCAPE);
+    session.read_until(INTERVAL);
+    session.send_line("0");
     for question in [LATENCY, PAUSE] {
-        session.exp_string(question).unwrap();
-        send_line(&mut session, "0");
+        session.read_until(question);
+        session.send_line("0");
     }
-    session.exp_string("at least one must be positive").unwrap();
-    session.exp_string(INTERVAL).unwrap();
-    send_line(&mut session, "30s");
-    session.exp_string("transaction.timeout.ms=60000").unwrap();
+    session.read_until("at least one must be positive");
+    session.read_until(INTERVAL);
+    session.send_line("30s");
+    session.read_until("transaction.timeout.ms=60000");
     reply_to(&mut session, CHANGE, "yes");
-    session.exp_string("what next?").unwrap();
-    send_line(&mut session, "2");
-    session.exp_string(INTERVAL).unwrap();
-    session.send(ESCAPE).unwrap();
-    session.flush().unwrap();
-    session.exp_string("what next?").unwrap();
-    session.send(ESCAPE).unwrap();
-    session.flush().unwrap();
+    session.read_until("what next?");
+    session.send_line("2");
+    session.read_until(INTERVAL);
+    session.send(ESCAPE);
+    session.read_until("what next?");
+    session.send(ESCAPE);
     reply_to(&mut session, CHANGE, "");
-    session
-        .exp_string(
-            "ackward txn-window --commit-interval 30s --commit-latency 0s --pause 0s --visibility 480s",
-        )
-        .unwrap();
-    session.exp_eof().unwrap();
+    session.read_until(
+        "ackward txn-window --commit-interval 30s --commit-latency 0s --pause 0s --visibility 480s",
+    );
+    session.read_to_end();
 }
 
 #[test]
@@ -136,23 +118,23 @@ fn an_answer_is_edited_as_in_a_shell() {
     let project = Project::repository(&[]);
     let flags = ["--isolated", "--commit-interval", "30s", "--commit-latency", "12s", "--visibility", "2h"];
     let mut session = start_without_type(&project, &flags);
-    session.exp_string(PAUSE).unwrap();
-    send_line(&mut session, &format!("oops{CTRL_U}1 h{CTRL_W}{CTRL_W}180s"));
+    session.read_until(PAUSE);
+    session.send_line(&format!("oops{CTRL_U}1 h{CTRL_W}{CTRL_W}180s"));
     reply_to(&mut session, CHANGE, "yes");
     for (proposed, keys, floor) in
         [("180s", "20s".to_owned(), " 62 s"), ("20s", format!("{UP}{CTRL_A}7"), " 762 s")]
     {
-        session.exp_string("what next?").unwrap();
-        send_line(&mut session, "4");
-        session.exp_string(&format!("restart)? [{proposed}]")).unwrap();
-        send_line(&mut session, &keys);
-        session.exp_string("changed: floor").unwrap();
-        session.exp_string(floor).unwrap();
+        session.read_until("what next?");
+        session.send_line("4");
+        session.read_until(&format!("restart)? [{proposed}]"));
+        session.send_line(&keys);
+        session.read_until("changed: floor");
+        session.read_until(floor);
     }
-    session.exp_string("what next?").unwrap();
-    send_line(&mut session, "");
+    session.read_until("what next?");
+    session.send_line("");
     reply_to(&mut session, WHICH, "");
-    session.exp_string("--pause 720s").unwrap();
+    session.read_until("--pause 720s");
 }
 
 #[test]
@@ -161,10 +143,10 @@ fn a_hint_is_wrapped_between_words() {
     let mut command =
         project.command(&["txn-window", "--isolated", "--for", "flink", "--commit-interval", "1s"]);
     command.stdin(std::process::Stdio::inherit()).env("TERM", "xterm").env("COLUMNS", "40");
-    let mut session = spawn_command(command, TIMEOUT_MS).unwrap();
-    session.exp_string("checkpoint)? ").unwrap();
-    send_line(&mut session, "?");
-    let hint = session.exp_string("checkpoint)? ").unwrap();
+    let mut session = Session::start(command);
+    session.read_until("checkpoint)? ");
+    session.send_line("?");
+    let hint = session.read_until("checkpoint)? ");
     assert!(
         hint.lines().filter(|line| line.starts_with("  ")).all(|line| line.trim_end().len() <= 40),
         "{hint}"
@@ -180,22 +162,21 @@ fn prompts_only_for_missing_inputs() {
         &project,
         &["--isolated", "--commit-interval", "30s", "--restart", "180s", "--visibility", "480s"],
     );
-    session.exp_string(LATENCY).unwrap();
-    send_line(&mut session, "12s");
-    session.exp_string("transaction.timeout.ms=450000").unwrap();
+    session.read_until(LATENCY);
+    session.send_line("12s");
+    session.read_until("transaction.timeout.ms=450000");
     reply_to(&mut session, CHANGE, "");
-    session.exp_string("--commit-latency 12s").unwrap();
-    session.exp_eof().unwrap();
+    session.read_until("--commit-latency 12s");
+    session.read_to_end();
 }
 
 #[test]
 fn ctrl_c_cancels_the_prompt() {
     let project = Project::repository(&[]);
     let mut session = start_session(&project, &["--isolated"]);
-    session.exp_string(TYPE).unwrap();
-    session.send("\u{3}").unwrap();
-    session.flush().unwrap();
-    let output = session.exp_eof().unwrap();
+    session.read_until(TYPE);
+    session.send("\u{3}");
+    let output = session.read_to_end();
     assert!(output.contains("cancelled") && !output.contains("error"), "{output}");
 }
 
@@ -203,27 +184,27 @@ fn ctrl_c_cancels_the_prompt() {
 fn the_check_flag_disables_the_prompt() {
     let project = Project::repository(&[]);
     let mut session = start_session(&project, &["--isolated", "--check"]);
-    session.exp_string("are missing").unwrap();
-    session.exp_eof().unwrap();
+    session.read_until("are missing");
+    session.read_to_end();
 }
 
 #[test]
 fn the_prompt_selects_a_client_and_has_no_defaults_for_measurements() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &["."]);
-    session.exp_string(LATENCY).unwrap();
-    send_line(&mut session, "");
-    session.exp_string(LATENCY).unwrap();
-    send_line(&mut session, "2s");
-    session.exp_string(PAUSE).unwrap();
-    send_line(&mut session, "1m");
-    session.exp_string(VISIBILITY).unwrap();
-    send_line(&mut session, "");
-    session.exp_string("keep properties.transaction.timeout.ms=900000").unwrap();
-    session.exp_string(PLAN).unwrap();
-    send_line(&mut session, "n");
-    session.exp_string("--commit-latency 2s --restart 60s").unwrap();
-    session.exp_eof().unwrap();
+    session.read_until(LATENCY);
+    session.send_line("");
+    session.read_until(LATENCY);
+    session.send_line("2s");
+    session.read_until(PAUSE);
+    session.send_line("1m");
+    session.read_until(VISIBILITY);
+    session.send_line("");
+    session.read_until("keep properties.transaction.timeout.ms=900000");
+    session.read_until(PLAN);
+    session.send_line("n");
+    session.read_until("--commit-latency 2s --restart 60s");
+    session.read_to_end();
     assert!(!project.path().join("ackward.toml").exists());
 }
 
@@ -241,11 +222,11 @@ fn the_prompt_saves_the_inputs_of_the_chosen_client() {
         (TIMEOUT, "no"),
         ("save the inputs? [no]", "yes"),
     ] {
-        session.exp_string(question).unwrap();
-        send_line(&mut session, reply);
+        session.read_until(question);
+        session.send_line(reply);
     }
-    session.exp_string("Wrote ackward.toml. The window does not fit yet").unwrap();
-    session.exp_eof().unwrap();
+    session.read_until("Wrote ackward.toml. The window does not fit yet");
+    session.read_to_end();
     let report = project.json("check");
     let lines: Vec<_> = super::hook::misfits(&report).iter().map(|finding| &finding["line"]).collect();
     assert_eq!(lines, [16], "{}", project.read("ackward.toml"));
@@ -256,12 +237,12 @@ fn the_prompt_discovers_the_flink_job_and_accepts_unknown_as_an_answer() {
     let project = Project::repository(&[("job.sql", &super::flink_job("", 900_000))]);
     let mut session = start_session(&project, &[]);
     for (question, reply) in [(LATENCY, "2s"), (PAUSE, "unknown"), (VISIBILITY, "unknown")] {
-        session.exp_string(question).unwrap();
-        send_line(&mut session, reply);
+        session.read_until(question);
+        session.send_line(reply);
     }
-    session.exp_string("No timeout can be recommended").unwrap();
-    session.exp_string("--restart: pass a JobManager log").unwrap();
-    session.exp_eof().unwrap();
+    session.read_until("No timeout can be recommended");
+    session.read_until("--restart: pass a JobManager log");
+    session.read_to_end();
 }
 
 const PASTED: &str = "30s\r12s\r3m\r8m";
@@ -277,14 +258,11 @@ pub(super) fn converse(project: &Project, flags: &str, replies: &[(&str, &str)])
     let (mut session, mut output) =
         (start_session(project, &flags.split_whitespace().collect::<Vec<_>>()), String::new());
     for (question, reply) in replies {
-        output += &session.exp_string(question).unwrap();
-        send_line(&mut session, reply);
+        output += &session.read_until(question);
+        session.send_line(reply);
     }
-    output += &session.exp_eof().unwrap();
-    match session.process().wait().unwrap() {
-        rexpect::process::WaitStatus::Exited(_, status) => (status, output),
-        other => panic!("{other:?}"),
-    }
+    output += &session.read_to_end();
+    (session.exit_status(), output)
 }
 
 /// Types the pause, and presses Enter at every other question.
@@ -303,16 +281,19 @@ fn answer_in_any_order(project: &Project, flags: &str, pause: &str, reply: &str)
     let mut pause = Some(pause);
     let mut output = String::new();
     loop {
-        let mut ends = vec![ReadUntil::String("] ".into()), ReadUntil::EOF];
-        ends.extend(pause.map(|_| ReadUntil::String(")? ".into())));
-        let (before, end) = session.exp_any(ends).unwrap();
-        output += &(before + &end);
+        output += &session.read_to_question();
+        if !session.is_asking() {
+            return unwrapped(&output);
+        }
 
-        match &*end {
-            "] " if output.ends_with("[no] ") => send_line(&mut session, reply),
-            "] " => send_line(&mut session, ""),
-            ")? " => send_line(&mut session, pause.take().unwrap()),
-            _ => return unwrapped(&output),
+        let shown = anstream::adapter::strip_str(&output).to_string();
+        let question = shown.trim_end();
+        if question.ends_with("[no]") {
+            session.send_line(reply);
+        } else if question.ends_with(']') {
+            session.send_line("");
+        } else {
+            session.send_line(pause.take().expect("only the pause has no default"));
         }
     }
 }
@@ -352,13 +333,12 @@ fn pasted_answers_lead_to_a_written_timeout_and_saved_inputs() {
 fn an_invalid_answer_drops_the_rest_of_a_paste() {
     let project = unsized_producer();
     let mut session = start_without_type(&project, &[]);
-    session.exp_string(INTERVAL).unwrap();
-    session.send("30\r1s\r2s\r3s\r").unwrap();
-    session.flush().unwrap();
-    session.exp_string("add a unit").unwrap();
-    session.exp_string(INTERVAL).unwrap();
-    send_line(&mut session, PASTED);
-    session.exp_string("450000").unwrap();
+    session.read_until(INTERVAL);
+    session.send("30\r1s\r2s\r3s\r");
+    session.read_until("add a unit");
+    session.read_until(INTERVAL);
+    session.send_line(PASTED);
+    session.read_until("450000");
 }
 
 #[test]
@@ -429,7 +409,7 @@ fn profiles_with_the_window_of_their_base_are_one_choice() {
         let text = format!("{channel}%prod.mp.messaging.outgoing.a.{production}\n");
         let project = Project::repository(&[("src/main/resources/application.properties", &text)]);
 
-        start_session(&project, &["."]).exp_string(first_question).unwrap();
+        start_session(&project, &["."]).read_until(first_question);
     }
 }
 
@@ -491,17 +471,15 @@ fn a_wrong_answer_is_called_wrong_and_each_question_has_its_help() {
 fn escape_goes_back_to_the_choice_of_a_client_if_there_was_one() {
     let project = unsized_producer();
     let mut session = start_session(&project, &["."]);
-    session.exp_string(TYPE).unwrap();
-    session.send(ESCAPE).unwrap();
-    session.flush().unwrap();
-    session.exp_string("cancelled").unwrap();
+    session.read_until(TYPE);
+    session.send(ESCAPE);
+    session.read_until("cancelled");
 
     project.write("audit/producer.properties", "bootstrap.servers=kafka:9092\ntransactional.id=b\n");
     let mut session = start_session(&project, &["."]);
     reply_to(&mut session, "size which", "1");
-    session.exp_string(TYPE).unwrap();
-    session.send(ESCAPE).unwrap();
-    session.flush().unwrap();
+    session.read_until(TYPE);
+    session.send(ESCAPE);
     reply_to(&mut session, "size which", "2");
-    session.exp_string("Sizing producer.properties").unwrap();
+    session.read_until("Sizing producer.properties");
 }

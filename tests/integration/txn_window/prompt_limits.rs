@@ -3,11 +3,11 @@
 use std::{collections::BTreeSet, fs, time::Duration};
 
 use rayon::prelude::*;
-use rexpect::{process::Signal, session::PtySession};
 
 use super::{
     hook::misfits,
-    prompt::{LIMITS, PLAN, SAVE, TIMEOUT, accept_all, accept_defaults, converse, send_line, start_session},
+    prompt::{LIMITS, PLAN, SAVE, TIMEOUT, accept_all, accept_defaults, converse, start_session},
+    terminal::Session,
 };
 use crate::project::{Project, unwrapped};
 
@@ -372,15 +372,15 @@ fn a_read_only_file_stops_a_fix_before_any_is_changed() {
 }
 
 /// Accepts the plan, and runs `action` when the clients' files are written and `ackward.toml` is not. Returns the output.
-fn while_writing(project: &Project, action: impl FnOnce(&mut PtySession)) -> String {
+fn while_writing(project: &Project, action: impl FnOnce(&mut Session)) -> String {
     let mut session = start_session(project, &format!("{TWO_FILES} {INPUTS}").split(' ').collect::<Vec<_>>());
     // Saving waits for this lock.
     let directory = fs::File::open(project.path()).unwrap();
     directory.lock().unwrap();
 
     for (question, answer) in [PAUSE, (PLAN, "yes")] {
-        session.exp_string(question).unwrap();
-        send_line(&mut session, answer);
+        session.read_until(question);
+        session.send_line(answer);
     }
     let is_written = |_| {
         std::thread::sleep(Duration::from_millis(10));
@@ -390,14 +390,14 @@ fn while_writing(project: &Project, action: impl FnOnce(&mut PtySession)) -> Str
 
     action(&mut session);
     directory.unlock().unwrap();
-    unwrapped(&session.exp_eof().unwrap())
+    unwrapped(&session.read_to_end())
 }
 
 #[test]
 fn a_signal_waits_until_the_written_files_are_named() {
     let project = LOOP.project(false);
 
-    let output = while_writing(&project, |session| session.process_mut().signal(Signal::SIGTERM).unwrap());
+    let output = while_writing(&project, Session::terminate);
     assert!(output.contains("Wrote ") && project.read("ackward.toml").contains("[[pipeline]]"), "{output}");
 }
 
