@@ -86,11 +86,18 @@ fn connectors_in_a_list_are_pinned_like_standalone_connectors() {
 #[cfg(unix)]
 #[test]
 fn an_interrupted_fix_leaves_whole_files_and_no_temporary_ones() {
-    ["INT", "TERM", "HUP"].into_iter().for_each(interrupt_a_fix);
+    // A closed terminal lets the run finish.
+    for (signal, finishes) in [("INT", false), ("TERM", false), ("HUP", true)] {
+        // On a busy machine, the run may be almost done before the test can stop it.
+        let unfixed = (0..20).find_map(|_| interrupt_a_fix(signal)).expect("every signal came too late");
+        assert_eq!(unfixed == 0, finishes, "{signal} left {unfixed} files");
+    }
 }
 
+/// Sends the signal while files are being fixed, and returns the number that stay unfixed. Returns `None` if more than half of
+/// them were fixed before the signal.
 #[cfg(unix)]
-fn interrupt_a_fix(signal: &str) {
+fn interrupt_a_fix(signal: &str) -> Option<usize> {
     use std::process::{Command, Stdio};
 
     let project = Project::new();
@@ -98,18 +105,34 @@ fn interrupt_a_fix(signal: &str) {
     for name in &names {
         project.write(name, b"acks=1\n");
     }
+    let count = |text: &str| names.iter().filter(|name| project.read(name) == text).count();
+
     let mut command = project.command(&["--client", "3.9.1", "--fix", "--unsafe-fixes", "--quiet"]);
     let mut child = command.stdout(Stdio::null()).spawn().unwrap();
-    while child.try_wait().unwrap().is_none() {
-        if project.read(&names[0]) != "acks=1\n" {
-            Command::new("sh").args(["-c", &format!("kill -{signal} {}", child.id())]).status().unwrap();
-            break;
+    let process = child.id();
+    let send = |signal: &str| {
+        let status = Command::new("sh").args(["-c", &format!("kill -{signal} {process}")]).status();
+        assert!(status.unwrap().success());
+    };
+
+    while project.read(&names[0]) == "acks=1\n" {
+        if child.try_wait().unwrap().is_some() {
+            return None;
         }
         std::thread::sleep(std::time::Duration::from_millis(1));
     }
+
+    // A stopped run writes nothing, so the count holds when the signal arrives.
+    send("STOP");
+    let is_in_time = count("acks=1\n") > names.len() / 2;
+    send(signal);
+    send("CONT");
     child.wait().unwrap();
+
+    let unfixed = count("acks=1\n");
     assert_eq!(project.path().read_dir().unwrap().count(), names.len());
-    assert!(names.iter().all(|name| ["acks=1\n", "acks=all\n"].contains(&&*project.read(name))));
+    assert_eq!(unfixed + count("acks=all\n"), names.len());
+    is_in_time.then_some(unfixed)
 }
 
 #[test]
