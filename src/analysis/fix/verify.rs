@@ -191,12 +191,11 @@ impl EditTargets {
     }
 
     fn contains(&self, entry: Entry<'_>) -> bool {
-        let overlaps = |span: &Span| {
-            let next = self.spans.partition_point(|target| target.end <= span.start);
-            self.spans.get(next).is_some_and(|target| target.start < span.end)
-        };
-        overlaps(&entry.span())
-            || entry.parents().iter().any(overlaps)
+        let span = entry.span();
+        let next = self.spans.partition_point(|target| target.end <= span.start);
+
+        // An insertion into an empty value overlaps nothing.
+        self.spans.get(next).is_some_and(|target| target.start < span.end)
             || self.spans.binary_search(&entry.value_span).is_ok()
     }
 }
