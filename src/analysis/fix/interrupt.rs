@@ -49,6 +49,7 @@ impl WriteGuard {
     /// then ends the process. A thread that holds a guard goes on, so one guard can cover several writes.
     pub(crate) fn acquire() -> Self {
         let is_nested = HELD.replace(HELD.get() + 1) > 0;
+        // A signal can arrive just after the last write has ended. No write is then left to deliver it.
         while !is_nested && PENDING.load(SeqCst) != 0 && !IDLE.load(SeqCst) {
             std::thread::park();
         }

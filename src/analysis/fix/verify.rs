@@ -87,6 +87,7 @@ pub(crate) fn verify_comments(
         return Err(SideEffect::CommentInValue);
     }
     // `before` may also have the gaps of its neighbours, so the old text is read alone, like the new one.
+    // Without a gap, that read is skipped to save time.
     let gaps = after.gaps().len();
     if gaps > 0 && gaps > reader::read(old.clone()).gaps().len() {
         return Err(SideEffect::NewGap);

@@ -141,6 +141,7 @@ pub(crate) fn write_report(path: &Path, bytes: &[u8]) -> io::Result<()> {
 /// deleted unless it is persisted.
 #[cfg_attr(not(unix), allow(unused_variables, reason = "only Unix has modes"))]
 fn temp_file_next_to(path: &Path, mode: u32) -> io::Result<NamedTempFile> {
+    // The parent of a bare file name is empty, and `tempfile` does not promise to accept that.
     let directory =
         path.parent().filter(|directory| !directory.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let mut builder = Builder::new();

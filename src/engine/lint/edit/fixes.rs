@@ -57,6 +57,7 @@ pub(crate) fn apply(
     let mut changes = apply_until_stable(first, level, &Skipped::new(), request, context)?;
     let report = &first.run.report;
     let fixes = report.findings.iter().flat_map(|finding| edit_targets(finding, report));
+    // Each suspect costs a trial run, so the fixes of other files are left alone.
     let suspects: Skipped<'_> = fixes.filter(|(name, _)| objection(&changes, name).is_some()).collect();
     let mut skipped = suspects.clone();
     // In those files, re-enable the fixes one rule at a time to find the cause.

@@ -108,6 +108,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
             .filter(|(file, ..)| pass.requested.contains(file))
         {
             let Some(setting) = part.last_by_raw_key(line.raw_key()) else { continue };
+            // A secret cannot be required. This is a second safeguard, because a copied value is also printed.
             let obstacle = if !is_public_setting(setting.key, setting.value) {
                 "may be a secret"
             } else if !loaders.can_repeat(line, loader) {

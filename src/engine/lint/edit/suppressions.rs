@@ -44,6 +44,7 @@ pub(crate) fn add_suppressions(
     }
     let repeated = repeat_deciding_lines(&pass, notices)?;
     let request = &FileRequest { lookup: request.lookup.with_overlay(repeated.iter()), ..request.clone() };
+    // Without a copied line, a second check would only cost time.
     let pass = if repeated.is_empty() { pass } else { check(request)? };
     let gaps = pass.gap_kinds();
     let Pass { run, requested, .. } = pass;
@@ -67,6 +68,7 @@ pub(crate) fn add_suppressions(
     let mut trial = try_plans(&plans)?;
     // A comment that breaks a render also removes its findings, and the gap may be in another file.
     if adds_gap(&trial) {
+        // Plans without edits are skipped to save their trial runs.
         for plan in plans.iter_mut().filter(|plan| !plan.edits.is_empty()) {
             if adds_gap(&try_plans(std::slice::from_ref(plan))?) {
                 plan.edits.clear();
@@ -97,6 +99,7 @@ pub(crate) fn add_suppressions(
             ));
         }
         if let Some(after) = plan.edited_source() {
+            // No file is written unless exactly these edits have passed verification together.
             if !plan.is_verified || plan.edits != verified {
                 let side_effect =
                     |error| Error::Write { path: source.name().into(), error: io::Error::other(error) };
