@@ -285,6 +285,13 @@ pub(super) mod tests {
     }
 
     #[test]
+    fn edits_with_the_same_text_but_another_end_conflict() {
+        let findings = [finding("a", true, &[(0..1, "x")]), finding("b", true, &[(0..3, "x")])];
+        let (bytes, round) = apply_round(b"a=b", FixLevel::Safe, &findings);
+        assert_eq!((bytes.as_slice(), round.applied, round.deferred), (&b"x=b"[..], vec!["a"], 1));
+    }
+
+    #[test]
     fn insertions_at_the_same_offset_are_deferred() {
         let findings = [
             finding("a", true, &[(3..3, "x")]),
@@ -314,6 +321,10 @@ pub(super) mod tests {
             (b"a=1\nb=2", 4, b"a=1\nx=y\nb=2"),
             (b"a=1", 0, b"x=y\na=1"),
             (b"a=1\r\n", 5, b"a=1\r\nx=y\r\n"),
+            // A blank line is not the second half of a CRLF.
+            (b"a=1\n\nb=2", 0, b"x=y\na=1\n\nb=2"),
+            (b"a=1\r\rb=2", 5, b"a=1\r\rx=y\rb=2"),
+            (b"\na=1", 1, b"\nx=y\na=1"),
             // With mixed line endings, the edited line decides.
             (b"a=1\nb=2\r\n", 4, b"a=1\nx=y\r\nb=2\r\n"),
         ] {

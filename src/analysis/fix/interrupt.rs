@@ -73,3 +73,40 @@ impl Drop for WriteGuard {
         }
     }
 }
+
+#[cfg(test)]
+#[cfg(unix)]
+mod tests {
+    use std::{env, fs, os::unix::process::ExitStatusExt as _, process::Command};
+
+    use signal_hook::{consts::SIGTERM, low_level::raise};
+
+    use super::{WriteGuard, finish_writes_on_signal};
+
+    /// The environment variable that names the file which the interrupted process writes.
+    const OUTPUT: &str = "INTERRUPTED_OUTPUT";
+
+    /// The signal ends the process, so this test runs itself again in a child process.
+    #[test]
+    fn a_signal_ends_the_process_after_the_last_write() {
+        if let Some(path) = env::var_os(OUTPUT) {
+            finish_writes_on_signal();
+            let _guard = WriteGuard::acquire();
+            raise(SIGTERM).unwrap();
+            drop(WriteGuard::acquire());
+            fs::write(path, "complete").unwrap();
+            return;
+        }
+
+        let directory = tempfile::tempdir().unwrap();
+        let path = directory.path().join("output");
+        let child = Command::new(env::current_exe().unwrap())
+            .arg("a_signal_ends_the_process_after_the_last_write")
+            .env(OUTPUT, &path)
+            .output()
+            .unwrap();
+
+        assert_eq!(child.status.signal(), Some(SIGTERM), "{child:?}");
+        assert_eq!(fs::read_to_string(&path).unwrap(), "complete");
+    }
+}

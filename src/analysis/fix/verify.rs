@@ -200,3 +200,64 @@ impl EditTargets {
             || self.spans.binary_search(&entry.value_span).is_ok()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{analysis::fix::edits::tests::finding, base::source::Source};
+
+    fn read(name: &str, text: &str) -> Document {
+        reader::read(Source::new(name, text.as_bytes().to_vec()))
+    }
+
+    /// Verifies the edit that replaces `old` with `new`, between the texts `start` and `end`.
+    fn verify_edit(name: &str, [start, old, new, end]: [&str; 4]) -> Result<(), SideEffect> {
+        let before = read(name, &format!("{start}{old}{end}"));
+        let after = read(name, &format!("{start}{new}{end}"));
+        let span = Span::new(start.len(), start.len() + old.len());
+
+        verify(&before, &after, &[&Edit { file: FileId(0), span, text: new.to_owned() }], &[])
+    }
+
+    #[test]
+    fn an_empty_value_can_be_filled_in() {
+        assert_eq!(verify_edit("producer.properties", ["acks=", "", "all", "\nlinger.ms=5\n"]), Ok(()));
+    }
+
+    #[test]
+    fn an_edit_that_breaks_yaml_is_a_syntax_error() {
+        let edit = ["spring.kafka.producer.acks: ", "1", "\"all", "\nserver.port: 80\n"];
+        assert_eq!(verify_edit("application.yml", edit), Err(SideEffect::SyntaxError));
+    }
+
+    #[test]
+    fn only_a_repair_may_uncover_settings() {
+        let uncomment = ["acks=all\n", "#", "", "retries=0\n"];
+        assert_eq!(verify_edit("producer.properties", uncomment), Err(SideEffect::Added));
+
+        let hidden = "\nspring.kafka.producer.acks: all\nspring.kafka.producer.retries: 5\n\
+                      spring.kafka.producer.batch-size: 5\n";
+        let repair = ["", "spring.kafka.client-id: @a", "spring.kafka.client-id: a", hidden];
+        assert_eq!(verify_edit("application.yml", repair), Ok(()));
+    }
+
+    #[test]
+    fn only_an_applied_fix_in_the_same_file_may_change_a_setting() {
+        let before = read("producer.properties", "acks=1\nretries=0\n");
+        let after = read("producer.properties", "acks=1\nretries=5\n");
+        let rejected = Err(SideEffect::Changed(2));
+
+        // The finding and its edit have the offsets of the changed value, each in the given file.
+        for (is_safe, reported_file, edited_file, expected) in
+            [(true, 1, 0, Ok(())), (true, 0, 1, Ok(())), (true, 1, 1, rejected), (false, 0, 0, rejected)]
+        {
+            let mut reported = finding("r", is_safe, &[(15..16, "5")]);
+            reported.file = FileId(reported_file);
+            reported.span = Some(Span::new(15, 16));
+            reported.fix.as_mut().unwrap().edits[0].file = FileId(edited_file);
+
+            let result = verify_fixes(&before, &after, FileId(0), &[reported], FixLevel::Safe);
+            assert_eq!(result, expected, "{is_safe} {reported_file} {edited_file}");
+        }
+    }
+}

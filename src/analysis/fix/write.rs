@@ -216,6 +216,8 @@ mod tests {
         assert_eq!(file_names(directory.path()), ["a"]);
         let (_directory, path) = temp_dir_with_file("a.yaml", b"\xff\xfea\0");
         assert!(matches!(write_over(&path, b"a", b"b"), Err(WriteError::Utf16)));
+        let (_directory, path) = temp_dir_with_file("a.yaml", b"\xfe\xff\0a");
+        assert!(matches!(write_over(&path, b"a", b"b"), Err(WriteError::Utf16)));
     }
 
     #[test]
@@ -226,6 +228,17 @@ mod tests {
         write_new(&path, b"2").unwrap();
         assert_eq!(fs::read(&path).unwrap(), b"2");
         assert!(write_new(&directory.path().join("no/such/folder"), b"1").is_err());
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn a_read_only_generated_file_is_accepted_if_it_is_up_to_date() {
+        use std::os::unix::fs::PermissionsExt as _;
+        let (_directory, path) = temp_dir_with_file("baseline.json", b"1");
+        fs::set_permissions(&path, fs::Permissions::from_mode(0o444)).unwrap();
+
+        write_new(&path, b"1").unwrap();
+        assert!(matches!(write_new(&path, b"2"), Err(WriteError::ReadOnly)));
     }
 
     #[cfg(unix)]

@@ -229,3 +229,70 @@ fn pins_that_cause_an_error_are_not_written() {
     let run = assert_unchanged(&files, "upgrade --from 2.8.2 --to 3.9.1 --pin --fix");
     assert!(run.err.contains("would cause the error `retries-without-idempotence`"), "{}", run.err);
 }
+
+#[test]
+fn a_string_template_in_code_does_not_refer_to_a_setting() {
+    let code = r#"import org.apache.kafka.clients.producer.*
+fun a(acks: Int) {
+  println("${acks}")
+  val p = mapOf("bootstrap.servers" to "k:9092", "acks" to "1")
+  KafkaProducer<String, String>(p, k, v)
+}
+"#;
+    let project = Project::repository(&[("A.kt", code)]);
+
+    project.run_line(FIX).assert_status(0);
+    assert_eq!(project.read("A.kt"), code.replace("\"1\"", "\"all\""));
+}
+
+#[test]
+fn a_file_with_a_malformed_escape_gets_its_other_fixes() {
+    let text = "acks=1\nssl.truststore.location=C:\\users\\a\n";
+    let project = Project::repository(&[("producer.properties", text)]);
+
+    project.run_line(FIX).assert_status(1);
+    assert_eq!(project.read("producer.properties"), text.replace("acks=1", "acks=all"));
+}
+
+#[test]
+fn a_finding_that_a_fix_uncovers_in_another_file_is_fixed_too() {
+    let consumer = "bootstrap.servers=k:9092\ngroup.id=g\nenable.auto.commit=false\n";
+    let project = Project::repository(&[
+        ("producer.properties", "bootstrap.servers=k:9092\ntransaction.id=t\n"),
+        ("consumer.properties", consumer),
+    ]);
+
+    project.run_line(FIX).assert_status(0);
+    assert_eq!(project.read("consumer.properties"), format!("{consumer}isolation.level=read_committed\n"));
+}
+
+#[test]
+fn a_fix_of_two_files_is_applied_once_together_with_another_fix() {
+    let in_flight = "spring.kafka.producer.properties.max.in.flight.requests.per.connection";
+    let project = Project::repository(&[
+        (
+            "application.properties",
+            "spring.kafka.producer.acks=1\nspring.kafka.producer.properties.linger.mss=5\n",
+        ),
+        ("application.yml", &format!("{in_flight}: 10\n")),
+    ]);
+
+    let run = project.run_line(FIX);
+    assert!(run.err.contains("2 findings fixed"), "{}", run.err);
+    assert_eq!(
+        project.read("application.properties"),
+        "spring.kafka.producer.acks=all\nspring.kafka.producer.properties.linger.ms=5\n"
+    );
+    assert_eq!(project.read("application.yml"), format!("{in_flight}: 5\n"));
+}
+
+#[test]
+fn the_best_timeout_is_written_although_it_lacks_headroom() {
+    let config = "[[pipeline]]\nname = 'a'\nproducer = 'producer.properties'\n[pipeline.transaction]\n\
+                  commit-interval = '30s'\ncommit-latency = '12s'\nrestart = '210s'\nvisibility = '8m'\n";
+    let producer = format!("{PRODUCER}transactional.id=t\ntransaction.timeout.ms=60000\n");
+    let project = Project::repository(&[("ackward.toml", config), ("producer.properties", &producer)]);
+
+    project.run_line(FIX).assert_status(1);
+    assert_eq!(project.read("producer.properties"), producer.replace("60000", "470000"));
+}

@@ -50,3 +50,35 @@ fn a_scala_file_is_not_half_translated() {
     project.run_line("--fix --unsafe-fixes --client 3.9.1").completed();
     assert_eq!(project.read("producer.properties"), text);
 }
+
+#[test]
+fn a_withheld_fix_gets_one_warning_and_no_other_advice() {
+    let config = "[[require]]\nsettings = { 'acks' = ['0', '1'] }\n";
+
+    for text in ["acks=1\n", "acks=1\nlinger.mss=5\n"] {
+        let project = Project::repository(&[("ackward.toml", config), ("producer.properties", text)]);
+
+        let messages = unwrapped(&project.run_line("--client 3.9.1 --fix --unsafe-fixes").err);
+        assert_eq!(messages.matches("`idempotence-silently-off` is not fixed").count(), 1, "{messages}");
+        assert!(!messages.contains("name that file"), "{messages}");
+    }
+}
+
+#[test]
+fn a_run_that_fixes_nothing_names_the_file_that_a_fix_needs() {
+    let base = "spring.kafka.producer.acks=1\n";
+    let project = Project::repository(&[
+        ("application.properties", base),
+        ("application-prod.properties", "spring.kafka.producer.retries=5\n"),
+        ("producer.properties", "acks=1\n"),
+    ]);
+
+    for (arguments, is_named) in
+        [("--unsafe-fixes", true), ("", false), ("--unsafe-fixes producer.properties", false)]
+    {
+        let run = project.run_line(&format!("--client 3.9.1 --fix {arguments} application-prod.properties"));
+        let note = "a fix would edit application.properties; name that file to apply it";
+        assert_eq!(unwrapped(&run.err).contains(note), is_named, "{arguments}: {}", run.err);
+        assert_eq!(project.read("application.properties"), base);
+    }
+}

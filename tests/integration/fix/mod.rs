@@ -1,7 +1,12 @@
-//! Tests of `--fix` and `--diff`: the edits that they make, those that they withhold, and their messages.
+//! Tests of `--fix`, `--diff`, `--add-suppressions` and `--output`: what they write, what they withhold, and their
+//! messages.
 
 mod command;
+mod comments;
 mod edits;
 mod messages;
 mod remaining_steps;
+#[cfg(unix)]
+mod reports;
 mod safety;
+mod shared_files;
