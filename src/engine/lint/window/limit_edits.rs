@@ -41,7 +41,6 @@ impl LimitEdit<'_> {
     /// Whether this edit gives `client` and its loaders a value that is enough for `limit`.
     fn raises(&self, limit: &PauseLimit, client: &Participant) -> bool {
         self.after.name() == file_for_limits(client).name()
-            && limit.required.is_some()
             && self.limits.iter().any(|own| own.id == limit.id && own.required >= limit.required)
     }
 }

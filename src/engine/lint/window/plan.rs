@@ -217,8 +217,8 @@ impl<'a> Planner<'a> {
         Self { overrides, ..self }
     }
 
-    /// Returns the key that orders windows for their edits. A base file comes before its profiles, which then need no line
-    /// of their own.
+    /// Returns the key that orders windows for their edits. Those without a new timeout come first, so no edit serves them.
+    /// A base file comes before its profiles, which then need no line of their own.
     pub(super) fn order_of(window: &CheckedWindow<'_>) -> (Option<Millis>, Option<usize>) {
         let files =
             window.newest().owner().map(|owner| sorted_unique(owner.sources().map(Source::name)).len());
@@ -231,8 +231,7 @@ impl<'a> Planner<'a> {
         to_fix: &'a [CheckedWindow<'a>],
         accepts_risk: bool,
     ) -> Result<EditPlan, SizingError> {
-        let mut pending: Vec<_> =
-            to_fix.iter().enumerate().filter(|(_, one)| one.new_timeout().is_some()).collect();
+        let mut pending: Vec<_> = to_fix.iter().enumerate().collect();
         pending.sort_by_cached_key(|(_, window)| Self::order_of(window));
 
         // An edit may serve a window that got none, or take another client off its line, so those are tried again.
@@ -318,7 +317,7 @@ impl<'a> Planner<'a> {
     /// Returns the edit of an earlier window that also makes this one fit.
     fn serving_edit(&self, window: &CheckedWindow<'_>) -> Option<Rc<PlannedEdit>> {
         let planned = self.served.borrow().get(&branch_of(window.newest().owner()?)).cloned()?;
-        (window.new_timeout().is_some() && window.accepts(planned.edit.timeout)).then_some(planned)
+        window.accepts(planned.edit.timeout).then_some(planned)
     }
 
     /// Returns a window's edit of the unchanged files, for `check` to offer as a fix.

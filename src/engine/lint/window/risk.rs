@@ -1,10 +1,7 @@
 //! The reasons why a new timeout needs `--unsafe-fixes`.
 
 use super::{job_limits, participant::Participant, proved::TimeoutBounds, verdict::CheckedWindow};
-use crate::{
-    kafka::Role,
-    txn_window::{inputs::InputName, millis::Millis, sources::Origin},
-};
+use crate::txn_window::{inputs::InputName, millis::Millis, sources::Origin};
 
 /// The more serious risks come first.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,9 +63,7 @@ impl Risk {
     }
 }
 
-/// Flink generates the transactional id, so the file of its producer has none.
+/// Flink generates the transactional id, so the file of its producer has none. An `owner` without a driver is a producer.
 fn may_be_loaded_by_flink(owner: &Participant) -> bool {
-    owner.role == Role::Producer
-        && owner.document.client().is_none_or(|own| own.has_whole_files)
-        && !owner.has_transactional_id()
+    owner.document.client().is_none_or(|own| own.has_whole_files) && !owner.has_transactional_id()
 }
