@@ -109,6 +109,7 @@ pub(super) struct PlannedEdit {
 
 impl PlannedEdit {
     /// Whether this edit has to be tried again on top of an `earlier` one, because they share a place or a client.
+    /// A needless second try only costs time.
     fn interferes_with(&self, earlier: &Self) -> bool {
         let [own, other] = [&self.edit, &earlier.edit];
         let is_same_file = own.source.name() == other.source.name();
@@ -247,6 +248,7 @@ impl<'a> Planner<'a> {
                 }
             }
 
+            // Stopping when none is left saves a reload.
             let is_done = left.is_empty() || accepted.is_empty();
             // From the end of a file to its start, so that no edit moves the span of the next.
             accepted.sort_by_key(|(_, planned)| std::cmp::Reverse(planned.edit.change.span));
@@ -317,6 +319,7 @@ impl<'a> Planner<'a> {
     /// Returns the edit of an earlier window that also makes this one fit.
     fn serving_edit(&self, window: &CheckedWindow<'_>) -> Option<Rc<PlannedEdit>> {
         let planned = self.served.borrow().get(&branch_of(window.newest().owner()?)).cloned()?;
+        // An edit that was tried again with another value may reach clients whose windows did not choose that value.
         window.accepts(planned.edit.timeout).then_some(planned)
     }
 
@@ -379,6 +382,7 @@ impl<'a> Planner<'a> {
 
     /// Tries the possible edit at index `place` of every pending window, when the first of them needs it.
     fn try_pending_together(&self, place: usize) -> Result<(), SizingError> {
+        // This only saves time: a second trial would find the same.
         if place < self.round.tried_places.get() {
             return Ok(());
         }

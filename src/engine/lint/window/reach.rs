@@ -69,6 +69,7 @@ impl<'a> Reloader<'a> {
     ) -> Result<Rc<Readers>, SizingError> {
         let inputs = inputs_for(self.sizer, clients, files);
         let names: Vec<_> = inputs.iter().map(|input| input.shown.clone()).collect();
+        // A client whose role comes from a flag is only among the readers that were loaded for it.
         if let Some(known) = self.unedited.borrow().get(&names)
             && clients.iter().all(|client| known.contains_key(&client.key()))
         {
@@ -180,6 +181,7 @@ impl Reach {
             return false;
         }
 
+        // Only a whole file can be loaded. Testing that first saves a search of all readers for each client.
         let mut readers = self.before.values().flatten();
         !document.is_whole_file() || !readers.any(|other| document.is_loaded_by(&other.document))
     }
