@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{flink_job, run_in};
+use super::{FITTING, PRODUCER, flink_job, run_in};
 use crate::project::Project;
 
 /// Flags that give a window from 240 s to 900 s, so the advised timeout is 240 s, or 900 s for Flink.
@@ -128,7 +128,7 @@ fn a_timeout_that_cannot_be_inserted_safely_is_only_printed() {
 #[test]
 fn a_utf16_file_gets_the_key_and_the_cause() {
     let project = Project::new();
-    let text = format!("\u{feff}{}", super::PRODUCER);
+    let text = format!("\u{feff}{PRODUCER}");
     project.write("producer.properties", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
 
     let output = super::all_text(&super::run_in(
@@ -136,4 +136,46 @@ fn a_utf16_file_gets_the_key_and_the_cause() {
         &format!("--producer producer.properties {} --fix", super::LEDGER),
     ));
     assert!(output.contains("transaction.timeout.ms=450000 was not written: the file is UTF-16"), "{output}");
+}
+
+#[test]
+fn a_declared_client_gets_the_timeout_on_the_line_that_its_own_file_has() {
+    let file = "till/producer.properties";
+    let text = format!("{PRODUCER}transaction.timeout.ms=5000\nlinger.ms=5\n");
+    let project = Project::repository(&[
+        ("ackward.toml", "[[properties]]\nfiles = ['common.properties', '{service}/producer.properties']\n"),
+        ("common.properties", "acks=all\n"),
+        (file, &text),
+    ]);
+
+    run_in(&project, &format!(". {FITTING} --fix")).assert_status(0);
+    assert_eq!(project.read(file), text.replace("=5000", "=450000"));
+}
+
+#[test]
+fn a_timeout_that_takes_its_value_from_a_setting_or_gives_it_to_one_is_only_printed() {
+    let key = "spring.kafka.producer.properties.transaction.timeout.ms";
+    let reference = format!("spring.kafka.producer.properties.max.block.ms: ${{{key}}}\n");
+
+    for (value, in_other_file) in [("${app.timeout}", "app.timeout: 5000\n"), ("60000", &*reference)] {
+        let text = format!("{}{key}={value}\n", super::SPRING);
+        let project =
+            Project::repository(&[("application.properties", &text), ("application.yml", in_other_file)]);
+
+        let run = run_in(&project, &format!(". {FITTING} --fix --unsafe-fixes"));
+        assert!(run.status == 1 && run.err.contains("=450000 was not written"), "{}", run.err);
+        assert_eq!(project.read("application.properties"), text);
+    }
+}
+
+#[test]
+fn a_new_line_in_one_file_does_not_shift_the_line_that_is_named_in_another() {
+    let longer = format!("{PRODUCER}acks=all\n");
+    let project =
+        Project::repository(&[("a/producer.properties", PRODUCER), ("b/producer.properties", &longer)]);
+
+    let run = run_in(&project, &format!(". {FITTING} --fix"));
+    for place in ["a/producer.properties:3", "b/producer.properties:4"] {
+        assert!(run.err.contains(&format!("{place}: set transaction.timeout.ms=450000")), "{}", run.err);
+    }
 }

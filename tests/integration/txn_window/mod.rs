@@ -11,6 +11,7 @@ mod choices;
 mod clients;
 #[cfg(unix)]
 mod closing;
+mod code_edits;
 #[cfg(unix)]
 mod dialogue;
 mod directories;
@@ -23,6 +24,8 @@ mod hook;
 #[cfg(unix)]
 mod input_consumer;
 mod last_line;
+#[cfg(unix)]
+mod limit_edits;
 #[cfg(unix)]
 mod loaded_files;
 mod measurements;
@@ -50,11 +53,15 @@ mod saved;
 #[cfg(unix)]
 mod screen;
 mod sessions;
+#[cfg(unix)]
+mod shared_lines;
 mod streams_binder;
 mod summary;
 #[cfg(unix)]
 mod terminal;
 mod trials;
+#[cfg(unix)]
+mod unsafe_fixes;
 mod wording;
 
 use crate::project::{Project, Run, unwrapped};

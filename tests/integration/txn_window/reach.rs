@@ -1,11 +1,15 @@
 //! Whom an edit changes: where it goes if several clients read a file, and which of them the output names.
 
-use super::{FITTING, all_text, prompt::accept_defaults, prompt_limits::INPUTS, run_in};
-use crate::{poms::pom, project::Project};
+use super::{FITTING, SPRING, all_text, prompt::accept_defaults, prompt_limits::INPUTS, run_in};
+use crate::{
+    poms::{BOOT_POM, pom},
+    project::Project,
+};
 
 pub(super) const SHARED: &str = "src/main/resources/kafka.properties";
 pub(super) const TILL: &str = "src/main/java/Till.java";
 const SHORT: &str = "transaction.timeout.ms=60000\n";
+const SPRING_TIMEOUT: &str = "spring.kafka.producer.properties.transaction.timeout.ms";
 const WINDOW: &str = "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '12s'\npause = '3m'\nvisibility = '8m'\n";
 
 /// Returns statements that load the shared file, add `settings`, and create the client `name`.
@@ -147,8 +151,7 @@ fn a_file_that_the_dialogue_chooses_does_not_stand_for_its_loaders() {
 
 #[test]
 fn a_window_that_is_not_saved_yet_covers_the_profiles_that_read_its_file() {
-    let timeout = "spring.kafka.producer.properties.transaction.timeout.ms";
-    let base = format!("{}{timeout}=900000\n", super::SPRING);
+    let base = format!("{SPRING}{SPRING_TIMEOUT}=900000\n");
     let project = Project::repository(&[
         ("application.properties", &base),
         ("application-prod.properties", "spring.kafka.producer.properties.linger.ms=5\n"),
@@ -283,6 +286,131 @@ fn a_worker_that_is_named_alone_stands_for_its_connectors() {
     super::run_in(&project, &format!("worker/connect-distributed.properties {} --fix", super::LEDGER))
         .assert_status(0);
     assert!(project.read("worker/connect-distributed.properties").contains("=450000"));
+}
+
+#[test]
+fn indented_code_takes_the_new_timeout_although_its_file_has_the_transactional_id() {
+    let indented = client("out", "KafkaProducer", &[("acks", "all")]).replace('\n', "\n  ");
+    let project = module("transactional.id=a\n", &[("Till", &indented), ("Audit", &writer("audit"))]);
+
+    run_in(&project, &format!("{TILL} {FITTING} --fix")).assert_status(0);
+    assert!(project.read(TILL).contains("\n  outSettings.put(\"transaction.timeout.ms\", \"450000\");\n"));
+    assert!(!project.read(SHARED).contains("450000"));
+}
+
+#[test]
+fn a_new_timeout_goes_in_the_file_if_only_the_profiles_of_its_client_load_that() {
+    let bean = "import org.apache.kafka.clients.producer.*;\nimport org.springframework.context.annotation.*;\n\
+        import org.springframework.beans.factory.annotation.Value;\n\
+        @Configuration class Till {\n@Value(\"${app.id}\") String id;\n@Bean Object out() throws Exception {\n\
+        var p = new java.util.Properties();\np.load(getClass().getResourceAsStream(\"/kafka.properties\"));\n\
+        p.put(\"transactional.id\", id);\nreturn new KafkaProducer<>(p, keys, values);\n} }\n";
+    let project = Project::repository(&[
+        ("pom.xml", BOOT_POM),
+        (TILL, bean),
+        (SHARED, "bootstrap.servers=k:9092\n"),
+        ("src/main/resources/application.properties", "app.id=a\n"),
+        ("src/main/resources/application-prod.properties", "app.id=b\n"),
+    ]);
+
+    run_in(&project, &format!("--producer {TILL} {FITTING} --fix")).assert_status(0);
+    assert_eq!(project.read(SHARED), "bootstrap.servers=k:9092\ntransaction.timeout.ms=450000\n");
+}
+
+#[test]
+fn a_streams_application_counts_as_another_client_only_if_it_is_enabled() {
+    let file = "src/main/resources/application.properties";
+    let settings = format!(
+        "{SPRING}spring.kafka.properties.{SHORT}spring.kafka.streams.application-id=a\n\
+         spring.kafka.streams.properties.processing.guarantee=exactly_once_v2\n"
+    );
+
+    for (annotation, status) in [("", 0), ("@org.springframework.kafka.annotation.EnableKafkaStreams", 1)] {
+        let code = format!(
+            "import org.springframework.boot.autoconfigure.SpringBootApplication;\n\
+             import org.springframework.kafka.core.KafkaTemplate;\n\
+             {annotation} @SpringBootApplication class Till {{ KafkaTemplate<String, String> out; }}\n"
+        );
+        let project = Project::repository(&[("pom.xml", BOOT_POM), (TILL, &code), (file, &settings)]);
+
+        run_in(&project, &format!("--producer {file} {FITTING} --fix")).assert_status(status);
+        assert_eq!(project.read(file).contains("450000"), status == 0, "{annotation}");
+    }
+}
+
+#[test]
+fn a_librdkafka_consumer_does_not_use_the_timeout_that_it_shares() {
+    let code = "from confluent_kafka import Producer, Consumer\n\
+        conf = {'bootstrap.servers': 'k:9092', 'transaction.timeout.ms': 5000}\n\
+        producer = Producer({**conf, 'transactional.id': 'a'})\nconsumer = Consumer({**conf, 'group.id': 'a'})\n";
+    let project = Project::repository(&[("app.py", code)]);
+
+    run_in(&project, &format!("app.py {FITTING} --fix")).assert_status(0);
+    assert_eq!(project.read("app.py"), code.replace("5000", "450000"));
+}
+
+#[test]
+fn of_many_other_clients_three_are_named_and_the_rest_are_counted() {
+    let statements = writer("a");
+    let classes = ["Till", "A", "B", "C", "D", "E"].map(|name| (name, &*statements));
+
+    let text = all_text(&run_in(&module(SHORT, &classes), &format!("{TILL} {FITTING} --fix")));
+    assert!(text.contains("C.java (out) and 2 other clients would get it too"), "{text}");
+}
+
+#[test]
+fn a_fix_for_one_profile_changes_only_a_line_of_that_profile() {
+    let base = format!("{SPRING}{SPRING_TIMEOUT}=5000\n");
+
+    for (in_prod, status) in [(SPRING_TIMEOUT, 0), ("spring.kafka.producer.properties.linger.ms", 1)] {
+        let project = Project::repository(&[("application.properties", &base)]);
+        project.write("application-prod.properties", format!("{in_prod}=6000\n"));
+
+        let run = run_in(&project, &format!("application.properties --profile prod {FITTING} --fix"));
+        run.assert_status(status);
+        assert_eq!(all_text(&run).contains("would also change the other profiles"), status == 1);
+        assert_eq!(project.read("application-prod.properties").contains("450000"), status == 0);
+        assert_eq!(project.read("application.properties"), base);
+    }
+}
+
+#[test]
+fn a_fix_for_one_environment_changes_only_a_file_of_that_environment() {
+    for (files, last, status) in [
+        ("'till.properties', '{env}/till.properties'", "prod/till.properties", 0),
+        ("'{env}/till.properties', 'till.properties'", "till.properties", 1),
+    ] {
+        let project = Project::repository(&[
+            ("till.properties", super::PRODUCER),
+            ("dev/till.properties", "acks=all\n"),
+            ("prod/till.properties", "acks=all\n"),
+        ]);
+        project.write("ackward.toml", format!("[[properties]]\nfiles = [{files}]\n"));
+
+        let run = run_in(&project, &format!("{last} --profile prod {FITTING} --fix"));
+        run.assert_status(status);
+        assert_eq!(all_text(&run).contains("would also change the other environments"), status == 1);
+        assert_eq!(project.read(last).contains("450000"), status == 0, "{files}");
+    }
+}
+
+#[test]
+fn a_fix_for_one_service_of_a_config_server_changes_only_a_file_of_that_service() {
+    let shared = format!("spring.kafka.bootstrap-servers=k:9092\n{SPRING_TIMEOUT}=5000\n");
+    let project = Project::repository(&[
+        ("ackward.toml", "complete = true\n[config-server]\ndirectory = 'config'\n"),
+        ("config/application.properties", &shared),
+        ("config/orders.properties", SPRING),
+    ]);
+
+    let run = run_in(&project, &format!("config/orders.properties {FITTING} --fix"));
+    assert!(run.status == 1 && all_text(&run).contains("the other services"), "{}", run.err);
+
+    let in_prod = "config/orders-prod.properties";
+    project.write(in_prod, format!("{SPRING_TIMEOUT}=6000\n"));
+    run_in(&project, &format!("{in_prod} --profile prod {FITTING} --fix")).assert_status(0);
+    assert_eq!(project.read(in_prod), format!("{SPRING_TIMEOUT}=450000\n"));
+    assert_eq!(project.read("config/application.properties"), shared);
 }
 
 #[test]
