@@ -5,12 +5,38 @@ use std::fs;
 use serde_json::Value;
 
 use super::{
-    LEDGER, LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, hook::misfits, ledger, ledger_producer, run_in,
+    LEDGER, LEDGER_PIPELINE, PRODUCER, RESTART_AFTER_3_MIN, flink_job, hook::misfits, ledger,
+    ledger_producer, run_in,
 };
 use crate::{project::Project, snapshots::corpus::read_directory};
 
 /// Inputs that no default timeout fits.
 const MEASURED: &str = "--commit-latency 12s --restart 180s --visibility 480s";
+
+/// The inputs of a saved window, quoted otherwise than `--save` quotes them.
+const SAVED: &str =
+    "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '12s'\nrestart = '180s'\n";
+
+const CONSUMER: &str = "group.id=g\n";
+
+/// Declares a client with a base file and a file for each environment.
+const LAYERS: &str =
+    "[[properties]]\nfiles = ['{service}/{name}.properties', '{service}/{env}/{name}.properties']\n";
+
+/// A HOCON file with two transactional producers.
+const TWO_WRITERS: &str = "pay {\n bootstrap.servers = \"k:9092\"\n transactional.id = t\n}\n\
+                           audit {\n bootstrap.servers = \"k:9092\"\n transactional.id = u\n}\n";
+
+fn pipeline(name: &str, producer: &str) -> String {
+    format!("[[pipeline]]\nname = '{name}'\nproducer = '{producer}'\n")
+}
+
+/// Returns the value of `key` in each pipeline that sets it.
+fn values<'a>(config: &'a str, key: &str) -> Vec<&'a str> {
+    let prefix = format!("{key} = ");
+    let quoted = config.lines().filter_map(|line| line.strip_prefix(prefix.as_str()));
+    quoted.map(|value| value.trim_matches(['\'', '"'])).collect()
+}
 
 #[track_caller]
 fn save(project: &Project, flags: &str) -> String {
@@ -60,6 +86,216 @@ fn every_form_of_an_existing_pipeline_is_updated() {
         let report = project.json("txn-window");
         assert_eq!((&report["pipeline"], &report["floor_ms"]), (&"a".into(), &222_000.into()), "{text}");
     }
+}
+
+#[test]
+fn a_pipeline_without_inputs_gets_them_only_for_its_own_file_and_name() {
+    for (producer, flags, names) in [
+        ("producer.properties", "", &["a"][..]),
+        ("producer.properties", "--pipeline b", &["a", "b"][..]),
+        ("audit.properties", "", &["a", "producer"][..]),
+    ] {
+        let project = Project::repository(&[
+            ("ackward.toml", &pipeline("a", producer)),
+            ("audit.properties", PRODUCER),
+            ("producer.properties", PRODUCER),
+        ]);
+
+        let text = save(&project, &format!("producer.properties {LEDGER} {flags}"));
+        assert_eq!(values(&text, "name"), names, "{text}");
+    }
+}
+
+#[test]
+fn each_new_writer_gets_a_pipeline_with_another_name() {
+    let project =
+        Project::repository(&[("x/producer.properties", PRODUCER), ("y/producer.properties", PRODUCER)]);
+
+    let text = save(&project, &format!(". {LEDGER} --pipeline a"));
+    assert_eq!(values(&text, "name"), ["a", "a-2"]);
+    assert_eq!(values(&text, "producer"), ["x/producer.properties", "y/producer.properties"]);
+}
+
+#[test]
+fn each_pipeline_is_updated_in_the_file_that_declares_it() {
+    let first = pipeline("a", "producer.properties") + SAVED;
+    let both = format!("{first}{}{SAVED}", pipeline("b", "audit.properties"));
+    let project = Project::repository(&[
+        ("x/ackward.toml", &both),
+        ("x/audit.properties", PRODUCER),
+        ("x/producer.properties", PRODUCER),
+        ("y/ackward.toml", &first),
+        ("y/producer.properties", PRODUCER),
+    ]);
+
+    run_in(&project, ". --restart 190s --save").assert_status(0);
+    assert_eq!(project.read("x/ackward.toml"), both.replace("'180s'", "\"190s\""));
+    assert_eq!(project.read("y/ackward.toml"), first.replace("'180s'", "\"190s\""));
+}
+
+#[test]
+fn a_pipeline_with_an_id_does_not_stand_for_another_writer_of_its_file() {
+    let for_pay = format!("{}id = 'app.conf/producer/pay'\n{SAVED}", pipeline("a", "app.conf"));
+    for config in ["", for_pay.as_str()] {
+        let project = Project::repository(&[("ackward.toml", config), ("app.conf", TWO_WRITERS)]);
+
+        let text = save(&project, &format!(". {LEDGER}"));
+        let mut ids = values(&text, "id");
+        ids.sort_unstable();
+        assert_eq!(ids, ["app.conf/producer/audit", "app.conf/producer/pay"], "{text}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn the_writer_that_the_dialogue_chooses_does_not_take_the_pipeline_of_its_whole_file() {
+    use super::{
+        prompt::{PLAN, converse},
+        prompt_limits::{INPUTS, PAUSE},
+    };
+
+    let project =
+        Project::repository(&[("ackward.toml", &pipeline("a", "app.conf")), ("app.conf", TWO_WRITERS)]);
+
+    let replies = [("size which client's timeout?", "1"), PAUSE, (PLAN, "yes")];
+    let (_, output) = converse(&project, &format!(". --for plain {INPUTS}"), &replies);
+
+    let text = project.read("ackward.toml");
+    assert_eq!(values(&text, "name"), ["a", "app"], "{output}");
+    assert_eq!(values(&text, "id"), ["app.conf/producer/audit"], "{output}");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_saved_input_that_the_dialogue_replaces_does_not_block_the_new_timeout() {
+    use super::{
+        prompt::{PLAN, converse},
+        prompt_limits::{INPUTS, PAUSE},
+    };
+
+    let config =
+        pipeline("a", "producer.properties") + "[pipeline.transaction]\nfor = 'plain'\nvisibility = '100s'\n";
+    let project = Project::repository(&[("ackward.toml", &config), ("producer.properties", PRODUCER)]);
+
+    let (_, output) = converse(&project, &format!("producer.properties {INPUTS}"), &[PAUSE, (PLAN, "yes")]);
+    assert_eq!(values(&project.read("ackward.toml"), "visibility"), ["480s"], "{output}");
+    assert!(project.read("producer.properties").contains("transaction.timeout.ms=450000"), "{output}");
+}
+
+#[test]
+fn a_declared_client_is_saved_under_its_base_file_unless_a_profile_is_chosen() {
+    for (flags, producer) in
+        [("", "pay/producer.properties"), ("--profile prod", "pay/prod/producer.properties")]
+    {
+        let project = Project::repository(&[
+            ("ackward.toml", LAYERS),
+            ("pay/producer.properties", PRODUCER),
+            ("pay/dev/producer.properties", "linger.ms=1\n"),
+            ("pay/prod/producer.properties", "linger.ms=5\n"),
+        ]);
+
+        let text = save(&project, &format!("pay {LEDGER} {flags}"));
+        assert_eq!(values(&text, "producer"), [producer]);
+        assert!(values(&text, "id").is_empty(), "{text}");
+    }
+}
+
+#[test]
+fn an_id_is_saved_if_the_role_of_the_pipeline_would_change_how_the_file_is_read() {
+    let shared = format!("{PRODUCER}{CONSUMER}");
+    let prefixed = "kafka.bootstrap.servers=k:9092\nkafka.transactional.id=t\nkafka.acks=all\n";
+    let inferred = "kafka:\n  producer:\n    bootstrap.servers: k:9092\n    transactional.id: t\n";
+    let mirror = "clusters=a,b\na.bootstrap.servers=a:9092\nb.bootstrap.servers=b:9092\na->b.enabled=true\n\
+                  b.exactly.once.source.support=enabled\ndedicated.mode.enable.internal.rest=true\n";
+    for (flag, name, contents, id) in [
+        ("", "kafka.properties", shared.as_str(), Some("kafka.properties/producer")),
+        ("--producer", "kafka.properties", shared.as_str(), None),
+        ("", "app.properties", prefixed, Some("app.properties/producer")),
+        ("", "app.yml", inferred, Some("app.yml/producer")),
+        ("", "mm2.properties", mirror, Some("mm2.properties/producer/task-producer")),
+    ] {
+        let project = Project::repository(&[(name, contents)]);
+
+        let path = if flag.is_empty() { "." } else { name };
+        let text = save(&project, &format!("{flag} {path} {LEDGER}"));
+        assert_eq!(values(&text, "id").pop(), id, "{text}");
+    }
+}
+
+#[test]
+fn saving_changes_no_line_but_that_of_the_new_input() {
+    for (lines, paths) in [
+        ("consumer = './consumer.properties'\n", "producer.properties"),
+        ("consumers = ['consumer.properties']\n", "producer.properties consumer.properties"),
+    ] {
+        let config =
+            format!("{}{lines}{SAVED}latencies = 'commits.csv'\n", pipeline("a", "./producer.properties"));
+        let project = Project::repository(&[
+            ("ackward.toml", &config),
+            ("commits.csv", "12s\n"),
+            ("consumer.properties", CONSUMER),
+            ("producer.properties", PRODUCER),
+        ]);
+
+        assert_eq!(save(&project, &format!("{paths} --restart 190s")), config.replace("'180s'", "\"190s\""));
+    }
+}
+
+#[test]
+fn a_named_file_is_saved_under_each_of_its_roles() {
+    let compose = "services:\n  kafka:\n    image: apache/kafka:3.9.1\n    environment:\n      \
+                   KAFKA_PROCESS_ROLES: broker\n      KAFKA_TRANSACTION_MAX_TIMEOUT_MS: 460000\n  \
+                   app:\n    image: app\n    environment:\n      \
+                   SPRING_KAFKA_PRODUCER_TRANSACTION_ID_PREFIX: t-\n      SPRING_KAFKA_CONSUMER_GROUP_ID: g\n";
+    let with_reader = format!("{}consumers = ['compose.yml']\n{SAVED}", pipeline("a", "producer.properties"));
+    for (config, flags, key, file) in [
+        ("", "--producer kafka.properties", "consumer", "kafka.properties"),
+        ("", "--producer compose.yml", "broker", "compose.yml"),
+        (with_reader.as_str(), "producer.properties", "broker", "compose.yml"),
+    ] {
+        let contents = if key == "broker" { compose.to_owned() } else { format!("{PRODUCER}{CONSUMER}") };
+        let project = Project::repository(&[
+            ("ackward.toml", config),
+            ("producer.properties", PRODUCER),
+            (file, &contents),
+        ]);
+
+        let text = save(&project, &format!("{flags} --{key} {file} {LEDGER}"));
+        assert_eq!(values(&text, key), [file], "{text}");
+    }
+}
+
+#[test]
+fn a_read_only_configuration_is_an_error_only_if_an_input_changes() {
+    let project = ledger(450_000);
+    let path = project.path().join("ackward.toml");
+    let mut permissions = fs::metadata(&path).unwrap().permissions();
+    permissions.set_readonly(true);
+    fs::set_permissions(&path, permissions).unwrap();
+
+    run_in(&project, "--restart 180s --save").assert_status(0);
+    run_in(&project, "--restart 190s --save").assert_status(2);
+    assert_eq!(project.read("ackward.toml"), LEDGER_PIPELINE);
+}
+
+#[test]
+fn an_input_that_is_stricter_than_that_of_the_files_is_written() {
+    let project = Project::repository(&[("job.sql", &flink_job("", 450_000))]);
+
+    let text = save(&project, &format!(". {MEASURED} --commit-interval 30s"));
+    assert_eq!(values(&text, "commit-interval"), ["30s"]);
+}
+
+#[test]
+fn an_input_is_written_if_the_files_supply_it_for_only_some_writers() {
+    let config = format!("[[pipeline]]\nname = 'a'\nproducers = ['a.properties', 'job.sql']\n{SAVED}");
+    let project = Project::repository(&[
+        ("ackward.toml", &config),
+        ("a.properties", PRODUCER),
+        ("job.sql", &flink_job("", 450_000)),
+    ]);
+
+    assert_eq!(save(&project, ". --commit-interval 10s"), config.replace("'30s'", "\"10s\""));
 }
 
 #[test]
@@ -254,6 +490,75 @@ fn the_error_for_a_moved_file_gives_the_line_and_the_command() {
         let run = project.run_line("--tracked --diff-base HEAD");
         assert!(run.status == 0 && !run.err.contains("weakened"), "{}", run.err);
     }
+}
+
+#[test]
+fn a_moved_file_is_sized_after_its_repair_only_if_it_is_the_writer_of_a_saved_window() {
+    for (inputs, moved, flags, is_sized) in [
+        ("", "producer.properties", "", false),
+        ("", "producer.properties", "new/producer.properties --pipeline a", false),
+        (SAVED, "producer.properties", "new/producer.properties --pipeline a", true),
+        (SAVED, "consumer.properties", "new/consumer.properties --pipeline a", false),
+    ] {
+        let config = format!(
+            "{}consumer = 'old/consumer.properties'\n{inputs}",
+            pipeline("a", "old/producer.properties")
+        );
+        let project = Project::repository(&[("ackward.toml", &config)]);
+        for (name, text) in [("producer.properties", PRODUCER), ("consumer.properties", CONSUMER)] {
+            let directory = if name == moved { "new" } else { "old" };
+            project.write(&format!("{directory}/{name}"), text);
+        }
+
+        let run = run_in(&project, &format!("{flags} --save"));
+        run.assert_status(0);
+        assert_eq!(run.err.contains("saved the window"), is_sized, "{flags}: {}", run.err);
+
+        let repaired = config.replace(&format!("'old/{moved}'"), &format!("\"new/{moved}\""));
+        assert_eq!(project.read("ackward.toml"), repaired);
+    }
+}
+
+#[test]
+fn a_moved_file_that_is_named_without_its_pipeline_is_the_only_one_to_get_the_inputs() {
+    let project = Project::repository(&[
+        ("ackward.toml", &pipeline("a", "old/producer.properties")),
+        ("audit.properties", PRODUCER),
+        ("new/producer.properties", PRODUCER),
+    ]);
+
+    let text = save(&project, &format!("new/producer.properties {LEDGER}"));
+    assert_eq!(values(&text, "producer"), ["new/producer.properties"]);
+    assert_eq!(values(&text, "pause"), ["180s"]);
+}
+
+#[test]
+fn a_pipeline_is_left_alone_unless_it_is_clear_what_became_of_its_file() {
+    let config = pipeline("a", "old/producer.properties");
+    let namesakes = [("x/producer.properties", PRODUCER), ("y/producer.properties", PRODUCER)];
+    let unrelated = [("new/audit.properties", PRODUCER)];
+    let consumer = [("consumer.properties", CONSUMER)];
+    for (files, flags) in [
+        (&namesakes[..], "--pipeline a"),
+        (&unrelated[..], "new/audit.properties"),
+        (&unrelated[..], "new --pipeline a"),
+        (&consumer[..], "consumer.properties --pipeline a"),
+    ] {
+        let project = Project::repository(files);
+        project.write("ackward.toml", &config);
+
+        run_in(&project, &format!("{flags} --save")).assert_status(2);
+        assert_eq!(project.read("ackward.toml"), config, "{flags}");
+    }
+}
+
+#[test]
+fn only_the_named_pipeline_is_commented_out() {
+    let config = pipeline("a", "old/producer.properties") + &pipeline("b", "gone.properties");
+    let project = Project::repository(&[("ackward.toml", &config)]);
+
+    run_in(&project, "--pipeline a --save").assert_status(0);
+    assert_eq!(values(&project.read("ackward.toml"), "name"), ["b"]);
 }
 
 #[test]
