@@ -291,8 +291,12 @@ impl Sizing {
                 || detected.is_prefixed
                 || document.parts().iter().any(is_inferred)
         };
-        Ok(writer.role == Role::MirrorMaker
-            || loaded.iter().any(|(task, document)| task.input.shown == input.shown && changes(document)))
+        // A declared client is loaded under the file of its environment, but takes the role of its base file.
+        let is_declared = |part: &Document| part.declared().is_some();
+        let mut affected = loaded.iter().filter(|(task, document)| {
+            task.input.shown == input.shown || document.parts_or_self().iter().any(is_declared)
+        });
+        Ok(writer.role == Role::MirrorMaker || affected.any(|(_, document)| changes(document)))
     }
 }
 

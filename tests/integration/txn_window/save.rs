@@ -223,6 +223,20 @@ fn an_id_is_saved_if_the_role_of_the_pipeline_would_change_how_the_file_is_read(
 }
 
 #[test]
+fn saving_a_declared_producer_keeps_the_findings_of_the_consumer_in_its_files() {
+    let project = Project::repository(&[
+        ("ackward.toml", LAYERS),
+        ("pay/kafka.properties", PRODUCER),
+        ("pay/prod/kafka.properties", "group.id=g\nisolation.level=read_committed\n"),
+    ]);
+
+    let text = save(&project, &format!("pay {LEDGER}"));
+    let report = project.run_line("check --format concise").out;
+    assert!(report.contains("[read-committed-with-auto-commit]"), "{text}{report}");
+    assert!(report.contains("[transaction-timeout-does-not-fit]"), "{text}{report}");
+}
+
+#[test]
 fn saving_changes_no_line_but_that_of_the_new_input() {
     for (lines, paths) in [
         ("consumer = './consumer.properties'\n", "producer.properties"),
