@@ -34,6 +34,8 @@ impl Sizing {
         options: PlanOptions<'_>,
     ) -> Result<EditPlan, SizingError> {
         let PlanOptions { profiles, accepts_risk, replaces_saved_inputs } = options;
+
+        // The planner skips the windows that need no edit. Leaving them out here only saves loading their files.
         let queries: Vec<_> =
             to_fix.iter().filter(|one| one.new_timeout().is_some()).map(CheckedWindow::newest).collect();
         if queries.is_empty() {
