@@ -113,7 +113,7 @@ fn instantiate_deserializers(config: &mut Resolution<'_>) {
 
 /// The state of `group.id`.
 enum Group {
-    /// The id is null, so the consumer has no group.
+    /// The id is null, so the consumer has no group. This is the default from 2.2.0; earlier, the default is empty.
     None,
     /// The id is blank.
     Empty,
@@ -147,7 +147,7 @@ fn protocol_is_consumer(config: &Resolution<'_>) -> Option<bool> {
 /// Disables auto-commit for a consumer without a group, or fails if it is explicitly enabled
 /// (`ConsumerConfig.maybeOverrideEnableAutoCommit`, or `KafkaConsumer` before 3.7.0).
 fn resolve_auto_commit(config: &mut Resolution<'_>, group: &Group, throws: Impact) {
-    if config.version < release!("2.2.0") || !matches!(group, Group::None) {
+    if !matches!(group, Group::None) {
         return;
     }
     if !config.is_set(key::ENABLE_AUTO_COMMIT) {
@@ -179,10 +179,7 @@ fn check_group_id(config: &mut Resolution<'_>, group: &Group, share: bool, new_p
             config.reject(Reason::GroupIdMissing, key::GROUP_ID, &[], throws);
         }
         Group::Empty if share => config.reject(Reason::GroupIdMissing, key::GROUP_ID, &[], throws),
-        Group::Empty
-            if config.version >= release!("4.0.0")
-                || (new_protocol && config.version >= release!("3.7.0")) =>
-        {
+        Group::Empty if config.version >= release!("4.0.0") || new_protocol => {
             config.reject(Reason::GroupIdEmpty, key::GROUP_ID, &[], throws);
         }
         _ => {}
@@ -281,9 +278,10 @@ fn reject_unsupported_share_keys(config: &mut Resolution<'_>) {
     }
 }
 
-/// Checks the assignors of the classic protocol (`ConsumerPartitionAssignor.getAssignorInstances`).
+/// Checks the assignors of the classic protocol (`ConsumerPartitionAssignor.getAssignorInstances`). For a
+/// share consumer, `new_protocol` is true.
 fn check_assignors(config: &mut Resolution<'_>, new_protocol: bool) {
-    if new_protocol && config.version >= release!("3.8.0") || config.role == Role::ShareConsumer {
+    if new_protocol && config.version >= release!("3.8.0") {
         return;
     }
     config.instantiate_assignors();

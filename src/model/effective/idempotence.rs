@@ -230,10 +230,7 @@ impl Effective<'_> {
     /// Whether this producer cannot be idempotent with its value of `key`. Returns `None` if the value is unknown.
     pub(crate) fn conflicts_with_idempotence(&self, key: KeyId) -> Option<bool> {
         let value = self.value(key)?;
-        if key == key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION
-            && self.is_set(key)
-            && self.allows_one_in_flight()
-        {
+        if key == key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION && self.allows_one_in_flight() {
             return Some(value.as_number()? != 1);
         }
         rules_out_idempotence(key, value)

@@ -170,6 +170,7 @@ fn instantiate_serializers(config: &mut Resolution<'_>) {
 
 /// Checks `compression.type` like `CompressionType.forName`, which is its only validation up to 3.2.3.
 fn check_compression_type(config: &mut Resolution<'_>) {
+    // Later releases list their codecs in the key table, so a new codec needs no change here.
     if config.version >= release!("3.3.0") {
         return;
     }
@@ -190,8 +191,7 @@ fn check_compression_type(config: &mut Resolution<'_>) {
 /// (`KafkaProducer.configureDeliveryTimeout`, 2.1.0, KIP-91).
 fn resolve_delivery_timeout(config: &mut Resolution<'_>) {
     let max = i64::from(i32::MAX);
-    let clamps = config.version >= release!("2.2.1");
-    if clamps && config.integer(key::LINGER_MS).is_some_and(|linger| linger > max) {
+    if config.integer(key::LINGER_MS).is_some_and(|linger| linger > max) {
         config.override_with(
             key::LINGER_MS,
             Value::Number(max),
@@ -207,6 +207,7 @@ fn resolve_delivery_timeout(config: &mut Resolution<'_>) {
     ) else {
         return;
     };
+    let clamps = config.version >= release!("2.2.1");
     let sum = if clamps { (linger + request).min(max) } else { i64::from(wrap_to_int(linger + request)) };
     if delivery >= sum {
         return;

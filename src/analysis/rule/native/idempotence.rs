@@ -18,7 +18,6 @@ use crate::{
         text::{format_releases, join_and},
         version::{Family, VersionSet, release},
     },
-    input::client::Explicit,
     kafka::{
         IDEMPOTENCE_CONDITIONS as CONDITIONS, KeyId,
         key::{ACKS, ENABLE_IDEMPOTENCE, MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION as IN_FLIGHT, RETRIES},
@@ -48,7 +47,8 @@ pub(super) fn check_in_flight(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     (disables_idempotence(ACKS, cx) != Some(true)).then(|| problem_for_cause(IN_FLIGHT, cx).variant(variant))
 }
 
-/// Adds the steps that let a producer start, if it fails for `reason` because of a conflict with idempotence.
+/// Adds the steps that resolve a producer's conflicts with idempotence to the details of its failure for `reason`.
+/// Only the rules about these conflicts print the steps.
 pub(in crate::analysis::rule) fn add_steps_to_start(
     reason: Reason,
     details: &mut Details,
@@ -59,7 +59,7 @@ pub(in crate::analysis::rule) fn add_steps_to_start(
         producer.refusals.iter().filter(|refusal| is_idempotence_conflict(refusal.reason)).count();
     // The other rules have a help and a fix of their own, which are enough for a single conflict.
     let is_transactional = reason == Reason::TransactionalNeedsIdempotence;
-    if !is_idempotence_conflict(reason) || !is_transactional && conflicts == 1 {
+    if !is_transactional && conflicts <= 1 {
         return;
     }
 
@@ -100,7 +100,8 @@ pub(super) fn check_default(cx: &ClientContext<'_>) -> Option<ClientProblem> {
 /// Reports a producer that retries, but whose settings explicitly opt out of idempotence.
 pub(super) fn check_deliberate_choice(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let client = cx.own.effective;
-    let is_opt_in = client.version.family() == Family::Java && client.version < release!("3.0.0");
+    // The releases of other families are ordered after Java's.
+    let is_opt_in = client.version < release!("3.0.0");
     let key = if is_opt_in && cx.string(ACKS) == Some("1") && !is_set(ENABLE_IDEMPOTENCE, cx) {
         ACKS
     } else {
@@ -134,10 +135,9 @@ fn problem_for_cause(key: KeyId, cx: &ClientContext<'_>) -> ClientProblem {
         0 => String::new(),
         count => format!(", as {} {}", if count == 1 { "does" } else { "do" }, join_and(&others)),
     };
-    // Baselines and fingerprints list acks even if it is `all`.
-    let related = CONDITIONS
-        .into_iter()
-        .filter(|other| *other != key && (causes.contains(other) || *other == ACKS && is_set(ACKS, cx)));
+    // Baselines and fingerprints list acks even if it is `all`. A finding lists a repeated key once.
+    let related =
+        CONDITIONS.into_iter().filter(|other| causes.contains(other) || *other == ACKS && is_set(ACKS, cx));
     let problem = ClientProblem::new([key].into_iter().chain(related).chain([ENABLE_IDEMPOTENCE]));
     with_help_and_fix(problem.arg(Argument::OtherCauses, clause), &causes, !with_bug.is_empty(), cx)
 }
@@ -146,11 +146,8 @@ fn problem_for_cause(key: KeyId, cx: &ClientContext<'_>) -> ClientProblem {
 /// conditionally are excluded.
 fn disabling_keys(main: KeyId, cx: &ClientContext<'_>) -> Vec<KeyId> {
     let is_unconditional = |key| {
-        cx.entry(KeyRef::Own(key)).is_some_and(|(_, entry)| {
-            entry.setting().is_none_or(|setting| {
-                setting.variation.is_none() && setting.explicit != Explicit::Conditional
-            })
-        })
+        cx.entry(KeyRef::Own(key))
+            .is_some_and(|(_, entry)| entry.setting().is_none_or(|setting| setting.variation.is_none()))
     };
     CONDITIONS
         .into_iter()
