@@ -217,6 +217,27 @@ fn a_spring_key_hides_nothing_in_a_declared_file_without_an_address() {
     }
 }
 
+#[test]
+fn advice_to_enable_idempotence_keeps_to_the_in_flight_limit_of_kafka_python() {
+    for (release, in_flight, first_step) in [
+        ("2.2.15", 1, ""),
+        ("2.2.15", 5, "set max_in_flight_requests_per_connection=1 and "),
+        ("3.0.0", 5, ""),
+        ("3.0.0", 6, "set max_in_flight_requests_per_connection=5 and "),
+    ] {
+        let code = format!(
+            "from kafka import KafkaProducer\n\
+             producer = KafkaProducer(bootstrap_servers='k:9092', enable_idempotence=False, retries=3, \
+             max_in_flight_requests_per_connection={in_flight})\n"
+        );
+        let args = format!("--client kafka-python-{release} --select retries-without-idempotence");
+
+        let report = json("producer.py", &code, &args);
+        let expected = format!("{first_step}set enable_idempotence=True, unless duplicates are acceptable");
+        assert_eq!(report["findings"][0]["help"], expected, "{in_flight} on {release}");
+    }
+}
+
 /// Whether a report has a warning or an error at a line, or a gap for that line's file.
 fn has_finding_or_gap(report: &serde_json::Value, path: &str, line: usize) -> bool {
     let in_file = |field: &str| {

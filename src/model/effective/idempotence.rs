@@ -248,6 +248,10 @@ impl Effective<'_> {
     }
 
     fn allows_one_in_flight(&self) -> bool {
-        self.version.family() == Family::Java && Era::of(self.version) == Era::OneInFlight
+        match self.version.family() {
+            Family::Java => Era::of(self.version) == Era::OneInFlight,
+            Family::KafkaPython => self.version.numbers()[0] < 3,
+            _ => false,
+        }
     }
 }
