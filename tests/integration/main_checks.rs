@@ -1,6 +1,10 @@
 //! The four main checks: `acks=1` disabling idempotence, the default bug of 3.0.0, more than 5 requests in flight,
 //! and `read_committed` with auto-commit.
 
+use ackward::{
+    finding::Finding,
+    lint::{Overrides, lint},
+};
 use rayon::prelude::*;
 
 use crate::{
@@ -9,6 +13,11 @@ use crate::{
     sample::one_in,
     single_file::{STREAMS, WORKER, findings, json, run},
 };
+
+const BY_ACKS: &str = "idempotence-silently-off";
+const BY_IN_FLIGHT: &str = "idempotence-silently-off-by-in-flight";
+const BY_RETRIES: &str = "idempotence-silently-off-by-retries";
+const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
 
 #[test]
 fn essential_checks_fire_on_a_file_with_one_setting() {
@@ -218,6 +227,120 @@ fn a_spring_key_hides_nothing_in_a_declared_file_without_an_address() {
 }
 
 #[test]
+fn opting_out_is_offered_unless_explicit_requests_in_flight_could_reorder_records() {
+    for (in_flight, help) in
+        [(1, "set acks=all, or set enable.idempotence=false if this is intended"), (2, "set acks=all")]
+    {
+        let finding = only_finding(BY_ACKS, "3.9.1", &format!("acks=1\n{IN_FLIGHT}={in_flight}"));
+        assert_eq!(finding.help.as_deref(), Some(help), "{in_flight}");
+    }
+}
+
+#[test]
+fn a_producer_that_never_retries_is_not_warned_about_duplicates() {
+    for (retries, ending) in [(0, ", as does retries=0"), (3, ": retries can duplicate and reorder records")]
+    {
+        let finding = only_finding(BY_IN_FLIGHT, "3.9.1", &format!("retries={retries}\n{IN_FLIGHT}=6"));
+        assert_eq!(finding.message, format!("{IN_FLIGHT}=6 disables idempotence{ending}"));
+    }
+}
+
+/// Baselines and fingerprints identify a finding by its keys.
+#[test]
+fn a_finding_lists_its_causes_and_an_explicit_acks_as_its_keys() {
+    for (rule, release, settings, keys) in [
+        (BY_ACKS, "3.9.1", "acks=1", "acks enable.idempotence"),
+        (BY_ACKS, "3.9.1", "acks=1\nretries=0", "acks retries enable.idempotence"),
+        (BY_ACKS, "3.9.1", "acks=1\nretries=3", "acks enable.idempotence"),
+        (BY_RETRIES, "3.9.1", "retries=0", "retries enable.idempotence"),
+        (BY_RETRIES, "3.9.1", "acks=all\nretries=0", "retries acks enable.idempotence"),
+        ("idempotence-default-not-applied", "3.0.0", "acks=all", "enable.idempotence acks"),
+    ] {
+        assert_eq!(only_finding(rule, release, settings).keys.join(" "), keys, "{settings}");
+    }
+}
+
+#[test]
+fn an_unknown_value_prevents_a_fix_only_if_it_could_then_stop_the_producer() {
+    for (release, fix) in [("3.9.1", Some("set acks=all")), ("3.0.0", None)] {
+        let finding = only_finding(BY_ACKS, release, "acks=1\nretries=${RETRIES}");
+        assert_eq!(fix_title(&finding), fix, "{release}");
+    }
+}
+
+#[test]
+fn a_cause_in_one_branch_of_the_code_is_named_only_by_its_own_finding() {
+    let code = r#"
+        import java.util.Properties;
+        import org.apache.kafka.clients.producer.KafkaProducer;
+
+        class Sender {
+            KafkaProducer<String, String> create(boolean fast) {
+                Properties props = new Properties();
+                props.put("bootstrap.servers", "k:9092");
+                props.put("acks", "1");
+                if (fast) {
+                    props.put("retries", "0");
+                }
+                return new KafkaProducer<>(props);
+            }
+        }"#;
+
+    let report = json("Sender.java", code, &format!("--client 3.9.1 --select {BY_ACKS},{BY_RETRIES}"));
+    let findings = report["findings"].as_array().unwrap();
+    let helps: Vec<_> = findings.iter().map(|finding| finding["help"].as_str().unwrap()).collect();
+    assert_eq!(
+        helps,
+        [
+            "set acks=all, or set enable.idempotence=false if this is intended",
+            "set acks=all and remove retries=0; limit the time with delivery.timeout.ms",
+        ]
+    );
+}
+
+#[test]
+fn a_transactional_producer_is_told_to_change_only_the_lines_that_stop_it() {
+    for (release, settings, help, has_fix) in [
+        ("2.8.2", "enable.idempotence=false", "set enable.idempotence=true", false),
+        ("3.9.1", "enable.idempotence=false\nacks=all", "set enable.idempotence=true", false),
+        ("3.9.1", "enable.idempotence=false\nacks=1", "set acks=all and set enable.idempotence=true", false),
+        ("3.9.1", "acks=1\nretries=3", "set acks=all", true),
+    ] {
+        let settings = format!("transactional.id=ledger\n{settings}");
+        let finding = only_finding("transactional-without-idempotence", release, &settings);
+        assert_eq!(finding.help.as_deref(), Some(help), "{settings}");
+        assert_eq!(finding.fix.is_some(), has_fix, "{settings}");
+    }
+}
+
+#[test]
+fn the_help_for_a_conflict_covers_other_conflicts_but_its_fix_does_not() {
+    for (other, help) in [
+        ("linger.ms=soon", "lower it to 5 or less"),
+        ("acks=1", "set acks=all and set max.in.flight.requests.per.connection=5"),
+    ] {
+        let settings = format!("transactional.id=ledger\n{IN_FLIGHT}=6\n{other}");
+        let finding = only_finding("idempotence-above-five-in-flight", "2.8.2", &settings);
+        assert_eq!(finding.help.as_deref(), Some(help), "{other}");
+        assert_eq!(fix_title(&finding), Some("set max.in.flight.requests.per.connection=5"), "{other}");
+    }
+}
+
+#[test]
+fn acks_counts_as_opting_out_only_if_it_is_1_on_a_java_client_before_3_0() {
+    for (release, settings, blamed) in [
+        ("2.8.2", "acks=1", &["acks"][..]),
+        ("2.8.2", "acks=all", &[]),
+        ("2.8.2", "acks=1\nenable.idempotence=false", &["enable.idempotence"]),
+        ("librdkafka-2.6.1", "acks=1", &[]),
+    ] {
+        let findings = findings_of_rule("retries-without-idempotence", release, settings);
+        let keys: Vec<_> = findings.iter().map(|finding| finding.keys[0].as_str()).collect();
+        assert_eq!(keys, blamed, "{settings} on {release}");
+    }
+}
+
+#[test]
 fn advice_to_enable_idempotence_keeps_to_the_in_flight_limit_of_kafka_python() {
     for (release, in_flight, first_step) in [
         ("2.2.15", 1, ""),
@@ -236,6 +359,25 @@ fn advice_to_enable_idempotence_keeps_to_the_in_flight_limit_of_kafka_python() {
         let expected = format!("{first_step}set enable_idempotence=True, unless duplicates are acceptable");
         assert_eq!(report["findings"][0]["help"], expected, "{in_flight} on {release}");
     }
+}
+
+/// Runs one rule on a producer with these settings.
+fn findings_of_rule(rule: &str, release: &str, settings: &str) -> Vec<Finding> {
+    let overrides = Overrides { select: vec![rule.into()], ..Overrides::from(release) };
+    let text = format!("bootstrap.servers=k:9092\n{settings}\n");
+    lint("producer.properties", text, overrides).unwrap().findings
+}
+
+/// Like [`findings_of_rule`], but asserts that there is exactly one finding.
+#[track_caller]
+fn only_finding(rule: &str, release: &str, settings: &str) -> Finding {
+    let mut findings = findings_of_rule(rule, release, settings);
+    assert_eq!(findings.len(), 1, "{settings} on {release}: {findings:?}");
+    findings.remove(0)
+}
+
+fn fix_title(finding: &Finding) -> Option<&str> {
+    finding.fix.as_ref().map(|fix| &*fix.title)
 }
 
 /// Whether a report has a warning or an error at a line, or a gap for that line's file.
