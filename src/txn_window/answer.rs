@@ -111,19 +111,19 @@ impl Answer {
             vary,
             mut notes,
         } = request;
+        // A default has the lowest precedence, so it never replaces a value that was offered earlier.
         if let Some(driver) = driver {
             for (input, _) in driver.inputs() {
                 let is_unread = unread.iter().any(|(unread, _)| unread == input);
-                let needs_default =
-                    sources.get(*input).is_none() && !without_default.contains(input) && !is_unread;
-                if let Some((value, from)) = driver.default_of(*input, client).filter(|_| needs_default) {
+                let has_default = !without_default.contains(input) && !is_unread;
+                if let Some((value, from)) = driver.default_of(*input, client).filter(|_| has_default) {
                     sources.offer_time(*input, value, Origin::Default(from));
                 }
             }
         }
         for range in &vary {
             let (input, value) = range.start();
-            if InputName::FLOOR.contains(&input) && sources.get(input).is_none() {
+            if InputName::FLOOR.contains(&input) {
                 sources.offer(input, value, Origin::Default("the start of its --vary range".to_owned()));
             }
         }

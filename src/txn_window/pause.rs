@@ -152,7 +152,8 @@ impl PauseLimits {
     /// Returns a warning whose help has one line for each limit.
     pub(crate) fn note(&self, pause: Millis, driver: Option<Driver>) -> Note {
         // Users who gave a restart as their pause would pay for the higher limits and gain nothing.
-        let restart = if driver == Some(Driver::Flink) { "" } else { " (a restart aborts it anyway)" };
+        // Flink resumes a transaction after a restart, but none of these limits applies to it.
+        let restart = " (a restart aborts it anyway)";
         let message =
             self.describe(pause) + restart + if self.can_raise() { "; set these lines yourself" } else { "" };
         let shorter = (self.longest_pause > Millis::ZERO).then(|| {

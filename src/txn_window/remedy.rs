@@ -91,18 +91,15 @@ pub fn remedies(inputs: &Inputs) -> Vec<Remedy> {
         (Some(_), Some(_)) if window.required <= KEY_LIMIT => {
             Some(Remedy::VisibilityAndBrokerMax(tolerance, window.required))
         }
-        _ => extremes
-            .visibility
-            .filter(|_| window.exceeds.visibility.is_some())
-            .map(Remedy::Visibility)
-            .or_else(|| extremes.broker_max.map(Remedy::BrokerMax)),
+        _ => {
+            extremes.visibility.map(Remedy::Visibility).or_else(|| extremes.broker_max.map(Remedy::BrokerMax))
+        }
     };
-    let headroom = extremes.headroom.filter(|_| window.verdict == Verdict::HeadroomLost);
     [
         extremes.commit_interval.map(Remedy::CommitInterval),
         extremes.restart.map(Remedy::Restart),
         bounds,
-        headroom.map(Remedy::Headroom),
+        extremes.headroom.map(Remedy::Headroom),
     ]
     .into_iter()
     .flatten()
