@@ -249,7 +249,8 @@ impl Series {
             };
             if first {
                 width = record.len();
-            } else if column.is_none() && record.len() > width {
+            } else if width == 1 && record.len() > 1 {
+                // The comma is probably a decimal one, so the first field is only a part of the value.
                 return Err(invalid(format!("has {} columns, but the first line has one", record.len())));
             }
             index = Some(at);

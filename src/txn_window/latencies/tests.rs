@@ -55,10 +55,15 @@ fn invalid_first_value_is_not_treated_as_a_heading() {
 
 #[test]
 fn decimal_comma_is_rejected_instead_of_truncated() {
-    assert_eq!(
-        read("5\n5,6\n", None).unwrap_err().to_string(),
-        "line 2: has 2 columns, but the first line has one"
-    );
+    for (text, column) in
+        [("5\n5,6\n", None), ("5\n5,6\n", Some("1")), ("latency_s\n1,9\n", Some("latency_s"))]
+    {
+        assert_eq!(
+            read(text, column).unwrap_err().to_string(),
+            "line 2: has 2 columns, but the first line has one",
+            "{text:?} {column:?}"
+        );
+    }
 }
 
 #[test]
