@@ -175,7 +175,13 @@ impl Solution {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::txn_window::testing::solve_example;
+    use crate::{
+        base::version::release,
+        txn_window::{
+            request::Request,
+            testing::{example_request, solve_example},
+        },
+    };
 
     const CEILING: Millis = Millis::seconds(470);
 
@@ -198,5 +204,30 @@ mod tests {
 
         assert_eq!(range_for(43), Some([CEILING, CEILING]));
         assert_eq!(range_for(44), None);
+    }
+
+    #[test]
+    fn a_release_without_transactions_gets_no_advice_and_no_fitting_range() {
+        for (client, advice, range) in [
+            (release!("0.10.2.2"), Advice::None, None),
+            (release!("0.11.0.0"), Advice::Set(Millis::seconds(450)), Some([Millis::seconds(444), CEILING])),
+        ] {
+            let answer = Answer::of(Request { client, ..example_request() }).unwrap();
+            let solution = Solution::new(answer, None);
+
+            assert_eq!(solution.advice, advice, "{client}");
+            assert_eq!(solution.fitting_range(), range, "{client}");
+        }
+    }
+
+    #[test]
+    fn no_timeout_fits_once_the_advice_is_withheld() {
+        let mut solution = Solution::new(solve_example(&[(InputName::Timeout, 450)]), None);
+        assert!(solution.fits_with(None));
+
+        solution.withhold_advice("the client's other settings reject every timeout that fits");
+
+        assert_eq!(solution.fitting_range(), None);
+        assert!(!solution.fits_with(None));
     }
 }

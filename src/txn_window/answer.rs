@@ -296,7 +296,11 @@ mod tests {
     use super::*;
     use crate::{
         base::version::Version,
-        txn_window::{quantity::Quantity, testing::example_request},
+        txn_window::{
+            quantity::Quantity,
+            testing::{example_request, example_request_with},
+            vary::parse_range,
+        },
     };
 
     #[test]
@@ -346,11 +350,71 @@ mod tests {
     fn varied_input_defaults_to_the_start_of_its_range() {
         let mut request = example_request();
         request.sources.withdraw(InputName::Restart);
-        request.vary = vec![crate::txn_window::vary::parse_range("restart=60s..720s/60s").unwrap()];
+        request.vary = vec![parse_range("restart=60s..720s/60s").unwrap()];
         let answer = Answer::of(request).unwrap();
         assert_eq!(answer.inputs.restart, Millis::seconds(60));
         assert_eq!(answer.origin(InputName::Restart).unwrap().to_string(), "the start of its --vary range");
         assert_eq!(answer.variations[0].rows.len(), 12);
+    }
+
+    #[test]
+    fn a_supplied_value_overrides_the_default_and_the_start_of_a_range() {
+        let mut request = example_request();
+        request.driver = Some(Driver::Streams);
+        request.vary = vec![parse_range("restart=60s..720s/60s").unwrap()];
+
+        let answer = Answer::of(request).unwrap();
+
+        assert_eq!(answer.inputs.commit_interval, Millis::seconds(30));
+        assert_eq!(answer.inputs.restart, Millis::seconds(180));
+        assert_eq!(answer.notes, []);
+    }
+
+    #[test]
+    fn varying_an_optional_input_does_not_change_the_window() {
+        let mut request = example_request();
+        request.sources.withdraw(InputName::Visibility);
+        request.vary =
+            vec![parse_range("visibility=60s,480s").unwrap(), parse_range("headroom=1,3").unwrap()];
+
+        let answer = Answer::of(request).unwrap();
+
+        assert_eq!(answer.window.ceiling, Millis::seconds(900));
+        assert_eq!(answer.window.required, Millis::seconds(444));
+    }
+
+    #[test]
+    fn an_assumed_input_is_reported_as_a_default() {
+        let answer = Answer::of(example_request()).unwrap();
+
+        for (input, source) in [
+            (InputName::Sweep, "the broker default since 2.5.0"),
+            (InputName::BrokerMax, "the broker default"),
+            (InputName::Headroom, "ackward's default"),
+        ] {
+            assert_eq!(answer.origin(input), Some(&Origin::Default(source.into())), "{input}");
+        }
+    }
+
+    #[test]
+    fn overriding_a_value_in_a_file_drops_its_finding_but_keeps_other_warnings() {
+        let warning = Note::warning("timeout is 450 without a unit").about(InputName::Timeout);
+        let finding = Note {
+            rule: Some(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM),
+            ..Note::error("the broker rejects this timeout").about(InputName::Timeout)
+        };
+        let file =
+            Origin::File { place: "producer.properties:3".into(), key: "transaction.timeout.ms".into() };
+        let mut request = example_request();
+        request.sources.offer_time(InputName::Timeout, Millis::seconds(3_600), file);
+        request.notes = vec![warning.clone(), finding.clone()];
+        assert!(Answer::of(request.clone()).unwrap().notes.contains(&finding));
+
+        request.sources.offer_time(InputName::Timeout, Millis::new(450), Origin::Flag("timeout".into()));
+        let notes = Answer::of(request).unwrap().notes;
+
+        assert!(notes.contains(&warning), "{notes:?}");
+        assert!(!notes.contains(&finding), "{notes:?}");
     }
 
     #[test]
@@ -367,11 +431,19 @@ mod tests {
     }
 
     #[test]
-    fn exceeding_the_poll_interval_fails_the_check() {
-        let mut request = example_request();
-        request.driver = Some(Driver::Loop);
-        request.sources.offer_time(InputName::MaxPollInterval, Millis::seconds(30), Origin::Prompt);
-        assert!(!Answer::of(request).unwrap().passes());
+    fn exceeding_the_poll_interval_fails_the_check_only_for_a_consumer_loop() {
+        for (driver, passes) in [
+            (None, false),
+            (Some(Driver::Loop), false),
+            (Some(Driver::Spring), false),
+            (Some(Driver::Plain), true),
+            (Some(Driver::Streams), true),
+            (Some(Driver::Connect), true),
+            (Some(Driver::Flink), true),
+        ] {
+            let request = Request { driver, ..example_request_with(&[(InputName::MaxPollInterval, 30)]) };
+            assert_eq!(Answer::of(request).unwrap().passes(), passes, "{driver:?}");
+        }
     }
 
     #[test]

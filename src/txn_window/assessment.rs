@@ -217,6 +217,13 @@ mod tests {
         assert_eq!(assess(2_147_483_648).flaws, [TimeoutProblem::BeyondKey]);
     }
 
+    #[test]
+    fn only_a_positive_timeout_has_a_headroom() {
+        assert_eq!(assess(222_000).headroom, Some(Headroom::ONE));
+        assert_eq!(assess(0).headroom, None);
+        assert_eq!(assess(-1).headroom, None);
+    }
+
     proptest! {
         #[test]
         fn assessment_agrees_with_the_window(inputs in any_inputs(), timeout in 1_i64..=KEY_LIMIT.get()) {

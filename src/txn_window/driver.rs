@@ -275,6 +275,16 @@ mod tests {
     }
 
     #[test]
+    fn the_default_timeout_is_attributed_to_streams_from_the_release_that_sets_it() {
+        for (client, source) in [
+            (release!("2.5.1"), "the producer's default"),
+            (release!("2.6.0"), "the Streams default with exactly-once"),
+        ] {
+            assert_eq!(Driver::Streams.default_of(InputName::Timeout, client).unwrap().1, source);
+        }
+    }
+
+    #[test]
     fn every_application_type_lists_the_floor_inputs_first() {
         for driver in Driver::VARIANTS {
             let inputs: Vec<InputName> = driver.inputs().iter().map(|(input, _)| *input).collect();

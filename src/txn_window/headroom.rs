@@ -163,4 +163,10 @@ mod tests {
         assert_eq!(parse_headroom("1.5").unwrap().times(1), 2);
         assert_eq!(parse_headroom("1.5").unwrap().divide(-1), -1);
     }
+
+    #[test]
+    fn a_negative_factor_is_formatted_with_its_sign() {
+        assert_eq!(Headroom::at_most(-1, 2).unwrap().to_string(), "-0.5");
+        assert_eq!(Headroom::at_most(0, 2).unwrap().to_string(), "0");
+    }
 }

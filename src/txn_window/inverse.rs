@@ -124,6 +124,17 @@ mod tests {
         assert_eq!(extremes.headroom, None);
     }
 
+    #[test]
+    fn a_longest_sweep_exists_only_if_it_is_positive_and_the_broker_accepts_the_timeout() {
+        let longest_sweep =
+            |restart, visibility| Extremes::of(&inputs(30, 12, restart, Some(visibility))).sweep;
+
+        assert_eq!(longest_sweep(180, 445), Some(Millis::seconds(1)));
+        assert_eq!(longest_sweep(180, 444), None, "the timeout uses the whole visibility limit");
+        assert_eq!(longest_sweep(408, 3_600), Some(Millis::seconds(2_700)));
+        assert_eq!(longest_sweep(409, 3_600), None, "the timeout exceeds the broker's maximum");
+    }
+
     fn fits(inputs: &Inputs) -> bool {
         Window::of(inputs).verdict == Verdict::Fits
     }

@@ -68,3 +68,26 @@ pub(crate) fn may_affect_input(key: &str) -> bool {
 fn java_name(key: &str) -> &str {
     KeyId::named_in_any_family(key).next().map_or(key, |key| key.java_or_self().name())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_setting_supplies_an_input_only_under_the_prefix_of_a_producer_or_consumer() {
+        for (key, input) in [
+            ("transaction.timeout.ms", Some(InputName::Timeout)),
+            ("producer.transaction.timeout.ms", Some(InputName::Timeout)),
+            ("producer.override.transaction.timeout.ms", Some(InputName::Timeout)),
+            ("source.producer.transaction.timeout.ms", Some(InputName::Timeout)),
+            ("spring.kafka.producer.properties.transaction.timeout.ms", Some(InputName::Timeout)),
+            ("main.consumer.max.poll.interval.ms", Some(InputName::MaxPollInterval)),
+            ("admin.transaction.timeout.ms", None),
+            ("admin.override.transaction.timeout.ms", None),
+            ("database.transaction.timeout.ms", None),
+            ("auto.commit.interval.ms", None),
+        ] {
+            assert_eq!(window_key(key).and_then(|(_, supplied)| *supplied), input, "{key}");
+        }
+    }
+}

@@ -298,6 +298,25 @@ mod tests {
     }
 
     #[test]
+    fn the_error_tells_an_empty_or_malformed_duration_from_a_wrong_unit() {
+        for (text, error) in [
+            ("", DurationError::Empty),
+            ("  ", DurationError::Empty),
+            ("soon", DurationError::Malformed),
+            ("1.5 30s", DurationError::Malformed),
+            ("2 weeks", DurationError::UnknownUnit("weeks".into())),
+        ] {
+            assert_eq!(parse_duration(text), Err(error), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn a_duration_that_overflows_keeps_its_sign() {
+        assert_eq!(Millis::from_wide(i128::MAX).get(), i64::MAX);
+        assert_eq!(Millis::from_wide(i128::MIN).get(), i64::MIN);
+    }
+
+    #[test]
     fn formats_for_display_and_for_the_command_line() {
         let display = |ms| Millis::new(ms).to_string();
         assert_eq!(display(450_000), "450 s");

@@ -106,3 +106,29 @@ impl Note {
         format!("{location}{}", self.message)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn as_finding(note: Note) -> Note {
+        Note { rule: Some(rule_id::VALUE_NOT_A_NUMBER), ..note }
+    }
+
+    #[test]
+    fn a_finding_that_mentions_a_missing_unit_is_not_a_unit_warning() {
+        let note = Note::warning("timeout is 30 without a unit");
+
+        assert!(note.is_unit_warning());
+        assert!(!as_finding(note).is_unit_warning());
+    }
+
+    #[test]
+    fn the_help_of_a_finding_is_never_shown_as_lines_to_paste() {
+        let note =
+            Note { help: Some("max.block.ms=90000\n".into()), ..Note::warning("the pause is too long") };
+
+        assert_eq!(note.listed_help().unwrap().collect::<Vec<_>>(), ["max.block.ms=90000"]);
+        assert!(as_finding(note).listed_help().is_none());
+    }
+}

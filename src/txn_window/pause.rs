@@ -201,3 +201,100 @@ impl ReconnectMargin {
         Millis::from_wide(pause.wide() + self.bounded(pause.wide()))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns a limit that has a default of 45 s, and has to be set to 90 s in `path`.
+    fn default_limit(client: Role, id: KeyId, path: &str) -> PauseLimit {
+        PauseLimit {
+            client,
+            id,
+            path: Some(path.into()),
+            line_number: None,
+            key: id.name().into(),
+            current: Millis::seconds(45),
+            longest_pause: Some(Millis::seconds(25)),
+            required: Some(Millis::seconds(90)),
+            condition: None,
+            template: format!("{}={}", id.name(), PauseLimit::VALUE),
+            suits_file: true,
+        }
+    }
+
+    fn session(path: &str) -> PauseLimit {
+        default_limit(Role::Consumer, key::SESSION_TIMEOUT_MS, path)
+    }
+
+    fn max_block(path: &str) -> PauseLimit {
+        default_limit(Role::Producer, key::MAX_BLOCK_MS, path)
+    }
+
+    fn reached(limits: Vec<PauseLimit>) -> PauseLimits {
+        PauseLimits { longest_pause: Millis::seconds(25), limits, caveats: Vec::new(), remarks: Vec::new() }
+    }
+
+    fn help(limits: &PauseLimits) -> String {
+        limits.note(Millis::seconds(60), Some(Driver::Loop)).help.unwrap()
+    }
+
+    #[test]
+    fn a_line_names_its_file_only_if_another_file_needs_the_same_key() {
+        let limits =
+            reached(vec![max_block("p.properties"), session("a.properties"), session("b.properties")]);
+
+        assert_eq!(
+            help(&limits),
+            "producer (now 45000):  max.block.ms=90000\n\
+             consumer (now 45000 in a.properties): session.timeout.ms=90000\n\
+             consumer (now 45000 in b.properties): session.timeout.ms=90000\n\
+             If your pauses are in fact shorter, size for --pause 25s.\n"
+        );
+    }
+
+    #[test]
+    fn merged_limits_have_the_caveats_and_remarks_of_either_client_once() {
+        let bare = reached(vec![session("a.properties")]);
+        let explained = PauseLimits {
+            caveats: vec!["The broker may reject this session.".into()],
+            remarks: vec!["A longer session delays recovery.".into()],
+            ..bare.clone()
+        };
+
+        for (first, second) in [(&bare, &explained), (&explained, &bare), (&explained, &explained)] {
+            assert_eq!(help(&first.clone().merge(second.clone())), help(&explained));
+        }
+    }
+
+    #[test]
+    fn the_advised_poll_interval_does_not_depend_on_other_limits() {
+        let poll = PauseLimit {
+            required: Some(Millis::seconds(60)),
+            ..default_limit(Role::Consumer, key::MAX_POLL_INTERVAL_MS, "a.properties")
+        };
+
+        assert_eq!(reached(vec![max_block("p.properties")]).poll_interval(), None);
+        assert_eq!(reached(vec![max_block("p.properties"), poll]).poll_interval(), Some(Millis::seconds(60)));
+    }
+
+    #[test]
+    fn the_remedy_has_a_price_only_if_it_raises_a_limit_of_a_consumer() {
+        let set_by_broker = PauseLimit { required: None, ..session("a.properties") };
+
+        for (limit, remedy) in [
+            (max_block("p.properties"), "set max.block.ms=90000 in p.properties"),
+            (
+                session("a.properties"),
+                "set session.timeout.ms=90000 in a.properties; that delays recovery and can delay deployments, \
+                 so first read `ackward txn-window`",
+            ),
+            (
+                set_by_broker,
+                "run `ackward txn-window` to see the limits, because a higher value cannot be set for each",
+            ),
+        ] {
+            assert_eq!(reached(vec![limit]).remedy_with_price(), remedy);
+        }
+    }
+}

@@ -108,11 +108,13 @@ mod tests {
             (InputName::Restart, ""),
             (InputName::Restart, "-1s"),
             (InputName::Sweep, "0"),
+            (InputName::Visibility, "0"),
             (InputName::BrokerMax, "2147483648"),
             (InputName::Headroom, "0.5"),
         ] {
             assert!(read(input, text).is_err(), "{input} {text}");
         }
+        assert!(read(InputName::Restart, "0").is_ok());
         assert!(read(InputName::Timeout, "-1s").is_ok(), "to be judged");
         assert!(read(InputName::Restart, "30").unwrap().1.is_some(), "30 ms is doubted");
     }

@@ -290,4 +290,12 @@ mod tests {
             assert!(parse_range(text).is_err(), "{text}");
         }
     }
+
+    #[test]
+    fn a_step_with_a_decimal_comma_or_too_many_decimals_is_reported_as_the_step() {
+        for text in ["headroom=1..2/0,5", "headroom=1..2/0.5000000001"] {
+            let error = parse_range(text).unwrap_err();
+            assert_eq!(error.to_string(), "invalid step: use a number such as 0.5", "{text}");
+        }
+    }
 }

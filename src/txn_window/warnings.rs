@@ -60,3 +60,21 @@ pub(crate) fn input_warnings_for(
     }
     notes
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::txn_window::testing::inputs;
+
+    #[test]
+    fn a_commit_latency_or_pause_of_zero_gets_a_note() {
+        let notes = |latency, pause| input_warnings(&inputs(30, latency, pause, Some(480)), None);
+
+        assert_eq!(notes(12, 180), []);
+        assert_eq!(
+            notes(0, 180),
+            [Note::warning("a commit latency of 0 s assumes that commits take no time")]
+        );
+        assert_eq!(notes(12, 0), [Note::info("--pause 0s leaves no allowance for pauses")]);
+    }
+}

@@ -258,4 +258,21 @@ mod tests {
         assert_eq!(at(231_999), Verdict::NoLegalValue);
         assert_eq!(at(5_000), Verdict::NoLegalValue, "not even above the sweep");
     }
+
+    #[test]
+    fn a_negative_ceiling_has_no_largest_headroom() {
+        let largest = |visibility| Window::of(&inputs(30, 12, 180, Some(visibility))).largest_headroom;
+
+        assert_eq!(largest(232), Some(Headroom::ONE));
+        assert_eq!(largest(10), Some(Headroom::from_billionths(0)));
+        assert_eq!(largest(9), None);
+    }
+
+    /// A row of `--vary` is not validated, so its floor can be zero.
+    #[test]
+    fn every_share_of_a_floor_of_zero_is_zero() {
+        let window = Window::of(&inputs(0, 0, 0, None));
+
+        assert_eq!(window.shares, Shares { commit_interval: 0, commit_latency: 0, restart: 0 });
+    }
 }
