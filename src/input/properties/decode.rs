@@ -117,6 +117,7 @@ impl<'a> StringDecoder<'a> {
 
     pub(super) fn decode(&mut self, span: Span, has_backslash: bool) -> Cow<'a, str> {
         let bytes = self.source.bytes();
+        // Fast path: text without a backslash is borrowed instead of copied.
         if !has_backslash || !bytes[span.start..span.end].contains(&b'\\') {
             return self.source.text(span);
         }

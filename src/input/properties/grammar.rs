@@ -27,7 +27,7 @@ impl Grammar for Properties {
 
     fn with_value(&self, entry: Entry<'_>, value: &str) -> Option<Change> {
         // A bare key has no separator yet.
-        let bare = entry.value_span.is_empty() && entry.separator == Separator::None;
+        let bare = entry.separator == Separator::None;
         let separator = if bare { "=" } else { "" };
         Some(Change { span: entry.value_span, text: format!("{separator}{}", escape_value(value)) })
     }

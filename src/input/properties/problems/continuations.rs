@@ -13,7 +13,8 @@ pub(super) fn check_lost_continuation(search: &mut SyntaxSearch<'_>, entry: Entr
     let raw = search.bytes(entry.value_span);
     let trimmed_len = raw.len() - raw.iter().rev().take_while(|&&b| lines::is_whitespace(b)).count();
     let before = raw[..trimmed_len].iter().rev().take_while(|&&b| b == b'\\').count();
-    if trimmed_len == raw.len() || before % 2 == 0 {
+    // A value never ends in a lone backslash, so an odd number is always followed by whitespace.
+    if before % 2 == 0 {
         return;
     }
     let next = search.index + 1;
@@ -44,7 +45,7 @@ pub(super) fn check_missing_continuation(search: &mut SyntaxSearch<'_>, entry: E
         && next.value.trim_end_matches([',', ' ']).bytes().all(|b| b.is_ascii_digit());
     let is_bare = next.separator == Separator::None;
     let continues = is_bare || is_port || indent(search, next) > indent(search, entry);
-    if begins || ends && continues {
+    if begins || continues {
         let end = entry.value_span.start + value.len();
         let index = search.index + 1;
         search.fragments_end = search.fragments_end.max(index + 1);
@@ -81,11 +82,9 @@ pub(super) fn check_swallowed_lines(search: &mut SyntaxSearch<'_>, entry: Entry<
     let mut from = entry.span().start;
     let end = entry.value_span.end;
     let mut state = ContinuationState::default();
+    // An entry ends with text, so every continuation in it leads to a line that starts before `end`.
     while let Some(backslash) = lines::find_continuation(&bytes[..end], from) {
         let start = lines::skip_continuations(bytes, backslash);
-        if start >= end {
-            break;
-        }
         state.add(&bytes[from.max(entry.value_span.start).min(backslash)..backslash]);
         let line_end = bytes[start..end].iter().position(|&byte| lines::is_line_end(byte));
         let line = Span::new(start, line_end.map_or(end, |len| start + len));

@@ -41,11 +41,7 @@ pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'
         search.add(SyntaxKind::ConflictMarker, entry.span());
     } else if search.in_conflict && key.is_empty() && value == "======" {
         search.add(SyntaxKind::ConflictMarker, entry.span());
-    } else if value.len() > 1
-        && value.starts_with('=')
-        && search.bytes(entry.value_span).starts_with(b"=")
-        && !key.is_empty()
-    {
+    } else if value.len() > 1 && search.bytes(entry.value_span).starts_with(b"=") && !key.is_empty() {
         let at = entry.value_span.start;
         search.add(SyntaxKind::DoubledSeparator, Span::new(at, at + 1));
     }

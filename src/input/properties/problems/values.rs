@@ -42,6 +42,7 @@ pub(super) fn is_quoted(text: &str) -> bool {
 
 pub(super) fn check_inline_comment(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     let value = entry.value;
+    // Fast path: most values have no comment marker.
     if memchr::memchr2(b'#', b'/', value.as_bytes()).is_none() {
         return;
     }
@@ -119,7 +120,7 @@ pub(super) fn check_invisible_characters(search: &mut SyntaxSearch<'_>, entry: E
 
 /// Whether `c` is a zero-width character, or whitespace that Java's `String.trim` does not remove.
 fn is_invisible(c: char) -> bool {
-    c > ' ' && !c.is_ascii() && c.is_whitespace()
+    !c.is_ascii() && c.is_whitespace()
         || matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
         || matches!(c, '\u{2060}'..='\u{2064}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
