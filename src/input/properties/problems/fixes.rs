@@ -63,9 +63,10 @@ fn remove_quotes(source: &Source, span: Span) -> Vec<Change> {
 }
 
 fn escape_backslashes(source: &Source, value: Span) -> Vec<Change> {
-    let raw = source.text(value);
-    raw.match_indices('\\')
-        .filter(|(at, _)| raw[at + 1..].starts_with(|char: char| char.is_ascii_alphanumeric()))
+    let raw = &source.bytes()[value.start..value.end];
+    raw.windows(2)
+        .enumerate()
+        .filter(|(_, pair)| pair[0] == b'\\' && pair[1].is_ascii_alphanumeric())
         .map(|(at, _)| Change { span: Span::at(value.start + at), text: "\\".to_owned() })
         .collect()
 }

@@ -16,6 +16,19 @@ fn describe_problems(bytes: impl AsRef<[u8]>) -> Vec<String> {
     problems(&document, &is_key).iter().map(name_of).collect()
 }
 
+/// Returns the contents of a file after the fix for its first syntax problem.
+fn fix_first_problem(bytes: &[u8]) -> Vec<u8> {
+    let document = read(Source::new("a.properties", bytes.to_vec()));
+    let reported = problems(&document, &|_| false);
+    let changes = document.fixes_for(&reported[0]);
+
+    let mut fixed = bytes.to_vec();
+    for change in changes.iter().rev() {
+        fixed.splice(change.span.start..change.span.end, change.text.bytes());
+    }
+    fixed
+}
+
 #[test]
 fn each_problem_is_reported_with_its_span() {
     for (text, expected) in [
@@ -124,4 +137,11 @@ fn valid_syntax_is_not_reported() {
     ] {
         assert_eq!(describe_problems(text), [""; 0], "of {text:?}");
     }
+}
+
+#[test]
+fn backslashes_are_doubled_in_a_latin1_file() {
+    let fixed = fix_first_problem(b"t=C:\\M\xfcller\\B\xfcro\\trust.jks");
+
+    assert_eq!(fixed, b"t=C:\\\\M\xfcller\\\\B\xfcro\\\\trust.jks");
 }
