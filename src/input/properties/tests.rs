@@ -1,8 +1,8 @@
 use super::*;
+use crate::input::document::{Change, NewEntry};
 
 fn pairs(text: &str) -> Vec<(String, String)> {
-    let source = Source::new("a.properties", text.as_bytes().to_vec());
-    read(source).entries().map(|e| (e.key.to_owned(), e.value.to_owned())).collect()
+    read_text(text).entries().map(|e| (e.key.to_owned(), e.value.to_owned())).collect()
 }
 
 /// The expected pairs were recorded from `java.util.Properties.load` in JDK 17.
@@ -44,5 +44,79 @@ fn matches_java_properties_load() {
     ] {
         let expected: Vec<_> = expected.iter().map(|&(k, v)| (k.to_owned(), v.to_owned())).collect();
         assert_eq!(pairs(text), expected, "of {text:?}");
+    }
+}
+
+fn read_text(text: &str) -> Document {
+    read(Source::new("a.properties", text.as_bytes().to_vec()))
+}
+
+/// Returns `text` with `change` applied.
+fn apply_change(text: &str, change: &Change) -> String {
+    let mut edited = text.to_owned();
+    edited.replace_range(change.span.start..change.span.end, &change.text);
+    edited
+}
+
+#[test]
+fn a_surrogate_is_paired_only_with_another_unicode_escape() {
+    assert_eq!(read_text(r"a=\ud83d\ude00").entry(0).value, "\u{1f600}");
+    assert_eq!(read_text(r"a=\ud83d--de00").entry(0).value, "\u{fffd}--de00");
+}
+
+#[test]
+fn part_of_an_escaped_character_maps_to_the_whole_escape_unless_it_is_empty() {
+    let document = read_text(r"a=\u00e9");
+    let entry = document.entry(0);
+
+    assert_eq!(entry.value_part(0..1), Span::new(2, 8));
+    assert_eq!(entry.value_part(1..1), Span::at(2));
+}
+
+#[test]
+fn a_new_value_gets_a_separator_only_if_the_key_has_none() {
+    for (text, expected) in [
+        ("acks\n", "acks=all\n"),
+        ("acks=\n", "acks=all\n"),
+        ("acks: 1\n", "acks: all\n"),
+        ("acks 1\n", "acks all\n"),
+    ] {
+        let change = read_text(text).entry(0).with_value("all").unwrap();
+
+        assert_eq!(apply_change(text, &change), expected, "of {text:?}");
+    }
+}
+
+#[test]
+fn a_new_entry_gets_a_line_of_its_own_with_the_line_ending_of_the_file() {
+    for (text, expected) in [
+        ("", "acks=all\n"),
+        ("a=b", "a=b\nacks=all"),
+        ("a=b\n", "a=b\nacks=all\n"),
+        ("a=b\r", "a=b\racks=all\r"),
+        ("a=b\r\n", "a=b\r\nacks=all\r\n"),
+    ] {
+        let change = read_text(text).with_entry(None, NewEntry::new("acks", "all")).unwrap();
+
+        assert_eq!(apply_change(text, &change), expected, "of {text:?}");
+    }
+}
+
+#[test]
+fn a_comment_about_an_entry_never_precedes_a_byte_order_mark() {
+    let text = "\u{feff}a=b\nacks=1\n";
+    let document = read_text(text);
+    let change = document.with_comment(Some(document.entry(1)), "why").unwrap();
+
+    assert_eq!(apply_change(text, &change), "\u{feff}a=b\n# why\nacks=1\n");
+    assert_eq!(document.with_comment(Some(document.entry(0)), "why"), None);
+}
+
+#[test]
+fn a_comment_about_a_file_with_a_byte_order_mark_follows_its_last_line() {
+    for text in ["\u{feff}a=b", "\u{feff}a=b\n"] {
+        let change = read_text(text).with_comment(None, "why").unwrap();
+
+        assert_eq!(apply_change(text, &change), "\u{feff}a=b\n# why\n", "of {text:?}");
     }
 }

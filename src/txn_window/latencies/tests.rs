@@ -33,6 +33,14 @@ fn small_sample_causes_a_warning() {
 }
 
 #[test]
+fn the_warning_counts_a_single_sample_in_the_singular() {
+    for (count, start) in [(1, "too little data (1 sample) "), (2, "too little data (2 samples) ")] {
+        let warning = ascending_latencies(count).warning(Percentile::P999).unwrap();
+        assert!(warning.starts_with(start), "{warning}");
+    }
+}
+
+#[test]
 fn warning_states_whether_the_maximum_is_used() {
     for (count, longest) in [(999, true), (1_000, false), (1_001, false)] {
         let sample = ascending_latencies(count);
@@ -132,4 +140,42 @@ fn errors_include_the_problem_and_line() {
     for text in ["1e\n", "1e400\n", "1e30\n"] {
         assert!(problem(text, None).contains("is not a valid latency"), "{text}");
     }
+}
+
+#[test]
+fn empty_rows_and_comments_do_not_affect_a_table() {
+    for text in ["\na;b\n1;2\n", "# exported on Monday, 12:00\na;b\n1;2\n", "a;b\n;\n1;2\n;\n"] {
+        assert_eq!(read(text, Some("b")).unwrap().sorted, [Millis::new(2)], "{text:?}");
+    }
+}
+
+#[test]
+fn an_error_quotes_only_a_value_that_cannot_be_a_secret() {
+    for (value, problem) in [
+        ("n/a", "\"n/a\" is not a valid latency"),
+        ("-1234.5", "\"-1234.5\" is negative, which is not a valid latency"),
+        ("hunter2", "the value is not a valid latency"),
+        ("+4915112345678", "the value is not a valid latency"),
+    ] {
+        assert_eq!(read(&format!("1\n{value}\n"), None).unwrap_err().problem, problem);
+    }
+}
+
+#[test]
+fn a_number_needs_digits_around_its_point_and_has_no_sign() {
+    for value in ["5.", ".5", ".5e1", "+5", "+5e1"] {
+        assert_eq!(read(&format!("1\n{value}\n"), None).unwrap_err().line, Some(2), "{value}");
+    }
+}
+
+#[test]
+fn a_column_that_is_named_like_a_total_is_read_if_it_often_falls() {
+    assert_eq!(read("commit_total\n40\n35\n50\n45\n", None).unwrap().samples(), 4);
+    assert!(read("commit_total\n35\n40\n45\n50\n", None).unwrap_err().problem.contains("running total"));
+}
+
+#[test]
+fn zeros_do_not_make_a_repeated_latency_a_total() {
+    assert_eq!(read("0\n0\n0\n0\n7\n7\n", None).unwrap().samples(), 6);
+    assert_eq!(read("1\n1\n2\n1\n2\n7\n", None).unwrap_err().line, Some(6));
 }

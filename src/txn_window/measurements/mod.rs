@@ -35,3 +35,6 @@ impl Measurements {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

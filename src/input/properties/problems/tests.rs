@@ -145,3 +145,150 @@ fn backslashes_are_doubled_in_a_latin1_file() {
 
     assert_eq!(fixed, b"t=C:\\\\M\xfcller\\\\B\xfcro\\\\trust.jks");
 }
+
+/// Asserts that each text has exactly these problems.
+#[track_caller]
+fn assert_problems(cases: &[(&str, &[&str])]) {
+    for &(text, expected) in cases {
+        assert_eq!(describe_problems(text), expected, "of {text:?}");
+    }
+}
+
+#[test]
+fn a_backslash_before_trailing_whitespace_is_reported_only_if_the_value_seems_to_continue() {
+    assert_problems(&[
+        ("client.id=a.b=1,\\ \nc.d=2", &["LostContinuation { next: 1 } «\\ »"]),
+        ("client.id=a.b=1\\ \nc.d=2", &[]),
+        // The backslash is itself escaped.
+        ("client.id=x\\\\ \n  y=1", &[]),
+        // The value is one escaped space.
+        ("client.id=\\ \ny=1", &[]),
+    ]);
+}
+
+#[test]
+fn a_list_split_at_a_comma_is_reported_unless_the_next_line_is_a_setting() {
+    assert_problems(&[
+        ("client.id=a:b,\n  c:d", &["MissingContinuation { next: 1 } «,»"]),
+        ("client.id=a:b,\nc:d", &[]),
+        ("client.id=a=1,\n  b=2", &["MissingContinuation { next: 1 } «,»"]),
+        ("client.id=a.b=1\n,c.d=2", &["MissingContinuation { next: 1 } «»"]),
+        ("bootstrap.servers=a:1,\n  acks=1", &[]),
+        ("bootstrap.servers=a:1,\nthreads=3", &[]),
+        ("bootstrap.servers=a:1\nverbose", &[]),
+        ("bootstrap.servers=\n,b:2", &[]),
+    ]);
+}
+
+#[test]
+fn a_continuation_line_is_a_swallowed_entry_only_if_it_assigns_to_a_name() {
+    assert_problems(&[
+        ("client.id=a \\\n  b.c=2", &["SwallowedEntry { key: \"b.c\" } «b.c=2»"]),
+        ("client.id=a \\\n  b.c:2", &[]),
+        ("client.id=waits until \\\n  acks arrive", &[]),
+        ("client.id=https://a\\\n  /b.c?d=1", &[]),
+    ]);
+}
+
+#[test]
+fn a_broken_jaas_value_includes_its_flag_and_options_up_to_the_semicolon() {
+    for (following, end) in [
+        ("required\nusername=\"a\";", 3),
+        ("useKeyTab=true", 2),
+        ("oauth.client.id=\"a\"", 2),
+        ("debug=true;", 2),
+        ("username=\"a\";\npassword=b", 2),
+        ("username=\"a\"\n;\npassword=b", 3),
+        ("username=\"a\"\nthreads=3", 2),
+    ] {
+        let text = format!("sasl.jaas.config=x.PlainLoginModule\n{following}");
+        let expected = format!("BrokenJaas {{ strays: 1..{end} }} «x.PlainLoginModule»");
+
+        assert_eq!(describe_problems(&text), [expected], "of {text:?}");
+    }
+}
+
+#[test]
+fn a_separate_setting_is_not_part_of_a_broken_jaas_value() {
+    assert_problems(&[
+        ("client.id=\nusername=a", &[]),
+        ("sasl.jaas.config=\nacks=1", &[]),
+        ("sasl.jaas.config=\nusername: a", &[]),
+        ("sasl.jaas.config=\nclient.id=\"a\"", &["QuotedValue «\"a\"»"]),
+        ("sasl.jaas.config=\nb.sasl.jaas.config=x.PlainLoginModule required;", &[]),
+    ]);
+}
+
+#[test]
+fn a_byte_order_mark_is_an_invisible_character_except_at_the_start_of_the_file() {
+    assert_problems(&[
+        ("\u{feff}acks=", &["ByteOrderMark { harmless: false } «\u{feff}»"]),
+        ("\u{feff} acks=1", &["ByteOrderMark { harmless: false } «\u{feff}»"]),
+        ("client.id=a\n\u{feff}acks=1", &["invisible U+FEFF"]),
+        ("acks=\u{feff}1", &["invisible U+FEFF"]),
+    ]);
+}
+
+#[test]
+fn big_endian_utf16_is_reported() {
+    assert_eq!(describe_problems(b"\xfe\xff\0a"), ["Utf16 «þÿ»"]);
+}
+
+#[test]
+fn a_shell_assignment_needs_a_command_and_a_variable_name() {
+    assert_problems(&[
+        ("set ACKS=all", &["ShellAssignment { name: \"ACKS\" } «set»"]),
+        ("export _ACKS=all", &["ShellAssignment { name: \"_ACKS\" } «export»"]),
+        ("export=acks=all", &[]),
+        ("set the acks=all", &[]),
+        ("set 1=all", &[]),
+    ]);
+}
+
+#[test]
+fn text_that_only_resembles_another_format_is_not_reported_as_that_format() {
+    assert_problems(&[
+        ("\"\"=a", &[]),
+        ("[a.b]==c", &["DoubledSeparator «=»"]),
+        ("client.id==", &[]),
+        ("client.id=\\=a", &[]),
+        ("<<<<<<<=a", &[]),
+        ("<<<<<<< HEAD\n=a", &["ConflictMarker «<<<<<<< HEAD»"]),
+        ("<<<<<<< HEAD\nclient.id=\\======", &["ConflictMarker «<<<<<<< HEAD»"]),
+    ]);
+}
+
+#[test]
+fn a_comment_marker_counts_only_where_it_cannot_be_part_of_the_value() {
+    assert_problems(&[
+        ("acks=all #", &["InlineComment « #»"]),
+        ("acks=all # not \"1\"", &["InlineComment « # not \"1\"»"]),
+        ("client.id=a \"b // c\"", &[]),
+        ("sasl.jaas.config=x.IAMLoginModule required; // why", &[]),
+        ("client.id=a// b", &[]),
+        ("client.id=// b", &[]),
+    ]);
+}
+
+#[test]
+fn a_control_character_escape_is_reported_only_in_a_path() {
+    assert_problems(&[
+        ("client.id=\\\\server\\trust", &["EatenBackslash «\\t»"]),
+        ("client.id=\\\\[\\t", &[]),
+        ("client.id=first\\nsecond", &[]),
+        ("client.id=note:\\nsecond", &[]),
+        ("client.id=step 1:\\nsecond", &[]),
+        ("client.id=see\\nthe file a.json", &[]),
+    ]);
+}
+
+#[test]
+fn a_fix_changes_only_the_offending_text() {
+    for (text, expected) in [
+        ("t=C\\:\\kafka\\ 4\\trust.jks", "t=C\\:\\\\kafka\\ 4\\\\trust.jks"),
+        ("ac\u{200b}ks=all", "acks=all"),
+        ("acks=a\u{2060}ll", "acks=all"),
+    ] {
+        assert_eq!(fix_first_problem(text.as_bytes()), expected.as_bytes(), "of {text:?}");
+    }
+}
