@@ -64,6 +64,11 @@ fn remove_quotes(source: &Source, span: Span) -> Vec<Change> {
 
 fn escape_backslashes(source: &Source, value: Span) -> Vec<Change> {
     let raw = &source.bytes()[value.start..value.end];
+    // With an escaped backslash or a Unicode escape in the value, it is unclear which backslashes are literal.
+    if raw.windows(2).any(|pair| matches!(pair, [b'\\', b'\\' | b'u'])) {
+        return Vec::new();
+    }
+
     raw.windows(2)
         .enumerate()
         .filter(|(_, pair)| pair[0] == b'\\' && pair[1].is_ascii_alphanumeric())

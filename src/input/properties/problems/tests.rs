@@ -292,3 +292,10 @@ fn a_fix_changes_only_the_offending_text() {
         assert_eq!(fix_first_problem(text.as_bytes()), expected.as_bytes(), "of {text:?}");
     }
 }
+
+#[test]
+fn a_value_with_real_escapes_keeps_its_backslashes() {
+    for text in [&br"t=C:\\kafka\new.jks"[..], br"t=C:\Caf\u00e9\trust.jks"] {
+        assert_eq!(fix_first_problem(text), text);
+    }
+}
