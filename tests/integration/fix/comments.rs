@@ -10,7 +10,9 @@ const JAAS_MAP: &str = "apiVersion: v1\nkind: ConfigMap\ndata:\n  jaas.propertie
 
 #[test]
 fn a_yaml_value_gets_no_comment_whatever_the_file_is_named() {
-    for (name, start) in [("map.yaml", "---\n"), ("Kustomization", "---\n"), ("map.txt", "")] {
+    for (name, start) in
+        [("map.yaml", "---\n"), ("Kustomization", "---\n"), ("map", "---\n"), ("map.txt", "")]
+    {
         let text = format!("{start}{JAAS_MAP}");
         let project = Project::repository(&[(name, &text)]);
 
