@@ -71,9 +71,12 @@ fn a_library_that_enables_auto_configuration_is_no_application() {
                <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId>\
                <version>3.2.4</version></dependency></dependencies></project>";
 
-    for (method, status) in
-        [("", 1), ("public static void main(String[] args) { SpringApplication.run(News.class, args); }", 0)]
-    {
+    for (method, status) in [
+        ("", 1),
+        ("void start() { SpringApplication.run(News.class); }", 0),
+        ("public static void main(String[] args) { new Starter(News.class).start(args); }", 0),
+        ("@SpringBootConfiguration static class Root {}", 0),
+    ] {
         let code = format!(
             "import org.springframework.kafka.core.KafkaTemplate;\n@EnableAutoConfiguration class News {{\n\
              @Autowired KafkaTemplate<String, String> template;\n\

@@ -24,9 +24,14 @@ use crate::{
 /// The words that mark the main class of a Spring Boot application.
 pub(super) const APPLICATION: [&str; 2] = ["SpringBootApplication", "EnableAutoConfiguration"];
 
-/// The words with which code starts a Spring Boot application.
-const LAUNCHERS: [&str; 4] =
-    ["SpringApplication", "SpringApplicationBuilder", "SpringBootServletInitializer", "runApplication"];
+/// The words with which code starts a Spring Boot application, or marks the class that is started.
+const LAUNCHERS: [&str; 5] = [
+    "SpringApplication",
+    "SpringBootConfiguration",
+    "SpringApplicationBuilder",
+    "SpringBootServletInitializer",
+    "runApplication",
+];
 
 /// The words that show that XML or an adapter of Spring Integration may use any bean.
 const INDIRECT_USES: [&str; 2] = ["ImportResource", "integration.kafka"];
@@ -53,8 +58,13 @@ const WORDS: [&str; 15] = [
 /// Returns the annotations of a module's main classes. Libraries use `EnableAutoConfiguration` too, so it counts only if
 /// the module starts an application.
 pub(super) fn main_classes(index: &BeanIndex<'_>) -> Vec<Location> {
-    let annotations = if index.has_any(&LAUNCHERS) { &APPLICATION[..] } else { &APPLICATION[..1] };
-    index.mentions(annotations)
+    let annotations = index.mentions(&APPLICATION);
+    // A main function may use a launcher from another module.
+    let has_main = annotations.iter().any(|annotation| annotation.source.contains_any(&[" main("]));
+    if has_main || index.has_any(&LAUNCHERS) {
+        return annotations;
+    }
+    index.mentions(&APPLICATION[..1])
 }
 
 /// The [`WORDS`] that occur in the other modules of a build.
