@@ -1,6 +1,9 @@
 //! A file or a part of one, prepared for the rules.
 
-use std::cell::OnceCell;
+use std::{
+    cell::{OnceCell, RefCell},
+    collections::BTreeMap,
+};
 
 use super::{
     completeness::{Completeness, unprefixed_key},
@@ -14,7 +17,7 @@ use crate::{
     base::stage::Stage,
     base::version::{Family, Version, VersionSet, releases},
     input::document::{ClientKind, Document, Entry},
-    kafka::{Client, Default, KEY_COUNT, KeyId, Role, java_trim, key},
+    kafka::{Client, Default, Definition, KEY_COUNT, KeyId, Role, Value, java_trim, key},
     model::classify::{Classification, Kind},
     model::effective::exists,
     model::framework,
@@ -63,7 +66,12 @@ pub(in crate::analysis) struct RuleInput<'a> {
     received: [bool; KEY_COUNT],
     /// The value of each entry as messages show it, computed on demand.
     display_values: Vec<OnceCell<Box<str>>>,
+    /// The effective settings of all clients on each release, computed on demand.
+    effective_settings: RefCell<BTreeMap<Version, Vec<EffectiveSetting>>>,
 }
+
+/// A key, and the text of its effective value if it has a known one.
+type EffectiveSetting = (&'static Definition, Option<String>);
 
 impl<'a> RuleInput<'a> {
     /// Prepares a target for the rules. Returns `None` if no rule applies to the file.
@@ -126,6 +134,7 @@ impl<'a> RuleInput<'a> {
             keys,
             received,
             display_values: vec![OnceCell::new(); document.entries().len()],
+            effective_settings: RefCell::default(),
         })
     }
 
@@ -138,6 +147,32 @@ impl<'a> RuleInput<'a> {
     /// Returns the configuration of each role, which can be resolved on any release.
     pub(super) fn configs(&self) -> Vec<ClientConfig<'a>> {
         ClientConfig::all(self.document, self.classification, self.completeness == Completeness::Complete)
+    }
+
+    /// Whether every client that knows `key` runs with the value `text` on a release. At least one must know it.
+    pub(super) fn has_effective_value(&self, key: KeyId, text: &str, release: Version) -> bool {
+        // Many findings can ask, so each release is resolved only once.
+        let mut by_release = self.effective_settings.borrow_mut();
+        let settings = by_release.entry(release).or_insert_with(|| self.resolve_settings(release));
+
+        let mut of_key = settings.iter().filter(|(definition, _)| definition.key == key).peekable();
+        of_key.peek().is_some()
+            && of_key.all(|(definition, effective)| {
+                Value::parse(definition.kind, text).is_ok_and(|value| Some(value.to_string()) == *effective)
+            })
+    }
+
+    fn resolve_settings(&self, release: Version) -> Vec<EffectiveSetting> {
+        let mut settings = Vec::new();
+        for config in &self.configs() {
+            for client in config.resolve(release) {
+                for setting in &client.effective.settings {
+                    let is_known = !matches!(setting.value, Value::Null | Value::Unknown);
+                    settings.push((setting.definition, is_known.then(|| setting.value.to_string())));
+                }
+            }
+        }
+        settings
     }
 
     /// Whether a finding holds for every role that may read the file.

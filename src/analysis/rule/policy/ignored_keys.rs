@@ -103,11 +103,5 @@ fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -
         return has_default && Value::parse(own.kind, value).is_ok_and(|value| value == own.default.value());
     };
 
-    let configs = input.configs();
-    let clients: Vec<_> = configs.iter().flat_map(|config| config.resolve(release)).collect();
-    let settings: Vec<_> = clients.iter().filter_map(|client| client.effective.setting(key)).collect();
-    !settings.is_empty()
-        && settings
-            .iter()
-            .all(|one| Value::parse(one.definition.kind, value).is_ok_and(|value| value == one.value))
+    input.has_effective_value(key, value, release)
 }
