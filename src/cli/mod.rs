@@ -44,6 +44,7 @@ pub use terminal::Terminal;
 /// Runs the program with the given arguments and returns its exit code.
 pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
     let args = Vec::from_iter(args);
+    // Warnings and advice need the arguments as they were typed, and parsing consumes them.
     let warnings = ineffective::in_arguments(&args);
     let arguments = args.iter().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
     let cli = match Cli::read(args) {
@@ -54,12 +55,14 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
             return if message.use_stderr() { Status::Failed } else { Status::Clean }.into();
         }
     };
+
     let mut terminal = Terminal::new(stream_color_choice(cli.color), suggest_subcommand);
     terminal.arguments = arguments;
     debug_log::start(&mut terminal);
     for warning in &warnings {
         terminal.warning(warning);
     }
+
     let result = run(cli, &mut terminal).and_then(|status| terminal.flush().map(|()| status));
     match result {
         Ok(status) => status.into(),
@@ -73,6 +76,7 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
 fn run(cli: Cli, terminal: &mut Terminal) -> Result<Status, CliError> {
     let mut command = cli.command.unwrap_or(Command::Check(Box::new(cli.check)));
     path_arguments::respell(&mut command);
+
     match command {
         Command::Check(args) => check::run(&args, terminal),
         Command::Effective(args) => effective::run(&args, terminal),

@@ -32,6 +32,8 @@ pub(crate) fn check_file(target: &CheckTarget<'_>, options: &Options) -> Vec<Vio
     if document.parts().is_empty() {
         return check_client(target, options);
     }
+
+    // Check each client, together with the brokers that the same file configures for it.
     let mut violations = Vec::new();
     for (client, part) in target.parts().enumerate() {
         let brokers = part.file.document.brokers().iter().filter_map(|index| document.parts().get(*index));
@@ -41,10 +43,15 @@ pub(crate) fn check_file(target: &CheckTarget<'_>, options: &Options) -> Vec<Vio
             violations.push(Violation { client, ..violation });
         }
     }
+
+    // Compare the clients of each application. Such a violation has the index of a member, not yet of a part.
     for (parts, members) in group_by_application(target, options) {
-        let found = check_application(&members, options).into_iter();
-        violations.extend(found.map(|violation| Violation { client: parts[violation.client], ..violation }));
+        for violation in check_application(&members, options) {
+            violations.push(Violation { client: parts[violation.client], ..violation });
+        }
     }
+
+    // A key that seems to be missing may come after a syntax error.
     if document.has_parse_error() {
         violations.retain(|violation| {
             document.parts()[violation.client].family() != Family::Java
@@ -62,10 +69,12 @@ pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Ve
         let client = violation.client;
         let finding =
             violation.into_finding(ClientPart { part: &document.parts_or_self()[client], file: document });
+        // A file without parts has one client, so there is nothing to merge.
         let Some(part) = document.parts().get(client) else {
             findings.push(finding);
             continue;
         };
+
         match positions.entry((finding.rule, finding.span, finding.message.clone())) {
             Entry::Vacant(position) => {
                 position.insert(findings.len());
@@ -82,7 +91,8 @@ pub(crate) fn deduplicate(violations: Vec<Violation>, document: &Document) -> Ve
 
 /// Adds the client's profile to the message.
 pub(crate) fn with_profile_suffix(mut finding: Finding, client: &Document) -> Finding {
-    let running = |label| client.client().map_or(Some(label), |own| own.profiles.running_example(label));
+    let running =
+        |label| client.client().map_or(Some(label), |layered| layered.profiles.running_example(label));
     if let Some(profile) = client.profile(None).and_then(running) {
         let message = finding.message;
         let profile = profile.escape_debug();
@@ -102,32 +112,36 @@ pub(crate) fn check_against_broker(
     broker: &Document,
     options: &Options,
 ) -> Vec<Violation> {
-    let alone = check_client(client, options);
-    let mut all = check_with_brokers(client, &[broker], options);
-    all.retain(|violation| alone.iter().all(|known| known.finding.rule != violation.finding.rule));
+    let without_broker = check_client(client, options);
+    let mut additional = check_with_brokers(client, &[broker], options);
+    additional
+        .retain(|violation| without_broker.iter().all(|other| other.finding.rule != violation.finding.rule));
+
     let path = broker.source().name();
-    for violation in &mut all {
+    for violation in &mut additional {
         violation.finding.message = format!("{} (assuming the broker in {path})", violation.finding.message);
         violation.advise(Clause::Note("name the producer's broker with --broker".into()));
     }
-    all
+    additional
 }
 
 /// Checks a client against the settings of `brokers`. Broker settings supplied by the user are used instead,
 /// if there are any.
 fn check_with_brokers(client: &CheckTarget<'_>, brokers: &[&Document], options: &Options) -> Vec<Violation> {
     let document = client.file.document;
-    let alone = check_client(client, options);
+    let without_brokers = check_client(client, options);
     if brokers.is_empty() || options.facts != *BrokerFacts::NONE {
-        return alone;
+        return without_brokers;
     }
+
     let facts = BrokerFacts::from_brokers(brokers.iter().copied());
     let mut violations = check_client(client, &Options { facts, ..options.clone() });
     // A guessed release cannot be compared with that of the brokers.
     violations.retain(|violation| {
         document.release().is_some() || !PolicyFlag::ComparesReleases.applies_to(&violation.finding)
     });
-    for violation in violations.iter_mut().filter(|violation| !alone.contains(violation)) {
+
+    for violation in violations.iter_mut().filter(|violation| !without_brokers.contains(violation)) {
         violation.downgrade(DowngradeReason::OtherBrokers);
     }
     violations
@@ -140,9 +154,14 @@ fn add_value_origin(finding: &mut Finding, document: &Document) {
         let via = document.entry_at(span.start)?.setting()?.location()?.via.as_ref()?;
         document.source_map()?.global_span(&via.source, via.span)
     });
-    let file = finding.file;
-    let message = "the value comes from here";
-    finding.related.extend(definition.map(|span| Related { file, span, message: message.into() }));
+    if let Some(span) = definition {
+        finding.related.push(Related {
+            file: finding.file,
+            span,
+            message: "the value comes from here".into(),
+        });
+    }
+
     finding.span = finding.span.or_else(|| document.client()?.site);
 }
 

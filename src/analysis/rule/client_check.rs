@@ -24,9 +24,10 @@ use crate::{
     base::version::{Version, VersionSet},
     input::{
         client::{ClientLibrary, EvidenceLevel, Inference},
-        document::Document,
+        document::{Document, Entry},
     },
     kafka::{DeliveryUse, KeyId, java_trim},
+    model::classify::Classification,
     model::resolve::{ClientSettings, are_exclusive, branch_dependent_entries},
 };
 
@@ -38,16 +39,20 @@ pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<V
     let document = target.file.document;
     let options = &*options.for_client(document);
     let declared = target.with_declared_releases(options);
-    let mut violations = check_family(&declared, options);
+    let mut violations = run_rules(&declared, options);
+
+    // If the library may be either one, report only what is a mistake for both.
     if document.client().is_some_and(|client| client.library == ClientLibrary::LibrdkafkaOrJava) {
-        let as_java = check_family(&target.with_releases(VersionSet::one(Version::NEWEST)), options);
+        let as_java = run_rules(&target.with_releases(VersionSet::one(Version::NEWEST)), options);
         policy::intersect_with_java_violations(&mut violations, &as_java);
     }
+
+    // The branches of a template add only what is not reported yet.
     let mut in_branches = check_branches(&declared, options);
     in_branches.retain(|Violation { finding, .. }| {
         violations
             .iter()
-            .all(|known| (known.finding.rule, known.finding.span) != (finding.rule, finding.span))
+            .all(|reported| (reported.finding.rule, reported.finding.span) != (finding.rule, finding.span))
     });
     violations.extend(in_branches);
     violations
@@ -57,22 +62,16 @@ pub(super) fn check_client(target: &CheckTarget<'_>, options: &Options) -> Vec<V
 fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let document = target.file.document;
     let mut checked = HashSet::new();
-    let mut violations = Vec::new();
     let entries = branch_dependent_entries(document).into_iter();
     let entries = entries.filter(|entry| {
         DeliveryUse::Decisive.includes(entry.key) && checked.insert((entry.key, entry.value))
     });
+
+    let mut violations = Vec::new();
     for entry in entries.take(MAX_BRANCH_VALUES) {
-        let mut classification = target.file.classification.clone();
-        for view in &mut classification.views {
-            view.seen.retain(|seen| {
-                let other = document.entry(seen.entry);
-                let overrides = other.index > entry.index && other.key == entry.key;
-                !(overrides || DeliveryUse::Decisive.includes(other.key) && are_exclusive(entry, other))
-            });
-        }
+        let classification = classification_in_branch(&target.file, entry);
         let branch = CheckTarget { file: File { classification: &classification, ..target.file }, ..*target };
-        for mut violation in check_family(&branch, options) {
+        for mut violation in run_rules(&branch, options) {
             let finding = &mut violation.finding;
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
             if is_at_entry
@@ -89,31 +88,50 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
     violations
 }
 
-/// Checks a client against releases that all belong to one client library.
-fn check_family(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
+/// Returns the file's classification without the entries that override `entry`, and without the delivery settings in
+/// other branches of its condition.
+fn classification_in_branch(file: &File<'_>, entry: Entry<'_>) -> Classification {
+    let mut classification = file.classification.clone();
+    for view in &mut classification.views {
+        view.seen.retain(|seen| {
+            let other = file.document.entry(seen.entry);
+            let overrides = other.index > entry.index && other.key == entry.key;
+            let is_in_other_branch =
+                || DeliveryUse::Decisive.includes(other.key) && are_exclusive(entry, other);
+            !overrides && !is_in_other_branch()
+        });
+    }
+    classification
+}
+
+/// Runs the rules on a client and applies the policy to their findings. The releases must all belong to one client
+/// library.
+fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let Some(input) = RuleInput::of(target, options) else { return Vec::new() };
     let document = input.document;
     let clients = target.releases;
     if input.role.client().is_none() && !options.complete && is_blank(document) {
         return Vec::new();
     }
-    let mut found = Collector::new(target.keeps_former_errors);
-    let check = &mut FileContext { file: &input, clients, options, findings: &mut found };
+
+    let mut collector = Collector::new(target.keeps_former_errors);
+    let check = &mut FileContext { file: &input, clients, options, findings: &mut collector };
     if is_java(clients) {
         native::run_file_rules(&input, clients, options, check.findings);
         // In a UTF-16 file, no key can be read. The encoding explains every missing key, so skip these checks.
         if document.decoded_as_utf16().is_none() {
             check_inner_clients(&input, clients, options, check.findings);
             check.clients = input.java_client_releases(clients);
-            check_roles(check);
+            run_client_rules(check);
             pairs::check_shared_file(&input, options, check.clients, check.findings);
         }
     } else {
-        check_roles(check);
+        run_client_rules(check);
         family_checks::check_duplicates(check);
         native::problems::report(check);
     }
-    let mut violations = policy::apply(found.finish(), &input, options);
+
+    let mut violations = policy::apply(collector.finish(), &input, options);
     if document.is_part() {
         for key in violations.iter_mut().flat_map(|violation| &mut violation.finding.keys) {
             replace_with_raw_key(key, document);
@@ -142,10 +160,11 @@ fn is_java(releases: VersionSet) -> bool {
 
 /// Runs the enabled rules for each role and release. For non-Java clients, the rules' keys are translated to
 /// the library's names.
-fn check_roles(check: &mut FileContext<'_>) {
+fn run_client_rules(check: &mut FileContext<'_>) {
     let file = check.file;
     let clients = check.clients;
     let options = check.options;
+
     for settings in &file.views {
         let candidates =
             if is_java(clients) { triggered_rules(file, settings) } else { family_checks::shared_rules() };
@@ -155,6 +174,7 @@ fn check_roles(check: &mut FileContext<'_>) {
             .filter(|rule| rule.roles.contains(&settings.role) && options.is_enabled(rule))
             .map(|rule| (rule, rule.releases()))
             .collect();
+
         for version in clients.iter().rev() {
             let Some(effective) = &settings.resolve_known_settings(version, options.complete) else {
                 continue;
@@ -165,13 +185,15 @@ fn check_roles(check: &mut FileContext<'_>) {
                 inner: None,
                 facts: &options.facts,
             };
+
             let release = VersionSet::one(version);
             for (rule, _) in rules.iter().filter(|(_, releases)| releases.overlaps(release)) {
                 evaluate(rule, &cx, check.findings);
             }
             if is_java(release) {
-                reportable_refusals(&effective.refusals)
-                    .for_each(|one| report_refusal(one, &cx, options, check.findings));
+                for refusal in reportable_refusals(&effective.refusals) {
+                    report_refusal(refusal, &cx, options, check.findings);
+                }
             } else {
                 check.with_releases(release, |check| family_checks::check_client(&cx, check));
             }
@@ -183,7 +205,11 @@ fn check_roles(check: &mut FileContext<'_>) {
 /// known.
 fn triggered_rules(file: &RuleInput<'_>, settings: &ClientSettings<'_>) -> RuleSet {
     let mut rules = if file.is_undecided { RuleSet::NONE } else { RuleSet::unconditional() };
-    settings.keys().for_each(|key| rules.add_triggered(key));
+    for key in settings.keys() {
+        rules.add_triggered(key);
+    }
+
+    // A key that only the framework sets triggers just the rules that check its defaults.
     let mut by_defaults = RuleSet::NONE;
     for key in file.document.framework_settings().iter().filter_map(|supplied| KeyId::named(&supplied.key)) {
         by_defaults.add_triggered(key);

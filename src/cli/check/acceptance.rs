@@ -32,10 +32,12 @@ pub(super) fn how_to_accept(
     {
         return Vec::new();
     }
+
     if let Some(stale) = stale {
         let lead = format!("To accept these old findings again, run this and stage {}:", slash_path(stale));
         return vec![lead, write_baseline_command(typed, stale)];
     }
+
     // A failure to start is never intended, so only a wrong finding should be suppressed.
     let condition = if blocking.iter().any(|finding| finding.outcome == Outcome::RefusesToStart) {
         "If this finding is wrong"
@@ -51,6 +53,7 @@ pub(super) fn how_to_accept(
             "{condition}, ignore {rules} for these files with an [[override]] in ackward.toml."
         )];
     }
+
     let command = command_with(typed, &FIXING_FLAGS, &[], "--add-suppressions=\"REASON\"");
     vec![format!("{condition}, run this and stage its comments:"), command]
 }
@@ -67,12 +70,15 @@ fn write_baseline_command(typed: &[String], baseline: &Path) -> String {
 
 /// Returns the indented command line with `added`, and without `flags` and the `options` that take a value.
 fn command_with(typed: &[String], flags: &[&str], options: &[&str], added: &str) -> String {
-    let (arguments, paths) =
-        typed.split_at(typed.iter().position(|word| word == "--").unwrap_or(typed.len()));
+    // After `--`, every word is a path, so `added` must come before it.
+    let end_of_options = typed.iter().position(|word| word == "--").unwrap_or(typed.len());
+    let (arguments, paths) = typed.split_at(end_of_options);
+
     let mut arguments = arguments.iter();
     let mut words = Vec::new();
     while let Some(word) = arguments.next() {
         if options.contains(&word.as_str()) {
+            // Skip its value too.
             arguments.next();
         } else if !flags.contains(&word.as_str())
             && word.split_once('=').is_none_or(|(name, _)| !options.contains(&name))
@@ -80,6 +86,7 @@ fn command_with(typed: &[String], flags: &[&str], options: &[&str], added: &str)
             words.push(shell_word(word));
         }
     }
+
     words.push(added.into());
     words.extend(paths.iter().map(|word| shell_word(word)));
     format!("  ackward {}", words.join(" "))

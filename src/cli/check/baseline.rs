@@ -43,7 +43,10 @@ impl BaselineArgs {
 
     /// Returns the output file passed to `--write-baseline`, if any.
     fn output_path(&self) -> Option<PathBuf> {
-        self.write_baseline.clone().flatten().filter(|_| self.misparsed_input_path().is_none())
+        if self.misparsed_input_path().is_some() {
+            return None;
+        }
+        self.write_baseline.clone().flatten()
     }
 }
 

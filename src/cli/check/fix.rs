@@ -43,8 +43,7 @@ impl From<&FixArgs> for FixOptions {
 
 /// Prints a summary of the fixes, and with `--diff` their patches.
 pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -> Result<(), CliError> {
-    let fixed = &run.mended;
-    for FixedFile { before, after, circular, .. } in fixed {
+    for FixedFile { before, after, circular, .. } in &run.mended {
         if !circular.is_empty() {
             let rules = circular.join(", ");
             terminal.warning(&format!(
@@ -59,22 +58,31 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
             }
         }
     }
-    let count: usize = fixed.iter().map(|fixed| fixed.fixes).sum();
-    let touched = fixed.iter().filter(|fixed| fixed.fixes > 0).count();
-    let has_unsafe = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
-    let more = run.report.findings.iter().filter(has_unsafe).count();
-    if count > 0 {
+
+    report_counts(args, run, terminal);
+    Ok(())
+}
+
+/// Prints how many findings were fixed, and how many more `--unsafe-fixes` would fix.
+fn report_counts(args: &FixArgs, run: &Run, terminal: &mut Terminal) {
+    let fixed_findings: usize = run.mended.iter().map(|file| file.fixes).sum();
+    let fixed_files = run.mended.iter().filter(|file| file.fixes > 0).count();
+    let has_unsafe_fix = |finding: &&Finding| finding.fix.as_ref().is_some_and(|fix| !fix.safe);
+    let remaining = run.report.findings.iter().filter(has_unsafe_fix).count();
+    let has_skipped_fixes = remaining > 0 && !args.unsafe_fixes;
+
+    if fixed_findings > 0 {
         let would = if args.diff { "would be " } else { "" };
         terminal.note(&format!(
             "{} {would}fixed in {}",
-            pluralize(count, "finding"),
-            pluralize(touched, "file")
+            pluralize(fixed_findings, "finding"),
+            pluralize(fixed_files, "file")
         ));
     } else if args.diff {
-        terminal.note(if more > 0 && !args.unsafe_fixes { "no safe fix" } else { "nothing to fix" });
+        terminal.note(if has_skipped_fixes { "no safe fix" } else { "nothing to fix" });
     }
-    if more > 0 && (args.fix || args.diff) && !args.unsafe_fixes {
-        terminal.note(&format!("--unsafe-fixes would fix {}", pluralize(more, "remaining finding")));
+
+    if has_skipped_fixes && (args.fix || args.diff) {
+        terminal.note(&format!("--unsafe-fixes would fix {}", pluralize(remaining, "remaining finding")));
     }
-    Ok(())
 }

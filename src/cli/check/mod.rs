@@ -17,13 +17,18 @@ pub(super) use broker::BrokerArgs;
 pub(super) use fix::FixArgs;
 pub(super) use format::FormatSpec;
 
-use super::{CliError, Status, Terminal, progress::render_progress, reading, settings};
+use super::{
+    CliError, Status, Terminal, ineffective,
+    progress::render_progress,
+    reading::{self, ReadingArgs},
+    settings,
+};
 use crate::{
     analysis::fix::finish_writes_on_signal,
-    analysis::report::MAX_FINDINGS,
+    analysis::report::{MAX_FINDINGS, Report},
     analysis::rows::Requirement,
     base::text::pluralize,
-    engine::lint::{Check, Detail, GateOptions, Notices, Overrides, Purpose},
+    engine::lint::{Check, Detail, GateOptions, Notices, Overrides, Purpose, Run},
     input::document::Host,
     render::check::Format,
     workspace::git::Git,
@@ -41,68 +46,73 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
     if let Some(file) = &args.show_settings {
         return settings::run(&args.reading, overrides, file, args.known.tracked, terminal);
     }
+
+    // Reject invalid arguments before any file is checked or edited.
     let targets = targets::resolve(args)?;
-    if args.render
-        || args.mend.fix
-        || args.mend.add_suppressions.is_some()
-        || args.known.write_baseline.is_some()
-    {
+    if writes_during_check(args) {
         finish_writes_on_signal();
     }
-    let mut files = args.reading.clone();
-    files.paths.extend(args.known.misparsed_input_path().map(Into::into));
-    let brokers = args.broker.read(&files)?;
-    let check = Check {
-        scope: reading::build_scope(&files, overrides)?,
-        brokers,
-        mending: (&args.mend).into(),
-        add_suppressions: args.mend.add_suppressions.clone(),
-        diff_base: args.known.diff_base.clone().map(base_of_pre_commit),
-        baselines: (&args.known).into(),
-    };
+    let files = files_to_read(args);
+    let check = build_check(args, &files, overrides)?;
     verify_pushed_commit(&check, terminal)?;
+
     let (mut run, mut result) = check.run_with_gate_options(gate_options(args, &targets), terminal)?;
-    if run.piped.as_ref().is_some_and(|piped| Host::of(piped) == Some(Host::Log)) {
-        run.piped = None;
-        crate::engine::lint::Notices::note(
-            terminal,
-            "standard input is a log, so it is neither fixed nor printed",
-        );
-    }
+
+    withhold_piped_log(&mut run, terminal);
+    // Report the fixes before the cap, so that their counts include every finding. Statistics need them all too.
     fix::report_fixes(&args.mend, &run, terminal)?;
+    if !args.statistics {
+        cap_findings(&mut run.report, terminal);
+    }
+    warn_of_ineffective_input(&run.report, &files, terminal);
+
     run.report.links = terminal.links.then(|| check.scope.here.clone());
-    let omitted = if args.statistics { 0 } else { run.report.cap_findings(MAX_FINDINGS) };
-    if omitted > 0 {
-        let omitted = pluralize(omitted, "more finding");
-        terminal.warning(&format!("{omitted} omitted: the limit is {MAX_FINDINGS} for each rule and file"));
-    }
-    let mut warnings = super::ineffective::in_comments(&run.report);
-    if files.project.config.is_none() {
-        warnings.extend(super::ineffective::in_subdirectories(&run.report, &files.paths));
-    }
-    for warning in warnings {
-        terminal.warning(&warning);
-    }
     result.review.lists_exceptions = args.show_suppressed;
     for notice in &mut result.review.notices {
         notice.is_hidden &= !args.verbose;
     }
     output::write(args, &targets, &mut run, &result, terminal)?;
-    let status = match run {
-        _ if run.incomplete => Status::Failed,
-        _ if run.fails() => Status::Findings,
-        _ => Status::Clean,
-    };
+
+    let status = exit_status(&run);
     // The process is about to exit, so skip freeing the memory of thousands of files.
     mem::forget(run);
     Ok(status)
 }
 
+/// Whether the check itself may write files, before any report is written.
+fn writes_during_check(args: &CheckArgs) -> bool {
+    args.render
+        || args.mend.fix
+        || args.mend.add_suppressions.is_some()
+        || args.known.write_baseline.is_some()
+}
+
+/// Returns the input options, including a path to check that was parsed as the value of `--write-baseline`.
+fn files_to_read(args: &CheckArgs) -> ReadingArgs {
+    let mut files = args.reading.clone();
+    files.paths.extend(args.known.misparsed_input_path().map(Into::into));
+    files
+}
+
+/// Converts the arguments to the library's options, reading standard input if they name it.
+fn build_check(args: &CheckArgs, files: &ReadingArgs, overrides: Overrides) -> Result<Check, CliError> {
+    let brokers = args.broker.read(files)?;
+    Ok(Check {
+        scope: reading::build_scope(files, overrides)?,
+        brokers,
+        mending: (&args.mend).into(),
+        add_suppressions: args.mend.add_suppressions.clone(),
+        diff_base: args.known.diff_base.clone().map(base_of_pre_commit),
+        baselines: (&args.known).into(),
+    })
+}
+
 /// Replaces the base `HEAD` with that of `pre-commit run --from-ref`. Its changes are committed, so `HEAD` has them.
 fn base_of_pre_commit(revision: String) -> String {
-    let from =
-        std::env::var("PRE_COMMIT_FROM_REF").ok().filter(|from| revision == "HEAD" && !from.is_empty());
-    from.unwrap_or(revision)
+    match std::env::var("PRE_COMMIT_FROM_REF") {
+        Ok(from) if revision == "HEAD" && !from.is_empty() => from,
+        _ => revision,
+    }
 }
 
 /// Refuses to pass a push on files other than those of the pushed commit.
@@ -122,6 +132,12 @@ fn verify_pushed_commit(check: &Check, terminal: &mut Terminal) -> Result<(), Cl
 }
 
 fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
+    // Several named files may hold a writer and a reader that nothing compares.
+    let may_note_unpaired_files = args.reading.paths.len() > 1 && !args.quiet;
+    let output_needs_clients = targets
+        .iter()
+        .any(|target| target.format == Format::Markdown || output::prints_summary(args, target));
+
     GateOptions {
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         purpose: Purpose::Findings,
@@ -130,11 +146,7 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
         finds_deciding_lines: args.known.diff_base.is_some(),
         ignores_baseline: args.known.no_baseline,
-        // Several named files may hold a writer and a reader that nothing compares.
-        lists_clients: args.reading.paths.len() > 1 && !args.quiet
-            || targets
-                .iter()
-                .any(|target| target.format == Format::Markdown || output::prints_summary(args, target)),
+        lists_clients: may_note_unpaired_files || output_needs_clients,
         names_assumed_release: !args.verbose && output::shows_summary(args, targets),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },
         ..GateOptions::default()
@@ -149,4 +161,42 @@ fn overrides(args: &CheckArgs) -> Overrides {
         ..Overrides::from(&args.reading)
     };
     if args.preview { overrides.with_preview() } else { overrides }
+}
+
+/// Keeps `--fix` from printing a log that it read from standard input.
+fn withhold_piped_log(run: &mut Run, terminal: &mut Terminal) {
+    if run.piped.as_ref().is_some_and(|piped| Host::of(piped) == Some(Host::Log)) {
+        run.piped = None;
+        terminal.note("standard input is a log, so it is neither fixed nor printed");
+    }
+}
+
+/// Drops the findings over the limit, and warns if there are any.
+fn cap_findings(report: &mut Report, terminal: &mut Terminal) {
+    let omitted = report.cap_findings(MAX_FINDINGS);
+    if omitted > 0 {
+        let omitted = pluralize(omitted, "more finding");
+        terminal.warning(&format!("{omitted} omitted: the limit is {MAX_FINDINGS} for each rule and file"));
+    }
+}
+
+/// Warns of suppression comments and configuration files that ackward does not read.
+fn warn_of_ineffective_input(report: &Report, files: &ReadingArgs, terminal: &mut Terminal) {
+    let mut warnings = ineffective::in_comments(report);
+    if files.project.config.is_none() {
+        warnings.extend(ineffective::in_subdirectories(report, &files.paths));
+    }
+    for warning in warnings {
+        terminal.warning(&warning);
+    }
+}
+
+fn exit_status(run: &Run) -> Status {
+    if run.incomplete {
+        Status::Failed
+    } else if run.fails() {
+        Status::Findings
+    } else {
+        Status::Clean
+    }
 }

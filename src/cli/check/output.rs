@@ -45,11 +45,10 @@ pub(super) fn write(
     if let Some(piped) = &run.piped {
         terminal.verbatim_out().write_all(piped.source().bytes())?;
     }
-    let style = terminal.look;
-    let plain = TextStyle { color: false, ..terminal.look };
     for notice in result.review.shown_notices() {
         terminal.notice(&format!("{}: {}: {}", notice.path, notice.title(), notice.message));
     }
+
     // People are told only about the gaps that a change adds.
     let all_gaps = run.report.not_checked.clone();
     let noted_gaps = if args.known.diff_base.is_none() || args.verbose || run.incomplete {
@@ -58,33 +57,11 @@ pub(super) fn write(
         &result.new_gaps
     };
     run.report.not_checked.clone_from(noted_gaps);
-    let verdict = verdict(args, run, result, &run.report);
-    if shows_summary(args, targets) && !run.report.files.is_empty() {
-        if let Some(problem) = verdict.release_problem.filter(|_| verdict.assumed_release().is_some()) {
-            terminal.omit_notes(&problem.notes);
-        }
-    } else {
-        for note in verdict.summarize(None).notes {
-            terminal.note(&note);
-        }
-    }
+    emit_summary_notes(args, targets, run, result, terminal);
+
     for target in targets {
         run.report.not_checked.clone_from(if target.format.is_for_people() { noted_gaps } else { &all_gaps });
-        let omitted = match &target.file {
-            Some(path) => {
-                write_to_file(path, true, |out| write_format(args, target, run, result, plain, out))?
-            }
-            None if args.mend.diff => 0,
-            None => {
-                let (style, out) = match (run.piped.is_some(), target.format) {
-                    (true, Format::Github) => (plain, terminal.verbatim_err()),
-                    (true, _) => (plain, terminal.err()),
-                    (false, Format::Github) => (style, terminal.verbatim_out()),
-                    (false, _) => (style, terminal.out()),
-                };
-                write_format(args, target, run, result, style, out)?
-            }
-        };
+        let omitted = write_target(args, target, run, result, terminal)?;
         if omitted > 0 {
             terminal.warning(&format!(
                 "SARIF omits {} over the limit of code scanning",
@@ -92,6 +69,8 @@ pub(super) fn write(
             ));
         }
     }
+
+    // Advice follows only a text report on standard output.
     let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
     if targets.iter().any(is_text) && !args.mend.diff && run.piped.is_none() {
         if args.quiet && args.known.diff_base.is_some() {
@@ -102,6 +81,53 @@ pub(super) fn write(
         }
     }
     Ok(())
+}
+
+/// Prints the notes that stand in for a summary. If the terminal gets a summary, drops the notes that it would repeat.
+fn emit_summary_notes(
+    args: &CheckArgs,
+    targets: &[FormatSpec],
+    run: &Run,
+    result: &GateResult,
+    terminal: &mut Terminal,
+) {
+    let verdict = verdict(args, run, result, &run.report);
+    if !shows_summary(args, targets) || run.report.files.is_empty() {
+        for note in verdict.summarize(None).notes {
+            terminal.note(&note);
+        }
+    } else if let Some(problem) = verdict.release_problem
+        && verdict.assumed_release().is_some()
+    {
+        terminal.omit_notes(&problem.notes);
+    }
+}
+
+/// Writes the report to one file or stream, and returns the number of findings omitted because of a size limit.
+fn write_target(
+    args: &CheckArgs,
+    target: &FormatSpec,
+    run: &Run,
+    result: &GateResult,
+    terminal: &mut Terminal,
+) -> Result<usize, CliError> {
+    let style = terminal.look;
+    let plain = TextStyle { color: false, ..style };
+    if let Some(path) = &target.file {
+        return write_to_file(path, true, |out| write_format(args, target, run, result, plain, out));
+    }
+    // Standard output has the patches.
+    if args.mend.diff {
+        return Ok(0);
+    }
+
+    let (style, out) = match (run.piped.is_some(), target.format) {
+        (true, Format::Github) => (plain, terminal.verbatim_err()),
+        (true, _) => (plain, terminal.err()),
+        (false, Format::Github) => (style, terminal.verbatim_out()),
+        (false, _) => (style, terminal.out()),
+    };
+    Ok(write_format(args, target, run, result, style, out)?)
 }
 
 /// Says if a change is blocked on an assumed release. The summary would, but the hook hides it.
@@ -127,7 +153,8 @@ pub(super) fn shows_summary(args: &CheckArgs, targets: &[FormatSpec]) -> bool {
 /// Whether the report in this format ends with a summary of the run.
 pub(super) fn prints_summary(args: &CheckArgs, FormatSpec { format, file }: &FormatSpec) -> bool {
     let is_written = file.is_some() || !args.mend.diff;
-    is_written && !args.quiet && (*format == Format::Text || args.statistics && !format.is_machine_readable())
+    let shows_statistics = args.statistics && !format.is_machine_readable();
+    is_written && !args.quiet && (*format == Format::Text || shows_statistics)
 }
 
 /// Writes the report in one format, and returns the number of findings omitted because of a size limit.
@@ -140,23 +167,28 @@ fn write_format(
     out: &mut dyn Write,
 ) -> io::Result<usize> {
     let format = target.format;
-    // Statistics count the findings of each rule.
-    let merged = format.merged(&run.report).filter(|_| !args.statistics || format.is_machine_readable());
+    // Statistics count the findings of each rule, so they need them unmerged.
+    let shows_statistics = args.statistics && !format.is_machine_readable();
+    let merged = if shows_statistics { None } else { format.merged(&run.report) };
     let report = merged.as_ref().unwrap_or(&run.report);
     let verdict = verdict(args, run, result, report);
+
     match format {
         Format::Text | Format::Concise if args.statistics => write_statistics(args, report, style, out)?,
         Format::Text => write_findings(report, &verdict.displayed, style, out)?,
         Format::Sarif if args.code_scanning => return write_for_code_scanning(report, out),
         _ => format.write_with_review(report, &result.review, style, out)?,
     }
+
     if args.show_suppressed && matches!(format, Format::Text | Format::Concise) {
-        describe_exceptions(report, &result.review.exceptions)
-            .iter()
-            .try_for_each(|line| writeln!(out, "{line}"))?;
+        for line in describe_exceptions(report, &result.review.exceptions) {
+            writeln!(out, "{line}")?;
+        }
     }
     if prints_summary(args, target) {
-        verdict.summarize(Some(style)).lines.iter().try_for_each(|line| writeln!(out, "{line}"))?;
+        for line in verdict.summarize(Some(style)).lines {
+            writeln!(out, "{line}")?;
+        }
     }
     Ok(0)
 }
@@ -182,7 +214,7 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a 
     let stops_client = |finding: &Finding| {
         let releases = failing.get(report.file(finding.file).source().name());
         finding.outcome == Outcome::RefusesToStart
-            && releases.is_some_and(|own| own.overlaps(finding.clients))
+            && releases.is_some_and(|releases| releases.overlaps(finding.clients))
     };
 
     // Infos are shown if the user named their file or rule, if they fail the run, or if they explain why the summary
@@ -196,17 +228,19 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a 
             || run.is_failed_by(finding)
             || stops_client(finding)
     };
+
     let fails_requirement = |finding: &Finding| {
         Rule::reports_requirement(finding.rule) && run.report.shortfall(finding).is_some()
     };
     let release = args.reading.release.client.as_ref().map(|spec| format!(" --client {}", shell_word(spec)));
+
     RunVerdict {
         report,
         clients: &result.clients,
         displayed: report.findings.iter().filter(is_shown).collect(),
         met_as_written: result.met_as_written,
         unapplied: &result.unapplied,
-        readers_at_risk: result.readers_at_risk.as_ref().filter(|_| !args.quiet),
+        readers_at_risk: if args.quiet { None } else { result.readers_at_risk.as_ref() },
         assumed: result.assumed,
         release_problem: result.release_problem.as_ref(),
         is_incomplete: run.incomplete,
@@ -238,6 +272,7 @@ fn write_statistics(
     let by_rule = group_by_key(report.findings.iter().map(|finding| ((finding.rule, finding.severity), ())));
     let mut counts: Vec<_> = by_rule.into_iter().map(|(rule, findings)| (rule, findings.len())).collect();
     counts.sort_by_key(|((rule, _), count)| (std::cmp::Reverse(*count), *rule));
+
     if !counts.is_empty() {
         let rows = counts
             .into_iter()

@@ -19,16 +19,19 @@ pub(super) fn resolve(args: &CheckArgs) -> Result<Vec<FormatSpec>, CliError> {
     if targets.is_empty() {
         targets.push(FormatSpec { format: Format::Text, file: None });
     }
+
     let mut seen = HashSet::new();
     for target in &mut targets {
         target.file = target.file.take().or_else(|| args.output.clone()).filter(|path| !is_stdout(path));
         if !seen.insert(target.file.as_ref().map(normalize_path)) {
             return Err(target.file.clone().map_or(CliError::FormatsOverlap, CliError::FileTwice));
         }
+
         let Some(path) = &target.file else { continue };
         let flags = [&args.broker.broker, &args.known.baseline];
         refuse_input(path, args.reading.named_files().chain(flags.into_iter().flatten()))?;
     }
+
     targets.sort_by_key(|target| target.file.is_none());
     Ok(targets)
 }

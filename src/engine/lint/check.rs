@@ -1,4 +1,5 @@
-//! The entry points of `check`, which run every step from paths to the report.
+//! The entry points of `check`, and the steps that every build has. `gate_run.rs` adds those that need the `system`
+//! feature, and runs them all in order.
 
 use std::{io, sync::Arc};
 
@@ -14,6 +15,7 @@ use super::{
     request::{
         brokers::Brokers,
         file_request::FileRequest,
+        lookup::GateOptions,
         scope::{Overrides, Scope},
     },
     rules::context::Context,
@@ -93,7 +95,8 @@ impl Check {
     ///
     /// Fixes and baselines are written only if the file system is on the disk. `diff_base` runs git on the disk.
     pub fn run_in(&self, file_system: Arc<dyn FileSystem>, notices: &mut dyn Notices) -> Result<Run, Error> {
-        self.run_request(FileRequest::new(file_system, &self.scope, notices)?, notices)
+        let request = FileRequest::new(file_system, &self.scope, notices)?;
+        self.run_request(request, notices)
     }
 
     #[cfg(not(feature = "system"))]
@@ -105,7 +108,8 @@ impl Check {
         let (pass, context) = self.first_pass(&request, notices)?;
         let mut pass = self.fix(pass, &mut request, &context, notices)?;
         pass.emit_final_notices(&request, notices);
-        Ok(self.finish(pass, &request, notices).0)
+        let (run, _) = self.finish(pass, &request, notices);
+        Ok(run)
     }
 
     /// Checks the files as they are, before any fix.
@@ -116,7 +120,8 @@ impl Check {
     ) -> Result<(Pass, Context), Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
         verify_pipeline_files(request, notices)?;
-        Ok((Pass::new(request, &context, notices)?, context))
+        let pass = Pass::new(request, &context, notices)?;
+        Ok((pass, context))
     }
 
     /// Emits the notes about releases, and returns the result and the clients of the last pass.
@@ -126,21 +131,14 @@ impl Check {
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> (Run, Vec<ListedClient>) {
-        let Pass { run, owners, clients, .. } = pass;
-        run.differences.emit_notes(notices);
-        let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
-        let gate = &request.lookup.gate;
-        let is_in_output =
-            gate.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
-        // The output gives no reason, so a note about an unclear build file is still needed.
-        let files = files.filter(|(applied, document)| {
-            !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody
-        });
-        // A brief run leaves even that reason to `-v`.
-        if !(gate.names_assumed_release && gate.detail == Detail::Brief) {
-            report_releases(files, gate.detail, notices);
+        pass.run.differences.emit_notes(notices);
+        emit_release_notes(&pass, &request.lookup.gate, notices);
+
+        let Pass { mut run, clients, .. } = pass;
+        if !self.mending.writes() {
+            run.piped = None;
         }
-        (Run { piped: run.piped.filter(|_| self.mending.writes()), ..run }, clients)
+        (run, clients)
     }
 
     /// Applies fixes. If they are written, the result describes the fixed files.
@@ -152,25 +150,38 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Result<Pass, Error> {
         let Some(level) = self.mending.which else { return Ok(pass) };
-        let writes = self.mending.writes() && request.lookup.file_system.is_on_disk();
-        let results = parallel::map(fixes::apply(&pass, level, request, context, notices)?, |change| {
+        let writes_to_disk = self.mending.writes() && request.lookup.file_system.is_on_disk();
+
+        // Fix the files in memory, then write them.
+        let changes = fixes::apply(&pass, level, request, context, notices)?;
+        let results = parallel::map(changes, |change| {
             let fixes::FileChange { input, file, mut applied, rejected } = change;
             if let Some(side_effect) = rejected {
                 return Err(Error::Write { path: input.shown.into(), error: io::Error::other(side_effect) });
             }
-            if writes && file.circular.is_empty() {
+            if !file.circular.is_empty() {
+                applied.clear();
+            } else if writes_to_disk {
                 write(&input, file.before.source(), file.after.source())?;
             }
-            applied.retain(|_| file.circular.is_empty());
             Ok((file, applied))
         });
+
+        // A file that cannot be written does not stop the others, but makes the run incomplete.
         let failed = results.iter().any(Result::is_err);
-        let (fixed, applied): (Vec<_>, Vec<_>) = results
-            .into_iter()
-            .filter_map(|result| result.map_err(|error| notices.error(&error)).ok())
-            .unzip();
-        let applied: Vec<_> = applied.into_iter().flatten().collect();
+        let mut fixed = Vec::new();
+        let mut applied = Vec::new();
+        for result in results {
+            match result {
+                Ok((file, applied_to_file)) => {
+                    fixed.push(file);
+                    applied.extend(applied_to_file);
+                }
+                Err(error) => notices.error(&error),
+            }
+        }
         report_applied_fixes(&applied, self.mending.writes(), notices);
+
         if self.mending.writes() && !fixed.is_empty() {
             request.lookup = request.lookup.with_overlay(fixed.iter().map(|file| file.after.source()));
             pass = Pass::new(request, context, notices)?;
@@ -179,6 +190,26 @@ impl Check {
         pass.run.mended = fixed;
         Ok(pass)
     }
+}
+
+/// Emits the notes about the releases of the checked files, except what the output itself says.
+fn emit_release_notes(
+    Pass { run, owners, clients, .. }: &Pass,
+    gate: &GateOptions,
+    notices: &mut dyn Notices,
+) {
+    // The output names the assumed release, and a brief run leaves the reason for it to `-v`.
+    if gate.names_assumed_release && gate.detail == Detail::Brief {
+        return;
+    }
+
+    let is_in_output = gate.names_assumed_release && clients.iter().any(|client| client.is_release_assumed);
+    let files = owners.iter().map(|id| (&*run.tasks[id.0].applied, &*run.report.file(*id).document));
+    // The output gives no reason, so a note about an unclear build file is still needed.
+    let files = files.filter(|(applied, document)| {
+        !is_in_output || applied.releases_for(document).from != ReleaseOrigin::Nobody
+    });
+    report_releases(files, gate.detail, notices);
 }
 
 /// Checks a scope, with `sources` overlaid on the files on disk.

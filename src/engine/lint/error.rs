@@ -156,13 +156,16 @@ fn describe_write_error(error: &WriteError) -> String {
 /// Returns a hint for an unknown release, such as `the nearest are 3.9.2 and 4.0.0`.
 fn nearest_release_hint(text: &str, version: Version) -> String {
     let is_platform = version > Version::NEWEST || text.contains("-c");
-    if let Some(apache) = apache_release_for_platform(text).filter(|_| is_platform) {
+    if is_platform && let Some(apache) = apache_release_for_platform(text) {
         return format!(
             "it looks like a Confluent Platform version, which is based on Apache Kafka {apache}: use {apache}"
         );
     }
-    let known = VersionSet::all_of(version.family());
-    match (known.iter().rfind(|known| *known < version), known.iter().find(|known| *known >= version)) {
+
+    let releases = VersionSet::all_of(version.family());
+    let older = releases.iter().rfind(|release| *release < version);
+    let newer = releases.iter().find(|release| *release >= version);
+    match (older, newer) {
         (Some(below), Some(above)) => format!("the nearest are {below} and {above}"),
         (Some(newest), None) => format!("the newest known is {newest}"),
         (None, oldest) => format!("the oldest known is {}", oldest.unwrap_or(Version::OLDEST)),

@@ -1,4 +1,7 @@
-//! The steps of `check` that need git or write files: added suppressions, `--diff-base` and baselines.
+//! Drives a run of `check`: runs the rules, edits the files, drops the existing findings and builds the result.
+//!
+//! The command line, the language server and the library all reach `Check::run_all_steps`. A build without the `system`
+//! feature has no git and writes no files, so it uses the shorter `run_request` in `check.rs`.
 
 use std::{collections::HashSet, path::PathBuf, sync::Arc};
 
@@ -13,7 +16,11 @@ use super::{
     },
     edit::suppressions,
     pass::run::{Pass, Run},
-    request::{applied::ReleaseProblem, file_request::FileRequest, lookup::GateOptions},
+    request::{
+        applied::ReleaseProblem, file_request::FileRequest, lookup::GateOptions,
+        rendering::built_dependencies::reveal_downloads,
+    },
+    rules::context::Context,
 };
 use crate::{
     analysis::report::{NotChecked, Review},
@@ -25,6 +32,7 @@ use crate::{
         vfs::{Disk, FileSystem},
     },
     kafka::Role,
+    workspace::git::WorkTree,
 };
 
 /// The clients found in a run, and what a reviewer needs to know about it.
@@ -55,95 +63,113 @@ impl Check {
         gate: GateOptions,
         notices: &mut dyn Notices,
     ) -> Result<(Run, GateResult), Error> {
-        let open = || crate::workspace::git::WorkTree::at(&self.scope.here).map(Arc::new);
-        let work_tree = gate.tracked_only.then(open).transpose()?;
-        let file_system: Arc<dyn FileSystem> = if let Some(work_tree) = &work_tree {
-            let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
-            let named = self.scope.paths.iter().chain(options.into_iter().flatten());
-            let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
-            if gate.renderer.is_some() {
-                super::request::rendering::built_dependencies::reveal_downloads(work_tree, &mut tracked);
-            }
-            Arc::new(tracked)
-        } else {
-            Arc::new(Disk)
-        };
-        let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
-        let mut request = FileRequest { work_tree, ..find(file_system, &self.scope, notices)? };
-        request.lookup.gate = gate;
-        request.reject_empty_input()?;
-        self.run_all_stages(request, notices)
+        let request = self.find_files(gate, notices)?;
+        self.run_all_steps(request, notices)
     }
 
     pub(super) fn run_request(&self, request: FileRequest, notices: &mut dyn Notices) -> Result<Run, Error> {
-        self.run_all_stages(request, notices).map(|(run, _)| run)
+        self.run_all_steps(request, notices).map(|(run, _)| run)
     }
 
-    fn run_all_stages(
+    /// Turns the requested files into the result of the run.
+    fn run_all_steps(
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<(Run, GateResult), Error> {
+        // A comparison pairs the clients of two revisions, so the pass must list them.
         request.lookup.gate.has_base = self.diff_base.is_some();
         request.lookup.gate.lists_clients |= self.diff_base.is_some();
 
+        // Load the files and run the rules.
         let (mut pass, context) = self.first_pass(&request, notices)?;
-        if let Some(revision) = self.diff_base.as_ref().filter(|_| self.mending.which.is_some()) {
+
+        // Edit the files. A step that writes them returns a new pass, which describes the edited files.
+        if let Some(revision) = &self.diff_base
+            && self.mending.which.is_some()
+        {
             diff_base::prepare_fixes(revision, &self.scope, &self.brokers, &request, &mut pass)?;
         }
-        let mut pass = self.fix(pass, &mut request, &context, notices)?;
+        pass = self.fix(pass, &mut request, &context, notices)?;
+        pass = self.add_suppression_comments(pass, &mut request, &context, notices)?;
 
-        // A missing path may be the reason, written after a space instead of `=`.
-        if let Some(reason) = self.add_suppressions.as_ref().filter(|_| !request.failed) {
-            let check = |request: &FileRequest| {
-                self.findings_to_accept(Pass::new(request, &context, &mut NoNotices)?, request)
-            };
-            let first = self.findings_to_accept(pass, &request)?;
-            let changed = suppressions::add_suppressions(first, reason, &request, check, notices)?;
-            request.lookup = request.lookup.with_overlay(changed.iter());
-            pass = Pass::new(&request, &context, notices)?;
-        }
+        // These come after the edits, so that they appear once and describe the final files.
         pass.emit_final_notices(&request, notices);
+
         let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
-        let stale_baseline = comparison.uncovered.stale_baseline(&self.baselines, &request.lookup, &pass.run);
-        let (review, new_gaps) = review(comparison, &self.baselines, &request, &mut pass);
-        let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
-        let unapplied = unapplied_requirements(&pass, &request);
-        let (assumed, release_problem) = assumed_releases(&pass);
-        let readers_at_risk = pass.readers_at_risk.take();
-        let (run, clients) = self.finish(pass, &request, notices);
-        Ok((
-            run,
-            GateResult {
-                clients,
-                met_as_written,
-                unapplied,
-                readers_at_risk,
-                assumed,
-                release_problem,
-                review,
-                new_gaps,
-                stale_baseline,
-            },
-        ))
+        Ok(self.build_result(pass, comparison, &request, notices))
+    }
+
+    /// Finds the files to check, on the disk or among those that git tracks.
+    fn find_files(&self, gate: GateOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
+        let work_tree =
+            if gate.tracked_only { Some(Arc::new(WorkTree::at(&self.scope.here)?)) } else { None };
+        let file_system: Arc<dyn FileSystem> = match &work_tree {
+            Some(work_tree) => self.tracked_files(work_tree, &gate)?,
+            None => Arc::new(Disk),
+        };
+
+        // With a record of its inputs, a comparison can skip a base revision in which none of them differs.
+        let find = if self.diff_base.is_some() { FileRequest::recorded } else { FileRequest::new };
+        let mut request = find(file_system, &self.scope, notices)?;
+        request.work_tree = work_tree;
+        request.lookup.gate = gate;
+
+        request.reject_empty_input()?;
+        Ok(request)
+    }
+
+    /// Returns the files that git tracks, and the untracked ones that the user named or a render needs.
+    fn tracked_files(&self, work_tree: &WorkTree, gate: &GateOptions) -> Result<Arc<dyn FileSystem>, Error> {
+        let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
+        let named = self.scope.paths.iter().chain(options.into_iter().flatten());
+        let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
+        if gate.renderer.is_some() {
+            reveal_downloads(work_tree, &mut tracked);
+        }
+        Ok(Arc::new(tracked))
+    }
+
+    /// Applies `--add-suppressions`, and checks the files again with their new comments.
+    fn add_suppression_comments(
+        &self,
+        pass: Pass,
+        request: &mut FileRequest,
+        context: &Context,
+        notices: &mut dyn Notices,
+    ) -> Result<Pass, Error> {
+        let Some(reason) = &self.add_suppressions else { return Ok(pass) };
+        // A missing path may be the reason, written after a space instead of `=`.
+        if request.failed {
+            return Ok(pass);
+        }
+
+        let recheck = |request: &FileRequest| {
+            self.findings_to_accept(Pass::new(request, context, &mut NoNotices)?, request)
+        };
+        let to_accept = self.findings_to_accept(pass, request)?;
+        let changed = suppressions::add_suppressions(to_accept, reason, request, recheck, notices)?;
+
+        request.lookup = request.lookup.with_overlay(changed.iter());
+        Pass::new(request, context, notices)
     }
 
     /// With a base revision, keeps only the findings that block the change, lost guarantees included.
     fn findings_to_accept(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
-        if let Some(revision) = &self.diff_base {
-            diff_base::apply(
-                revision,
-                &self.scope,
-                &self.brokers,
-                &self.baselines,
-                request,
-                &mut pass,
-                &mut NoNotices,
-            )?;
-            let all = std::mem::take(&mut pass.run.report.findings);
-            pass.run.report.findings =
-                all.into_iter().filter(|finding| pass.run.is_failed_by(finding)).collect();
-        }
+        let Some(revision) = &self.diff_base else { return Ok(pass) };
+        diff_base::apply(
+            revision,
+            &self.scope,
+            &self.brokers,
+            &self.baselines,
+            request,
+            &mut pass,
+            &mut NoNotices,
+        )?;
+
+        let findings = std::mem::take(&mut pass.run.report.findings);
+        pass.run.report.findings =
+            findings.into_iter().filter(|finding| pass.run.is_failed_by(finding)).collect();
         Ok(pass)
     }
 
@@ -169,6 +195,7 @@ impl Check {
             }
             None => Comparison::default(),
         };
+
         let coverage = match self.diff_base {
             Some(_) => Coverage::NewFindings,
             None if self.scope.overrides.filters_rules() => Coverage::SomeRules,
@@ -176,6 +203,37 @@ impl Check {
         };
         pass.apply_baselines(&self.baselines, coverage, request, notices)?;
         Ok(comparison)
+    }
+
+    /// Builds the result from the last pass: the report, and the facts for its summary and its review.
+    fn build_result(
+        &self,
+        mut pass: Pass,
+        comparison: Comparison,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> (Run, GateResult) {
+        let stale_baseline = comparison.uncovered.stale_baseline(&self.baselines, &request.lookup, &pass.run);
+        let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
+
+        let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
+        let unapplied = unapplied_requirements(&pass, request);
+        let (assumed, release_problem) = assumed_releases(&pass);
+        let readers_at_risk = pass.readers_at_risk.take();
+
+        let (run, clients) = self.finish(pass, request, notices);
+        let result = GateResult {
+            clients,
+            met_as_written,
+            unapplied,
+            readers_at_risk,
+            assumed,
+            release_problem,
+            review,
+            new_gaps,
+            stale_baseline,
+        };
+        (run, result)
     }
 }
 
@@ -188,27 +246,25 @@ fn assumed_releases(Pass { run, owners, .. }: &Pass) -> (VersionSet, Option<Rele
         .filter(|(_, file)| file.roles != [Role::Broker]);
     let guessed = files.clone().filter_map(|(applied, file)| applied.guessed_releases(&file.document));
     let problem = files.find_map(|(applied, file)| applied.release_problem(&file.document));
-    (guessed.fold(VersionSet::NONE, |all, file| all.union(file.clients)), problem)
+    (guessed.fold(VersionSet::NONE, |releases, guess| releases.union(guess.clients)), problem)
 }
 
+/// Returns the origin and the role of each required guarantee that applied to no client.
 fn unapplied_requirements(pass: &Pass, request: &FileRequest) -> Vec<(String, Role)> {
+    let of_flag = request.lookup.gate.required.clone();
     let of_files =
         pass.run.tasks.iter().flat_map(|task| task.applied.project.requirements(task.input.shown.as_ref()));
     let mut seen = HashSet::new();
-    let requirements = request
-        .lookup
-        .gate
-        .required
-        .clone()
-        .into_iter()
-        .chain(of_files)
-        .filter(|one| seen.insert(Arc::as_ptr(one)));
+    let requirements =
+        of_flag.into_iter().chain(of_files).filter(|requirement| seen.insert(Arc::as_ptr(requirement)));
+
     let applied: HashSet<_> = pass
         .evaluations
         .iter()
-        .flat_map(|own| &own.applied)
+        .flat_map(|evaluation| &evaluation.applied)
         .map(|(origin, role)| (&**origin, *role))
         .collect();
+
     let mut unapplied = Vec::new();
     for requirement in requirements {
         // A client that was not read has a finding of its own.

@@ -8,7 +8,8 @@
 //! (files)   (clients)           (findings)             (report)  (fixes)  (what is new)
 //! ```
 //!
-//! `check` runs them for the command of that name, and `queries` for the other commands.
+//! `check` has the entry points of the command of that name, and `gate_run` runs its steps in order. `queries` runs the
+//! steps for the other commands.
 
 mod boundary;
 mod check;

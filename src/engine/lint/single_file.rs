@@ -46,6 +46,7 @@ impl SingleFile {
         if request.excludes(&input) {
             return Ok(Self { request, settings: None });
         }
+
         let settings = request.lookup.settings_for(&input, notices)?;
         // Logs and files with unusual names are read only if they are marked as named. Do not mark the file if a role
         // is configured, because the role would turn any named file into a client.

@@ -25,13 +25,19 @@ use crate::{
     model::effective::{Era, Reason},
 };
 
+/// Reports `acks=0` or `acks=1` as disabling idempotence. The rule's file has the conditions, and a label and a help
+/// for each variant.
 pub(super) fn check_acks(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    let variant = match cx.string(ACKS)? {
-        "0" => Variant::Zero,
-        _ if cx.number(RETRIES) == Some(0) => Variant::NoRetries,
+    let acks = cx.string(ACKS)?;
+    let variant = if acks == "0" {
+        Variant::Zero
+    } else if cx.number(RETRIES) == Some(0) {
+        Variant::NoRetries
+    } else if is_set(IN_FLIGHT, cx) && cx.number(IN_FLIGHT) > Some(1) {
         // With these requests in flight, opting out would only lead to `reordering-possible`.
-        _ if is_set(IN_FLIGHT, cx) && cx.number(IN_FLIGHT) > Some(1) => Variant::InFlight,
-        _ => Variant::Default,
+        Variant::InFlight
+    } else {
+        Variant::Default
     };
     Some(problem_for_cause(ACKS, cx).variant(variant))
 }
@@ -91,10 +97,13 @@ const fn is_idempotence_conflict(reason: Reason) -> bool {
 /// Reports that 3.0.0 and 3.1.0 fail to enable idempotence by default, unless a setting is known to disable
 /// it anyway.
 pub(super) fn check_default(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    CONDITIONS.iter().all(|key| disables_idempotence(*key, cx) != Some(true)).then(|| {
-        let set = [ACKS, IN_FLIGHT, RETRIES].into_iter().filter(|key| is_set(*key, cx));
-        with_help_and_fix(ClientProblem::new([ENABLE_IDEMPOTENCE].into_iter().chain(set)), &[], true, cx)
-    })
+    if CONDITIONS.iter().any(|key| disables_idempotence(*key, cx) == Some(true)) {
+        return None;
+    }
+
+    let explicit = [ACKS, IN_FLIGHT, RETRIES].into_iter().filter(|key| is_set(*key, cx));
+    let problem = ClientProblem::new([ENABLE_IDEMPOTENCE].into_iter().chain(explicit));
+    Some(with_help_and_fix(problem, &[], true, cx))
 }
 
 /// Reports a producer that retries, but whose settings explicitly opt out of idempotence.
@@ -107,16 +116,17 @@ pub(super) fn check_deliberate_choice(cx: &ClientContext<'_>) -> Option<ClientPr
     } else {
         ENABLE_IDEMPOTENCE
     };
+    if !is_set(key, cx) {
+        return None;
+    }
+
     let variant = match client.guarantees.ordered {
         Some(true) => Variant::Ordered,
         Some(false) => Variant::Default,
         None => Variant::Unknown,
     };
-    is_set(key, cx).then(|| {
-        let problem =
-            ClientProblem::new([key]).variant(variant).arg(Argument::Settings, format_setting(key, cx));
-        with_help_and_fix(problem, &disabling_keys(key, cx), true, cx)
-    })
+    let problem = ClientProblem::new([key]).variant(variant).arg(Argument::Settings, format_setting(key, cx));
+    Some(with_help_and_fix(problem, &disabling_keys(key, cx), true, cx))
 }
 
 /// Builds the problem for idempotence being disabled by `key`, listing any other causes. The wording is the
@@ -126,6 +136,7 @@ fn problem_for_cause(key: KeyId, cx: &ClientContext<'_>) -> ClientProblem {
     let checked = cx.own.file.releases.of_family(Family::Java);
     let with_bug: VersionSet =
         checked.iter().filter(|release| Era::of(*release) == Era::DefaultNotApplied).collect();
+
     let mut others: Vec<String> =
         causes.iter().filter(|other| **other != key).map(|other| format_setting(*other, cx)).collect();
     if !with_bug.is_empty() {
@@ -135,9 +146,10 @@ fn problem_for_cause(key: KeyId, cx: &ClientContext<'_>) -> ClientProblem {
         0 => String::new(),
         count => format!(", as {} {}", if count == 1 { "does" } else { "do" }, join_and(&others)),
     };
+
     // Baselines and fingerprints list acks even if it is `all`. A finding lists a repeated key once.
-    let related =
-        CONDITIONS.into_iter().filter(|other| causes.contains(other) || *other == ACKS && is_set(ACKS, cx));
+    let is_explicit_acks = |other: KeyId| other == ACKS && is_set(ACKS, cx);
+    let related = CONDITIONS.into_iter().filter(|other| causes.contains(other) || is_explicit_acks(*other));
     let problem = ClientProblem::new([key].into_iter().chain(related).chain([ENABLE_IDEMPOTENCE]));
     with_help_and_fix(problem.arg(Argument::OtherCauses, clause), &causes, !with_bug.is_empty(), cx)
 }
@@ -166,6 +178,7 @@ fn with_help_and_fix(
     cx: &ClientContext<'_>,
 ) -> ClientProblem {
     let anchor = problem.keys.iter().copied().find(|key| cx.entry(*key).is_some());
+
     let set = |key: KeyId| {
         let value = cx.own.effective.value_for_idempotence(key);
         (format!("set {}={value}", key.name()), fixes::set_value_change(cx.own, key, value, anchor))
@@ -178,8 +191,9 @@ fn with_help_and_fix(
         ),
         key => set(key),
     });
-    let (steps, changes): (Vec<_>, Vec<_>) =
-        steps.chain(must_enable.then(|| set(ENABLE_IDEMPOTENCE))).unzip();
+    let enabling_step = if must_enable { Some(set(ENABLE_IDEMPOTENCE)) } else { None };
+    let (steps, changes): (Vec<_>, Vec<_>) = steps.chain(enabling_step).unzip();
+
     // With enable.idempotence=true, a cause that is left would stop the producer.
     if !must_enable
         || CONDITIONS.iter().all(|key| causes.contains(key) || disables_idempotence(*key, cx) == Some(false))

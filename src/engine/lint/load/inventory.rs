@@ -2,7 +2,7 @@
 //! configuration uses it.
 
 use std::{
-    collections::{BTreeSet, HashMap, HashSet},
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
     mem::take,
     path::{Path, PathBuf},
     sync::Arc,
@@ -41,6 +41,7 @@ use crate::{
     kafka::Role,
     model::classify::{Classification, Kind, classify, split_by_prefix},
     model::family::may_configure_librdkafka,
+    workspace::rendering::Renderer,
 };
 
 /// The files of a run with their assembled clients.
@@ -103,42 +104,46 @@ impl Inventory {
         notices: &mut dyn Notices,
         extend: impl FnOnce(&mut Self, &mut dyn Notices) -> Result<(), Error>,
     ) -> Result<Self, Error> {
-        let mut inventory = if let Some(renderer) = &request.lookup.gate.renderer {
-            let files = file_cache(request);
-            let replaced = inputs::with_rendered_files(request, renderer, &files, notices)?;
-            let mut inventory = Self::read(&replaced, partners, notices)?;
-            inventory.render_inputs =
-                super::rendering::sources::add(&mut inventory.files, &inventory.renders, request, &files)?;
-            let names = inventory.files.iter().map(|file| file.document.source().name().to_owned());
-            inventory.by_name.extend(names.zip(0..));
-            super::rendering::gaps::mark_ambiguous_workers(
-                &mut inventory.files,
-                &inventory.links,
-                &inventory.renders,
-            );
-            inventory
-        } else {
-            Self::read(request, partners, notices)?
+        let mut inventory = match &request.lookup.gate.renderer {
+            Some(renderer) => Self::read_rendered(request, renderer, partners, notices)?,
+            None => Self::read(request, partners, notices)?,
         };
         extend(&mut inventory, notices)?;
         services::identify(&inventory.files, &inventory.renders, &inventory.cache);
         Ok(inventory)
     }
 
+    /// Like [`Self::read`], but with the output of Helm and Kustomize in place of their inputs.
+    fn read_rendered(
+        request: &FileRequest,
+        renderer: &Arc<Renderer>,
+        partners: &[PathBuf],
+        notices: &mut dyn Notices,
+    ) -> Result<Self, Error> {
+        let files = file_cache(request);
+        let replaced = inputs::with_rendered_files(request, renderer, &files, notices)?;
+        let mut inventory = Self::read(&replaced, partners, notices)?;
+
+        // Add the inputs of the renders, so that findings can point at their lines.
+        inventory.render_inputs =
+            super::rendering::sources::add(&mut inventory.files, &inventory.renders, request, &files)?;
+        let names = inventory.files.iter().map(|file| file.document.source().name().to_owned());
+        inventory.by_name.extend(names.zip(0..));
+
+        super::rendering::gaps::mark_ambiguous_workers(
+            &mut inventory.files,
+            &inventory.links,
+            &inventory.renders,
+        );
+        Ok(inventory)
+    }
+
+    /// Assembles the clients of the requested files and of `partners`, and loads every file that configures one.
     fn read(request: &FileRequest, partners: &[PathBuf], notices: &mut dyn Notices) -> Result<Self, Error> {
-        let cache = file_cache(request);
-        let mut inventory = Self {
-            files: Vec::new(),
-            links: Vec::new(),
-            errors: Vec::new(),
-            cache,
-            by_name: HashMap::new(),
-            declared: HashSet::new(),
-            loaded_by_code: HashSet::new(),
-            renders: Arc::clone(&request.lookup.renders),
-            render_inputs: HashMap::new(),
-        };
+        let mut inventory = Self::empty(request);
         let inputs = inventory.read_named_files(request);
+
+        // Find the units of the requested files, and the other files that must be loaded with them.
         let working_dir = &request.lookup.here;
         let cache = &inventory.cache;
         let mut opened =
@@ -146,70 +151,125 @@ impl Inventory {
         let bases = unrequested_bases(&opened, request, cache);
         let elsewhere =
             coverage::files_naming_requested_services(opened.iter().map(|file| &*file.path), request, cache);
-        let partners = &[partners, &bases, &elsewhere].concat();
+        let partners = [partners, &bases, &elsewhere].concat();
+
+        // Assembly comes first, because it decides which files are loaded and which clients each one lists.
+        let mut assemblies = inventory.assemble_clients(&mut opened, &partners, request, notices)?;
+        add_contributors(&mut assemblies, &partners, &inventory.cache);
+        let pending = inventory.pending_inputs(opened, assemblies.by_file, request);
+        let searched = inventory.parse_and_add(pending, request, notices)?;
+        inventory.warn_if_builds_differ(request, notices);
+
+        // This adds and drops files, so it must precede the steps that store their indices.
+        inventory.account_for_evidence(searched, &elsewhere, request, notices)?;
+
+        #[cfg(feature = "tree-sitter")]
+        super::stray_keys::remove_stray_consumers(&mut inventory.files, &inventory.cache);
+        inventory.mark_affected(&bases);
+        super::real_clients::link_real_clients(&mut inventory.files, &inventory.cache);
+        inventory.links = links::resolve(&assemblies.links, &mut inventory.files, &inventory.by_name);
+        Ok(inventory)
+    }
+
+    fn empty(request: &FileRequest) -> Self {
+        Self {
+            files: Vec::new(),
+            links: Vec::new(),
+            errors: Vec::new(),
+            cache: file_cache(request),
+            by_name: HashMap::new(),
+            declared: HashSet::new(),
+            loaded_by_code: HashSet::new(),
+            renders: Arc::clone(&request.lookup.renders),
+            render_inputs: HashMap::new(),
+        }
+    }
+
+    /// Assembles the units of `opened` and `partners`, and the declared clients. Records which files those clients, or
+    /// code, load.
+    fn assemble_clients(
+        &mut self,
+        opened: &mut [OpenedInput],
+        partners: &[PathBuf],
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Assemblies, Error> {
+        let cache = &self.cache;
         let mut units: Vec<AssemblyUnit> = opened.iter_mut().flat_map(|file| take(&mut file.units)).collect();
         units.extend(partners.iter().flat_map(|path| assembly_units_for(path, cache)));
+
         let paths = opened.iter().map(|file| &file.path).chain(partners).map(PathBuf::as_path);
-        let mut found = assemble(units, paths.clone(), cache);
-        inventory.declared = assemble_declared(paths, &mut found, &request.lookup, cache, notices)?;
-        let Assemblies { by_file: mut assembled, links, profiles } = found;
-        request.lookup.warn_of_unknown_profiles(&profiles, notices);
-        let loaded_by_code = assembled.values().flat_map(AssembledFile::files_loaded_by_code);
-        inventory.loaded_by_code = loaded_by_code.map(|file| file.name().to_owned()).collect();
-        let linked = links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
-        let contributors = assembled.values().flat_map(AssembledFile::sources).chain(linked);
-        let contributors: HashMap<&str, &Source> =
-            contributors.map(|source| (source.name(), source)).collect();
-        let contributors: Vec<PathBuf> =
-            contributors.values().map(|source| inventory.cache.path(source)).collect();
-        for path in contributors.into_iter().chain(partners.iter().cloned()) {
-            assembled.entry(path).or_default();
+        let mut assemblies = assemble(units, paths.clone(), cache);
+        self.declared = assemble_declared(paths, &mut assemblies, &request.lookup, cache, notices)?;
+        request.lookup.warn_of_unknown_profiles(&assemblies.profiles, notices);
+
+        let loaded_by_code = assemblies.by_file.values().flat_map(AssembledFile::files_loaded_by_code);
+        self.loaded_by_code = loaded_by_code.map(|file| file.name().to_owned()).collect();
+        Ok(assemblies)
+    }
+
+    /// Lists the files to load: the requested ones, then the other `assembled` ones by path. A file that is already
+    /// parsed comes with that result.
+    fn pending_inputs(
+        &self,
+        opened: Vec<OpenedInput>,
+        assembled: BTreeMap<PathBuf, AssembledFile>,
+        request: &FileRequest,
+    ) -> Vec<(Option<ParseResult>, PendingInput)> {
+        let mut by_path: HashMap<_, _> =
+            assembled.into_iter().map(|(path, file)| (path.into_os_string(), file)).collect();
+        let mut pending = Vec::with_capacity(opened.len());
+        for OpenedInput { input, path, standalone, .. } in opened {
+            let assembled = by_path.remove(path.as_os_str());
+            // A file without units may still belong to another file's client, and is then parsed again.
+            let parsed = if assembled.is_some() { None } else { standalone };
+            pending.push((parsed, PendingInput { input, interest: Interest::Requested, assembled }));
         }
-        let mut assembled: HashMap<_, _> =
-            assembled.into_iter().map(|(path, found)| (path.into_os_string(), found)).collect();
-        let requested = opened.into_iter().map(|OpenedInput { input, path, standalone, .. }| {
-            let assembled = assembled.remove(path.as_os_str());
-            (
-                standalone.filter(|_| assembled.is_none()),
-                PendingInput { input, interest: Interest::Requested, assembled },
-            )
-        });
-        let mut pending: Vec<(Option<ParseResult>, PendingInput)> = requested.collect();
-        let mut assembled = Vec::from_iter(assembled);
-        assembled.sort_by(|a, b| a.0.cmp(&b.0));
-        let neighbours = assembled
-            .into_iter()
-            .map(|(path, found)| inventory.prepare_related_input(path.into(), Some(found), request));
-        pending.extend(neighbours.map(|neighbour| (None, neighbour)));
+
+        let mut related = Vec::from_iter(by_path);
+        related.sort_by(|a, b| a.0.cmp(&b.0));
+        for (path, file) in related {
+            pending.push((None, self.prepare_related_input(path.into(), Some(file), request)));
+        }
+        pending
+    }
+
+    /// Parses and adds the pending files. Those that have only evidence are returned instead of added.
+    fn parse_and_add(
+        &mut self,
+        pending: Vec<(Option<ParseResult>, PendingInput)>,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<ParseResult>, Error> {
         let hidden = request.hidden_inputs_to_skip();
-        let parsed =
+        let working_dir = &request.lookup.here;
+        let cache = &self.cache;
+        let results =
             parallel::map(pending, |(parsed, file)| parsed.unwrap_or_else(|| file.parse(cache, working_dir)));
-        let (searched, parsed): (Vec<_>, Vec<_>) =
-            parsed.into_iter().partition(|one| matches!(one, Ok(Some(file)) if file.has_only_evidence));
-        for mut parsed in parsed {
+        let (mut searched, kept): (Vec<_>, Vec<_>) = results
+            .into_iter()
+            .partition(|parsed| matches!(parsed, Ok(Some(file)) if file.has_only_evidence));
+
+        for mut parsed in kept {
             if let Ok(Some(file)) = &mut parsed
                 && hidden.contains(&*file.input.shown)
             {
                 file.skip_as_hidden_file();
             }
-            inventory.add(parsed, request, notices)?;
+            self.add(parsed, request, notices)?;
         }
-        let mut built: Vec<&LoadedFile> =
-            inventory.files.iter().filter(|file| uses_build_release(file)).collect();
+
+        searched.retain(|parsed| !matches!(parsed, Ok(Some(file)) if hidden.contains(&*file.input.shown)));
+        Ok(searched)
+    }
+
+    /// Warns where the release in `ackward.toml` contradicts the build files.
+    fn warn_if_builds_differ(&self, request: &FileRequest, notices: &mut dyn Notices) {
+        let mut built: Vec<&LoadedFile> = self.files.iter().filter(|file| uses_build_release(file)).collect();
         built.dedup_by_key(|file| (file.directory(), &file.task.applied.client_because));
         for LoadedFile { task, .. } in built {
             request.lookup.warn_if_build_differs(&task.input, &task.applied, notices);
         }
-        let searched = searched
-            .into_iter()
-            .filter(|one| !matches!(one, Ok(Some(file)) if hidden.contains(&*file.input.shown)));
-        inventory.account_for_evidence(searched, &elsewhere, request, notices)?;
-        #[cfg(feature = "tree-sitter")]
-        super::stray_keys::remove_stray_consumers(&mut inventory.files, &inventory.cache);
-        inventory.mark_affected(&bases);
-        super::real_clients::link_real_clients(&mut inventory.files, &inventory.cache);
-        inventory.links = links::resolve(&links, &mut inventory.files, &inventory.by_name);
-        Ok(inventory)
     }
 
     /// Adds a gap for the evidence that no client accounts for. The `searched` files are kept only if they get one, or
@@ -217,27 +277,19 @@ impl Inventory {
     /// `elsewhere` has the sorted paths of the files that were not requested, but name a requested service.
     fn account_for_evidence(
         &mut self,
-        searched: impl Iterator<Item = ParseResult>,
+        searched: Vec<ParseResult>,
         elsewhere: &[PathBuf],
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let first = self.files.len();
+        let first_searched = self.files.len();
         for parsed in searched {
             self.add(parsed, request, notices)?;
         }
-        for file in
-            self.files.iter_mut().filter(|file| !elsewhere.is_empty() && file.interest == Interest::Related)
-        {
-            if !file.has_clients()
-                && elsewhere.binary_search(&self.cache.path(file.document.source())).is_ok()
-            {
-                file.interest = Interest::Requested;
-                file.affected.fill(true);
-            }
-        }
+        self.treat_as_requested(elsewhere);
         super::unread::mark_imports_of_listed_clients(&mut self.files);
         super::unread::mark_addresses_of_listed_clients(&mut self.files, &self.cache);
+
         let (mut overrides, foreign) = find_named_overrides(&self.files, &self.renders, &self.cache);
         let named: BTreeSet<_> = overrides
             .sources()
@@ -247,24 +299,45 @@ impl Inventory {
         for path in &named {
             self.load_overriding_file(path, request, notices)?;
         }
-        let foreign =
-            foreign.into_iter().filter_map(|(source, one)| Some((self.index_of(&source)?, one))).collect();
+
+        let foreign = foreign
+            .into_iter()
+            .filter_map(|(source, evidence)| Some((self.index_of(&source)?, evidence)))
+            .collect();
         let gaps = coverage::add_gaps(&mut self.files, &mut overrides, foreign, request, &self.cache);
         overrides.apply(&mut self.files, &gaps);
         super::prefix_gaps::add_prefix_gaps(&mut self.files);
-        for file in self.files.split_off(first) {
-            let name = file.document.source().name();
-            if !file.has_clients()
-                && file.document.gaps().is_empty()
-                && !named.contains(&self.cache.path(file.document.source()))
-            {
-                self.by_name.remove(name);
-            } else {
-                self.by_name.insert(name.into(), self.files.len());
+
+        // Dropping a file moves those after it, so each kept file gets its index again.
+        for file in self.files.split_off(first_searched) {
+            let source = file.document.source();
+            let is_needed = file.has_clients()
+                || !file.document.gaps().is_empty()
+                || named.contains(&self.cache.path(source));
+            if is_needed {
+                self.by_name.insert(source.name().into(), self.files.len());
                 self.files.push(file);
+            } else {
+                self.by_name.remove(source.name());
             }
         }
         Ok(())
+    }
+
+    /// Treats each related file among the sorted `paths` as requested, unless it has clients.
+    fn treat_as_requested(&mut self, paths: &[PathBuf]) {
+        if paths.is_empty() {
+            return;
+        }
+        for file in &mut self.files {
+            if file.interest == Interest::Related
+                && !file.has_clients()
+                && paths.binary_search(&self.cache.path(file.document.source())).is_ok()
+            {
+                file.interest = Interest::Requested;
+                file.affected.fill(true);
+            }
+        }
     }
 
     /// Loads a file without its clients, so that findings can point at one of its lines.
@@ -275,9 +348,11 @@ impl Inventory {
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
         let PendingInput { input, .. } = self.prepare_related_input(path.into(), None, request);
-        let Some(source) = self.cache.scan(path).ok().filter(|source| self.index_of(source).is_none()) else {
+        let Ok(source) = self.cache.scan(path) else { return Ok(()) };
+        if self.index_of(&source).is_some() {
             return Ok(());
-        };
+        }
+
         let interest = if request.covers(path) { Interest::Requested } else { Interest::Related };
         let document = Arc::new(unparsed_document(&source, Syntax::Properties));
         let classification = Classification { kind: Kind::NotKafka, ..classify(&document) };
@@ -335,6 +410,8 @@ impl Inventory {
                 dependents.entry(contributor).or_default().push(index);
             }
         }
+
+        // A rendered file, and whatever uses it, also depends on the inputs that it replaces.
         for (index, file) in self.files.iter().enumerate() {
             let Some(rendered) = self.renders.file(&file.document) else { continue };
             let readers: Vec<usize> =
@@ -350,22 +427,22 @@ impl Inventory {
     /// Reads the explicitly named files ahead of the others, because they keep the user's spelling and a pipe
     /// can be read only once.
     fn read_named_files(&mut self, request: &FileRequest) -> Vec<Input> {
+        let working_dir = &request.lookup.here;
         let mut inputs = Vec::with_capacity(request.inputs.len());
         for input in request.inputs.iter().cloned() {
-            let source = input
-                .named
-                .then(|| files::read_in(&**self.cache.file_system(), &input, &request.lookup.here));
-            match source.transpose() {
-                Ok(source) => {
-                    if let Some(source) = source {
-                        let preset_inputs = || self.cache.project().inputs(&input.path(&request.lookup.here));
-                        let reads_logs = || preset_inputs().contains(InputKind::Logs);
-                        self.cache.cache_source(&logs::condense(source, reads_logs));
+            if input.named {
+                let source = match files::read_in(&**self.cache.file_system(), &input, working_dir) {
+                    Ok(source) => source,
+                    Err(error) => {
+                        self.errors.push((input, error));
+                        continue;
                     }
-                    inputs.push(input);
-                }
-                Err(error) => self.errors.push((input, error)),
+                };
+                let reads_logs =
+                    || self.cache.project().inputs(&input.path(working_dir)).contains(InputKind::Logs);
+                self.cache.cache_source(&logs::condense(source, reads_logs));
             }
+            inputs.push(input);
         }
         inputs
     }
@@ -380,38 +457,43 @@ impl Inventory {
         let has_unusual_name = !reader::is_candidate(&path.file_name().unwrap_or_default().to_string_lossy());
         let is_requested = has_unusual_name && request.covers(&path);
         let input = Input { shown: self.cache.name(&path), place: InputSource::Disk(path), named: false };
-        let interest = match request.excludes(&input) {
-            true => Interest::Excluded,
-            false if is_requested => Interest::Requested,
-            false => Interest::Related,
+        let interest = if request.excludes(&input) {
+            Interest::Excluded
+        } else if is_requested {
+            Interest::Requested
+        } else {
+            Interest::Related
         };
         PendingInput { input, interest, assembled }
     }
 
+    /// Looks up the settings of a parsed file, finds its clients and adds it. Records the error of an unreadable file.
     fn add(
         &mut self,
         parsed: ParseResult,
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
-        let Ok(Some(parsed)) = parsed.map_err(|error| self.errors.push(*error)) else { return Ok(()) };
+        let parsed = match parsed {
+            Ok(Some(parsed)) => parsed,
+            Ok(None) => return Ok(()),
+            Err(error) => {
+                self.errors.push(*error);
+                return Ok(());
+            }
+        };
         let ParsedInput { input, interest, is_claimed, mut document, mut classification, .. } = *parsed;
+
         let is_requested = interest == Interest::Requested;
         let parsed =
             ParsedFile { input: &input, document: &document, classification: &classification, is_requested };
         let applied = parsed.settings(&request.lookup, &self.cache, notices)?;
         let task = Arc::new(Task { input, applied });
+
+        // A layer only gives settings to the clients of other files.
         let is_layer = is_claimed && document.parts().is_empty();
-        let assigned = (!is_layer)
-            .then(|| families::assign_families(&document, &task, &request.lookup, &self.cache))
-            .flatten();
-        let inputs = task.applied.settings.preset.value.inputs();
-        let assigned = assigned.or_else(|| {
-            (inputs.contains(InputKind::SeveralPrefixes) && !is_layer).then(|| {
-                let reaches_client_whole = self.loaded_by_code.contains(document.source().name());
-                split_by_prefix(&document, &classification, reaches_client_whole, inputs)
-            })?
-        });
+        let assigned =
+            if is_layer { None } else { self.split_into_clients(&document, &classification, &task, request) };
         if assigned.is_some()
             || task.applied.role.is_some()
             || task.forces_java_client(&document, &classification)
@@ -419,16 +501,16 @@ impl Inventory {
             document = assigned.map_or(document, Arc::new);
             classification = task.classify(&document);
         }
-        let may_include = inputs.contains(InputKind::Includes)
+
+        let may_include = task.applied.settings.preset.value.inputs().contains(InputKind::Includes)
             && !is_layer
             && classification.is_checked()
             && classification.kind.role() != Some(Role::Broker);
-        if let Some(opened) =
-            may_include.then(|| super::includes::open_includes(&document, &self.cache)).flatten()
-        {
+        if may_include && let Some(opened) = super::includes::open_includes(&document, &self.cache) {
             classification = task.classify(&opened);
             document = Arc::new(opened);
         }
+
         self.by_name.insert(document.source().name().into(), self.files.len());
         let mut file =
             LoadedFile { interest, is_claimed, ..LoadedFile::new_requested(task, document, classification) };
@@ -438,26 +520,45 @@ impl Inventory {
         Ok(())
     }
 
+    /// Returns the document with a part for each non-Java client, or else for each prefix. `None` if it needs no such
+    /// parts.
+    fn split_into_clients(
+        &self,
+        document: &Document,
+        classification: &Classification,
+        task: &Task,
+        request: &FileRequest,
+    ) -> Option<Document> {
+        if let Some(assigned) = families::assign_families(document, task, &request.lookup, &self.cache) {
+            return Some(assigned);
+        }
+
+        let inputs = task.applied.settings.preset.value.inputs();
+        if !inputs.contains(InputKind::SeveralPrefixes) {
+            return None;
+        }
+        let reaches_client_whole = self.loaded_by_code.contains(document.source().name());
+        split_by_prefix(document, classification, reaches_client_whole, inputs)
+    }
+
     /// Marks each client in a related file as affected if it takes settings from a requested file, or from one
     /// of the sorted `bases`.
     fn mark_affected(&mut self, bases: &[PathBuf]) {
         for index in 0..self.files.len() {
-            if self.files[index].interest == Interest::Related {
-                let is_base =
-                    |source| !bases.is_empty() && bases.binary_search(&self.cache.path(source)).is_ok();
-                let is_in_base = is_base(self.files[index].document.source());
-                let is_requested = |source| {
-                    is_base(source)
-                        || self
-                            .index_of(source)
-                            .is_some_and(|at| self.files[at].interest == Interest::Requested)
-                };
-                let clients = self.files[index].parts().iter().map(Document::client);
-                let affected = clients.map(|client| {
-                    is_in_base || client.is_some_and(|client| client.sources().any(is_requested))
-                });
-                self.files[index].affected = affected.collect();
+            if self.files[index].interest != Interest::Related {
+                continue;
             }
+
+            let is_base = |source| !bases.is_empty() && bases.binary_search(&self.cache.path(source)).is_ok();
+            let is_in_base = is_base(self.files[index].document.source());
+            let is_requested = |source| {
+                is_base(source)
+                    || self.index_of(source).is_some_and(|at| self.files[at].interest == Interest::Requested)
+            };
+            let clients = self.files[index].parts().iter().map(Document::client);
+            let affected = clients
+                .map(|client| is_in_base || client.is_some_and(|client| client.sources().any(is_requested)));
+            self.files[index].affected = affected.collect();
         }
     }
 }
@@ -491,27 +592,33 @@ impl OpenedInput {
 }
 
 impl PendingInput {
+    /// Parses and classifies the file. Returns `Ok(None)` if it can be left out, as when it is unrelated to Kafka.
     fn parse(self, cache: &Files, working_dir: &Path) -> ParseResult {
         let Self { input, interest, assembled } = self;
         let path = cache_path(&input, working_dir);
         let is_unparsed = assembled.is_none() && is_only_searched(&input);
+        let is_needed = input.named || assembled.is_some();
+        let is_claimed = assembled.as_ref().is_some_and(AssembledFile::is_claimed);
+        if !is_needed && cache.is_blank(&path) {
+            return Ok(None);
+        }
+
         let parse = || {
             let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties));
             let document =
                 if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_document(&path) };
             document.map_err(|error| files::read_error(&input, &error))
         };
-        let is_needed = input.named || assembled.is_some();
-        let is_claimed = assembled.as_ref().is_some_and(AssembledFile::is_claimed);
-        if !is_needed && cache.is_blank(&path) {
-            return Ok(None);
-        }
-        let document =
-            match assembled.map_or_else(parse, |assembled| assembled.into_document(parse).map(Arc::new)) {
-                Ok(document) => enforce_limits(document),
-                Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
-                Err(_) => return Ok(None),
-            };
+        let document = match assembled {
+            Some(assembled) => assembled.into_document(parse).map(Arc::new),
+            None => parse(),
+        };
+        let document = match document {
+            Ok(document) => enforce_limits(document),
+            Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
+            Err(_) => return Ok(None),
+        };
+
         let classification = classify(&document);
         let is_kept = is_needed
             || classification.kind != Kind::NotKafka
@@ -521,6 +628,19 @@ impl PendingInput {
             !is_kept && interest == Interest::Requested && !evidence_in(document.source(), cache).is_empty();
         let parsed = ParsedInput { input, interest, is_claimed, has_only_evidence, document, classification };
         Ok((is_kept || has_only_evidence).then(|| Box::new(parsed)))
+    }
+}
+
+/// Gives an entry to each file that contributes to a client or a link, and to each of the `partners`, so that they are
+/// loaded too.
+fn add_contributors(assemblies: &mut Assemblies, partners: &[PathBuf], cache: &Files) {
+    let linked = assemblies.links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
+    let sources = assemblies.by_file.values().flat_map(AssembledFile::sources).chain(linked);
+    let by_name: HashMap<&str, &Source> = sources.map(|source| (source.name(), source)).collect();
+    let contributors: Vec<PathBuf> = by_name.values().map(|source| cache.path(source)).collect();
+
+    for path in contributors.into_iter().chain(partners.iter().cloned()) {
+        assemblies.by_file.entry(path).or_default();
     }
 }
 

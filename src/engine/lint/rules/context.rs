@@ -112,12 +112,15 @@ impl Context {
         clients: VersionSet,
     ) -> (Vec<Finding>, Vec<Suppressed>) {
         let options = self.options(task);
-        let mut found = deduplicate(self.check_clients(task, file, clients), file.document);
-        found.retain(|finding| task.applied.selection.is_selected(finding));
-        for finding in &mut found {
+        let violations = self.check_clients(task, file, clients);
+
+        let mut selected = deduplicate(violations, file.document);
+        selected.retain(|finding| task.applied.selection.is_selected(finding));
+        for finding in &mut selected {
             add_use_locations(finding, file.document);
         }
-        let (mut findings, suppressed) = suppress::apply(file, clients, &options, found);
+
+        let (mut findings, suppressed) = suppress::apply(file, clients, &options, selected);
         for finding in &mut findings {
             task.applied.selection.adjust(finding);
         }
@@ -143,6 +146,7 @@ impl Context {
                 by_part[client].push(finding);
             }
         }
+
         let unsuppressed = |findings| suppress::silence(file.document, file.id, findings).0;
         ClientFindings(by_part.into_iter().map(unsuppressed).collect())
     }
@@ -157,12 +161,14 @@ impl Context {
         let target = self.target(task, file, releases);
         let options = self.options(task);
         let mut violations = check_file(&target, &options);
-        let from = task.applied.client_from;
-        let is_newer = matches!(from, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)
+
+        let origin = task.applied.client_from;
+        let is_newer = matches!(origin, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)
             && task.applied.selection.build.is_release_newer;
         guessed_release::downgrade_for_newer_release(file.document, is_newer, &mut violations);
+
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
-        if !is_newer && matches!(from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
+        if !is_newer && matches!(origin, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
             guessed_release::downgrade_for_guessed_release(
                 &target,
                 &options,
@@ -209,6 +215,7 @@ impl Context {
         {
             return Err(classification);
         }
+
         let file = File { id: FileId(0), document, classification: &classification };
         let (findings, suppressed) = self.findings(task, &file, task.applied.clients);
         let differing = self.patch_differences(task, &file);
