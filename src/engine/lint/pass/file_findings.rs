@@ -1,9 +1,14 @@
 //! Turns the violations in one file into its reported and suppressed findings.
 
-use std::collections::HashMap;
+use std::{
+    cmp::Ordering,
+    collections::{BTreeSet, HashMap},
+};
 
 use super::{
+    declared_scope,
     finding_settings::FindingSettings,
+    subjects::Subjects,
     violations::{ClientViolation, rendered_environment},
 };
 use crate::{
@@ -21,10 +26,10 @@ use crate::{
             loaded::{Interest, LoadedFile},
             services,
         },
-        request::lookup::GateOptions,
+        request::lookup::{GateOptions, Lookup},
         rules::context::{self, Context},
     },
-    input::document::{Document, describe_environments},
+    input::document::{Document, Gap, describe_environments},
 };
 
 /// The findings in one file.
@@ -35,17 +40,156 @@ pub(crate) struct FileFindings {
     /// Findings for clients that do not depend on any requested file.
     pub(crate) unaffected: Vec<Finding>,
     pub(crate) evidence: FindingFacts,
-    pub(crate) subjects: super::subjects::Subjects,
+    pub(crate) subjects: Subjects,
+}
+
+/// Applies the suppression comments of a file, and the configured severities, to the findings in it.
+pub(super) fn apply_file_settings(
+    violations: Vec<ClientViolation>,
+    index: usize,
+    files: &[LoadedFile],
+    context: &Context,
+    lookup: &Lookup,
+) -> FileFindings {
+    let file = &files[index];
+    if file.interest == Interest::Excluded {
+        return FileFindings::default();
+    }
+    let applied = &file.task.applied;
+    let is_requested = file.interest == Interest::Requested;
+    let mut patch_gaps = if violations.is_empty() { Vec::new() } else { file.document.gaps() };
+    patch_gaps.retain(|gap| gap.digest.is_some());
+
+    let mut findings = FileFindings::default();
+    let mut affected = Vec::with_capacity(violations.len());
+    let mut settings_by_finding = HashMap::<_, FindingSettings>::new();
+    for violation in violations {
+        let settings = violation.settings(files);
+        let is_affected = violation.is_affected || is_requested;
+        let finding = findings.finish_finding(violation, &settings, file, files, &patch_gaps, &lookup.gate);
+        if file.is_declared {
+            let key = FindingKey::of(&finding);
+            let combined = settings_by_finding.remove(&key).into_iter().fold(settings, FindingSettings::and);
+            findings.evidence.insert_threshold(&finding, combined.threshold(&finding));
+            settings_by_finding.insert(key, combined);
+        }
+        let list = if is_affected { &mut affected } else { &mut findings.unaffected };
+        list.push(finding);
+    }
+
+    let demands = |finding: &Finding| findings.evidence.demands(finding);
+    // A comment is only known to be unused if all clients that read the file were checked.
+    let is_fully_checked =
+        is_requested && lookup.profiles.is_none() && (file.is_checked() || file.is_claimed);
+    (findings.reported, findings.suppressed) = if is_fully_checked {
+        let options = context.options(&file.task);
+        suppress::apply_with_demands(&file.rule_input(index), applied.clients, &options, affected, &demands)
+    } else {
+        suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
+    };
+
+    // Severities come last, because the comments may have findings of their own.
+    for finding in findings.reported.iter_mut().chain(&mut findings.unaffected) {
+        match settings_by_finding.get(&FindingKey::of(finding)) {
+            Some(settings) => settings.adjust(finding),
+            None => applied.selection.adjust(finding),
+        }
+    }
+    findings
+}
+
+impl FileFindings {
+    /// Completes the message and the help of a violation in `file`, records its facts, and returns its finding.
+    fn finish_finding(
+        &mut self,
+        violation: ClientViolation,
+        settings: &FindingSettings,
+        file: &LoadedFile,
+        files: &[LoadedFile],
+        patch_gaps: &[Gap],
+        gate: &GateOptions,
+    ) -> Finding {
+        let environments = rendered_environments(&violation, files);
+        let ClientViolation { violation, client, also_in, problems, .. } = violation;
+        let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
+        let part = &files[client.file].parts()[client.part];
+        let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+
+        let mut finding = with_profile_suffix(finding, part);
+        if !environments.is_empty() {
+            let names = describe_environments(&environments);
+            let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
+            finding.message = format!("{}{start}in {names}{end}", finding.message);
+        }
+        if gate.detail == Detail::Full {
+            advice.clauses.extend(explain_severity(&finding, lowered, settings));
+        }
+        self.evidence.advice().set(advice, &mut finding);
+
+        context::add_use_locations(&mut finding, &file.document);
+        if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
+            finding.message.extend(services::served_suffix(&file.document, clients.clone()));
+        }
+        let scope = declared_scope::describe(clients.clone(), file.document.source().name());
+        finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
+
+        // The message must not change from here on, because it is part of the key of these facts.
+        let causes = Causes { patches: patch_digests(&finding, clients.clone(), patch_gaps), problems };
+        if gate.has_base {
+            self.subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+            self.subjects.record_corrected_group(&finding, &corrections);
+        }
+        if let Some(mut shortfall) = shortfall {
+            shortfall.is_strict = file.task.applied.project.has_strict_requirements();
+            shortfall.qualify_client(part, &environments, scope);
+            self.evidence.insert_shortfall(&finding, *shortfall);
+        }
+
+        let mut reach = Reach::of(clients.clone());
+        if is_about_client(&finding, part, &file.document) {
+            reach = reach.with_names(clients);
+        }
+        let reach = reach.with_causes(causes).in_environments(environments, &finding.keys, part);
+        log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
+        self.evidence.insert(&finding, evidence, reach);
+        finding
+    }
+}
+
+/// Returns the rendered environments of a violation's clients, or none if any of the clients is not rendered.
+fn rendered_environments(violation: &ClientViolation, files: &[LoadedFile]) -> Vec<String> {
+    let clients = violation.also_in.iter().chain([&violation.client]);
+    let names: Option<Vec<_>> = clients.map(|id| rendered_environment(*id, files).cloned()).collect();
+    sorted_unique(names.unwrap_or_default())
 }
 
 /// Returns the reason for a lowered severity. The project's own severities come last, and decide.
 fn explain_severity(finding: &Finding, lowered: Option<&str>, settings: &FindingSettings) -> Option<Clause> {
     let mut adjusted = finding.clone();
     settings.adjust(&mut adjusted);
-    let configured = (adjusted.severity < finding.severity).then_some("ackward.toml or its preset says so");
 
-    let reason = configured.or(lowered).filter(|_| adjusted.severity <= finding.severity)?;
+    let reason = match adjusted.severity.cmp(&finding.severity) {
+        Ordering::Less => "ackward.toml or its preset says so",
+        Ordering::Equal => lowered?,
+        Ordering::Greater => return None,
+    };
     Some(Clause::Note(format!("the severity is lowered because {reason}")))
+}
+
+/// Returns the digests of the unapplied patches and overrides that cause a finding.
+fn patch_digests<'a>(
+    finding: &Finding,
+    clients: impl Iterator<Item = &'a Document>,
+    patch_gaps: &[Gap],
+) -> BTreeSet<u16> {
+    let mut digests = BTreeSet::<u16>::new();
+    if finding.rule == rule_id::REQUIREMENT_NOT_PROVED {
+        digests.extend(clients.filter_map(Document::client).flat_map(|client| &client.patch_digests));
+    }
+    if finding.keys.is_empty() {
+        digests.extend(patch_gaps.iter().filter(|gap| gap.span == finding.span).filter_map(|gap| gap.digest));
+    }
+    digests
 }
 
 /// Whether a finding is about the settings of `client`. A finding about a gap or the syntax of `file` is only filed
@@ -54,98 +198,4 @@ fn is_about_client(finding: &Finding, client: &Document, file: &Document) -> boo
     let has_key =
         |document: &Document| finding.keys.iter().any(|key| document.last_by_raw_key(key).is_some());
     !finding.keys.is_empty() && (has_key(client) || !has_key(file))
-}
-
-/// Applies the suppression comments of a file, and the configured severities, to the findings in it.
-pub(super) fn apply_file_settings(
-    found: Vec<ClientViolation>,
-    index: usize,
-    files: &[LoadedFile],
-    context: &Context,
-    has_all_profiles: bool,
-    gate: &GateOptions,
-) -> FileFindings {
-    let file = &files[index];
-    if file.interest == Interest::Excluded {
-        return FileFindings::default();
-    }
-    let applied = &file.task.applied;
-    let is_requested = file.interest == Interest::Requested;
-    let mut affected = Vec::with_capacity(found.len());
-    let mut unaffected = Vec::new();
-    let mut subjects = super::subjects::Subjects::default();
-    let mut table = FindingFacts::default();
-    let mut patch_gaps = if found.is_empty() { Vec::new() } else { file.document.gaps() };
-    patch_gaps.retain(|gap| gap.digest.is_some());
-    let mut settings_by_finding = HashMap::<_, FindingSettings>::new();
-    for found in found {
-        let settings = found.settings(files);
-        let ClientViolation { violation, client, is_affected, also_in, problems, .. } = found;
-        let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
-        let mut finding = with_profile_suffix(finding, &files[client.file].parts()[client.part]);
-        let environments =
-            also_in.iter().chain([&client]).map(|id| rendered_environment(*id, files).cloned());
-        let environments = sorted_unique(environments.collect::<Option<Vec<_>>>().unwrap_or_default());
-        if !environments.is_empty() {
-            let names = describe_environments(&environments);
-            let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
-            finding.message = format!("{}{start}in {names}{end}", finding.message);
-        }
-        if gate.detail == Detail::Full {
-            advice.clauses.extend(explain_severity(&finding, lowered, &settings));
-        }
-        table.advice().set(advice, &mut finding);
-        context::add_use_locations(&mut finding, &file.document);
-        let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
-        if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
-            finding.message.extend(services::served_suffix(&file.document, clients.clone()));
-        }
-        let scope = super::declared_scope::describe(clients.clone(), file.document.source().name());
-        finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
-        let gaps = patch_gaps.iter().filter(|gap| finding.keys.is_empty() && gap.span == finding.span);
-        let unproved = clients.clone().filter(|_| finding.rule == rule_id::REQUIREMENT_NOT_PROVED);
-        let patches =
-            unproved.filter_map(|part| part.client()).flat_map(|client| client.patch_digests.clone());
-        let patches = patches.chain(gaps.filter_map(|gap| gap.digest)).collect();
-        let causes = Causes { patches, problems };
-        if gate.has_base {
-            subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
-            subjects.record_corrected_group(&finding, &corrections);
-        }
-        if let Some(mut shortfall) = shortfall {
-            shortfall.is_strict = applied.project.has_strict_requirements();
-            shortfall.qualify_client(&files[client.file].parts()[client.part], &environments, scope);
-            table.insert_shortfall(&finding, *shortfall);
-        }
-        let part = &files[client.file].parts()[client.part];
-        let named = clients.clone().filter(|_| is_about_client(&finding, part, &file.document));
-        let reach = Reach::of(clients).with_names(named).with_causes(causes);
-        let reach = reach.in_environments(environments, &finding.keys, part);
-        log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
-        table.insert(&finding, evidence, reach);
-        if file.is_declared {
-            let key = FindingKey::of(&finding);
-            let all = settings_by_finding.remove(&key).into_iter().fold(settings, FindingSettings::and);
-            table.insert_threshold(&finding, all.threshold(&finding));
-            settings_by_finding.insert(key, all);
-        }
-        if is_affected || is_requested { &mut affected } else { &mut unaffected }.push(finding);
-    }
-    let demands = |finding: &Finding| table.demands(finding);
-    // A comment is only known to be unused if all clients that read the file were checked.
-    let (mut reported, suppressed) =
-        if is_requested && has_all_profiles && (file.is_checked() || file.is_claimed) {
-            let input = file.rule_input(index);
-            let options = context.options(&file.task);
-            suppress::apply_with_demands(&input, applied.clients, &options, affected, &demands)
-        } else {
-            suppress::silence_with_demands(&file.document, FileId(index), affected, &demands)
-        };
-    for finding in reported.iter_mut().chain(&mut unaffected) {
-        match settings_by_finding.get(&FindingKey::of(finding)) {
-            Some(settings) => settings.adjust(finding),
-            None => applied.selection.adjust(finding),
-        }
-    }
-    FileFindings { reported, suppressed, unaffected, evidence: table, subjects }
 }

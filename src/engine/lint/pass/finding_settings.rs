@@ -66,14 +66,14 @@ impl FindingSettings {
 
     /// Gives a finding the highest of its configured severities.
     pub(crate) fn adjust(&self, finding: &mut Finding) {
-        let own = finding.severity;
+        let original = finding.severity;
         let mut highest = None;
         for owner in self.deciding(finding) {
-            finding.severity = own;
+            finding.severity = original;
             owner.applied.selection.adjust(finding);
             highest = highest.max(Some(finding.severity));
         }
-        finding.severity = highest.unwrap_or(own);
+        finding.severity = highest.unwrap_or(original);
     }
 
     /// Returns the lowest severity with which a finding fails the run, or `None` if it never does.

@@ -1,6 +1,6 @@
 //! Removes fixes with side effects beyond the edited setting.
 
-use std::{cell::OnceCell, collections::HashMap, iter::repeat, path::Path};
+use std::{cell::OnceCell, collections::HashMap, path::Path};
 
 use super::{file_findings::FileFindings, remaining_steps::readers_of_file};
 use crate::{
@@ -28,26 +28,24 @@ use crate::{
 /// indices into the inventory.
 pub(super) fn remove_harmful_fixes(findings: &mut [FileFindings], inventory: &Inventory, here: &Path) {
     let dependents = OnceCell::new();
+    let inspect = |index: usize| {
+        EditedFile::new(index, dependents.get_or_init(|| inventory.dependents()), inventory, here)
+    };
+
     let mut files = HashMap::new();
-    let with_facts =
-        findings.iter_mut().flat_map(|file| file.reported.iter_mut().zip(repeat(&file.evidence)));
-    for (finding, facts) in with_facts {
-        let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
-            let file = files.entry(edit.file).or_insert_with(|| {
-                EditedFile::new(
-                    edit.file.0,
-                    dependents.get_or_init(|| inventory.dependents()),
-                    inventory,
-                    here,
-                )
+    for FileFindings { reported, evidence, .. } in findings {
+        for finding in reported {
+            let reason = finding.fix.iter().flat_map(|fix| &fix.edits).find_map(|edit| {
+                let file = files.entry(edit.file).or_insert_with(|| inspect(edit.file.0));
+                file.rejection_reason(finding, edit, &inventory.cache)
             });
-            file.rejection_reason(finding, edit, &inventory.cache)
-        });
-        if let Some(reason) = reason {
-            facts.advice().add(Clause::NoFix(reason), finding);
-        }
-        if let Some(fix) = &mut finding.fix {
-            fix.safe &= fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));
+            if let Some(reason) = reason {
+                evidence.advice().add(Clause::NoFix(reason), finding);
+            }
+            if let Some(fix) = &mut finding.fix {
+                fix.safe &=
+                    fix.edits.iter().all(|edit| files.get(&edit.file).is_none_or(|file| !file.is_shared));
+            }
         }
     }
 }
@@ -72,15 +70,17 @@ impl<'a> EditedFile<'a> {
     ) -> Self {
         let document = &*inventory.files[index].document;
         let readers = readers_of_file(index, &inventory.files, dependents);
+
         let clients = readers.iter().filter_map(|reader| reader.part.client());
         let profiles =
             application_files(&normalize_path(inventory.files[index].task.input.path(here)), inventory);
+        let sources =
+            clients.flat_map(|client| &client.depends_on).chain([document.source()]).chain(&profiles);
         let mut references = HashMap::new();
-        for source in
-            clients.flat_map(|client| &client.depends_on).chain([document.source()]).chain(&profiles)
-        {
+        for source in sources {
             references.entry(source.name().to_owned()).or_insert_with(|| References::of(source));
         }
+
         let path = inventory.cache.path(document.source());
         Self {
             document,
@@ -111,19 +111,17 @@ impl<'a> EditedFile<'a> {
         }
     }
 
+    /// Whether a placeholder outside the edit and the finding refers to the edited key.
     fn is_referenced(&self, finding: &Finding, edit: &Edit) -> bool {
-        let entry = self.document.entry_at(edit.span.start).filter(|_| !edit.span.is_empty());
+        // An insertion changes no existing entry, so its key is that of the finding.
+        let entry = if edit.span.is_empty() { None } else { self.document.entry_at(edit.span.start) };
         let key = entry.map(|entry| entry.raw_key()).or(finding.keys.first().map(String::as_str));
+        let Some(key) = key else { return false };
+
         let edited_spans = [edit.span, finding.span.unwrap_or(edit.span)];
-        key.is_some_and(|key| {
-            self.references.iter().any(|(name, references)| {
-                references
-                    .first_reference_to(
-                        key,
-                        if *name == self.document.source().name() { &edited_spans } else { &[] },
-                    )
-                    .is_some()
-            })
+        self.references.iter().any(|(name, references)| {
+            let intended = if *name == self.document.source().name() { edited_spans.as_slice() } else { &[] };
+            references.first_reference_to(key, intended).is_some()
         })
     }
 
@@ -142,8 +140,8 @@ impl<'a> EditedFile<'a> {
         }
 
         let path = files.path(source);
-        let found = path.parent().and_then(|directory| find_key_use(directory, entry.raw_key(), files));
-        matches!(found, Some((KeyUse::LookedUp | KeyUse::Copied, _)))
+        let key_use = path.parent().and_then(|directory| find_key_use(directory, entry.raw_key(), files));
+        matches!(key_use, Some((KeyUse::LookedUp | KeyUse::Copied, _)))
     }
 
     /// Whether an edit may shorten the transaction timeout of a Flink sink. Only a window has the outage
@@ -166,7 +164,11 @@ impl<'a> EditedFile<'a> {
 /// Kafka settings, which belong to no client.
 fn application_files(path: &Path, inventory: &Inventory) -> Vec<Source> {
     let is_application = path.file_name().is_some_and(|name| is_application_file(&name.to_string_lossy()));
-    let Some(directory) = path.parent().filter(|_| is_application) else { return Vec::new() };
+    if !is_application {
+        return Vec::new();
+    }
+    let Some(directory) = path.parent() else { return Vec::new() };
+
     let entries = inventory.cache.list(directory);
     let files = entries.iter().filter(|entry| is_application_file(entry.name()) && entry.path != path);
     files.filter_map(|entry| inventory.cache.scan(&entry.path).ok()).collect()

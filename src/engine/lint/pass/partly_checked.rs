@@ -23,8 +23,12 @@ pub(super) fn find_partly_checked(files: &[LoadedFile], profiles: Option<&[Strin
         let clients = if file.is_declared {
             checked_clients(file, by_file.remove(name).unwrap_or_default(), profiles.is_none())?
         } else {
+            let profiles = profiles?;
             // A plain file that is read alone is the same in every profile.
-            CheckedClients::InProfiles(profiles.filter(|_| file.standalone_role().is_none())?.to_vec())
+            if file.standalone_role().is_some() {
+                return None;
+            }
+            CheckedClients::InProfiles(profiles.to_vec())
         };
         Some((name.to_owned(), clients))
     };

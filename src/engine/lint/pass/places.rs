@@ -13,21 +13,24 @@ use crate::{
 /// Moves a finding, its related locations and its edits from the client's file to the files that their spans
 /// point into.
 pub(super) fn relocate(finding: &mut Finding, inventory: &Inventory) {
-    let relocate = |file: &mut FileId, span: &mut Span| {
+    let relocate_span = |file: &mut FileId, span: &mut Span| {
         let (source, local) = inventory.files[file.0].document.locate(*span);
-        if local != *span {
-            (*file, *span) =
-                inventory.index_of(source).map_or((*file, *span), |index| (FileId(index), local));
+        if local != *span
+            && let Some(index) = inventory.index_of(source)
+        {
+            *file = FileId(index);
+            *span = local;
         }
     };
+
     if let Some(span) = &mut finding.span {
-        relocate(&mut finding.file, span);
+        relocate_span(&mut finding.file, span);
     }
     for related in &mut finding.related {
-        relocate(&mut related.file, &mut related.span);
+        relocate_span(&mut related.file, &mut related.span);
     }
     for edit in finding.fix.iter_mut().flat_map(|fix| &mut fix.edits) {
-        relocate(&mut edit.file, &mut edit.span);
+        relocate_span(&mut edit.file, &mut edit.span);
     }
 }
 
@@ -42,18 +45,21 @@ pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: Client
         let related = finding.related.iter().find(|related| related.file == file);
         let span = if file == finding.file { finding.span } else { related.map(|related| related.span) };
         let moved = vec![Finding { file, span, ..finding.clone() }];
-        suppress::silence_with_demands(document, file, moved, &demands).1.pop()
+        let (_, mut suppressed) = suppress::silence_with_demands(document, file, moved, &demands);
+        suppressed.pop()
     };
+
     let declared = inventory.files[client.file].parts()[client.part].declared();
-    let own = declared.into_iter().flat_map(|client| client.own_files().rev());
-    let mut others: Vec<_> =
-        [client.file].into_iter().chain(own.filter_map(|own| inventory.index_of(own))).collect();
+    let own_files = declared.into_iter().flat_map(|client| client.own_files().rev());
+    let mut others = vec![client.file];
+    others.extend(own_files.filter_map(|source| inventory.index_of(source)));
     others.retain(|index| {
         *index != finding.file.0 && inventory.files[*index].document.comments().next().is_some()
     });
     if others.is_empty() {
         return;
     }
+
     // The finding's own file comes before the earlier ones, so that a comment on its line is not left unused.
     let last = others.first().copied().filter(|index| *index == client.file);
     let mut candidates = last.into_iter().chain([finding.file.0]).chain(others);
@@ -70,24 +76,29 @@ pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inve
     let demands = facts.demands().to_vec();
     let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
     violation.anchor_requirement(&inventory.files[client.file].parts()[client.part]);
+
     let is_suppressed = |finding: &Finding| {
         let document = &inventory.files[finding.file.0].document;
-        suppress::silence_with_demands(document, finding.file, vec![finding.clone()], &|_| demands.clone())
-            .0
-            .is_empty()
+        let findings = vec![finding.clone()];
+        let (reported, _) =
+            suppress::silence_with_demands(document, finding.file, findings, &|_| demands.clone());
+        reported.is_empty()
     };
     let finding = &mut violation.finding;
     if is_suppressed(finding) {
         return;
     }
+
     finding.related.push(Related {
         file: finding.file,
         span: finding.span.unwrap_or(Span::at(0)),
         message: "the client".into(),
     });
     finding.file = file;
-    finding.span = place.gap;
     finding.label = Some("may override the client".into());
+
+    // The finding stays at the gap only if a comment suppresses it there.
+    finding.span = place.gap;
     if place.gap.is_none() || !is_suppressed(finding) {
         finding.span = Some(place.span);
     }

@@ -32,7 +32,7 @@ impl ClientViolation {
         dependents: &HashMap<usize, Vec<usize>>,
     ) -> ConcernedClients<'a> {
         let ids = self.also_in.iter().chain([&self.client]);
-        let own = ids.map(|id| files[id.file].client_part(*id)).collect();
+        let with_finding = ids.map(|id| files[id.file].client_part(*id)).collect();
 
         let finding = &self.violation.finding;
         let corrected_files = match &finding.fix {
@@ -44,7 +44,7 @@ impl ClientViolation {
         let others =
             readers.filter(|client| !matches!(Host::of(client.part), Some(Host::Quarkus | Host::Flink)));
 
-        ConcernedClients { own, others: others.collect() }
+        ConcernedClients { own: with_finding, others: others.collect() }
     }
 }
 

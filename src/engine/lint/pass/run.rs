@@ -1,13 +1,17 @@
 //! A single pass of the engine: loads the requested files, runs the rules and builds the report.
 
-use std::{collections::HashSet, sync::Arc};
+use std::{
+    collections::{HashMap, HashSet},
+    sync::Arc,
+};
 
 use super::{
     file_findings::FileFindings,
     finding_settings::FindingSettings,
     findings::{self, Collected},
     fixed_file::FixedFile,
-    harmful_fixes,
+    harmful_fixes::remove_harmful_fixes,
+    subjects::Subjects,
 };
 use crate::engine::lint::{load::rendering::locations, request::rendering::renders::Renders};
 use crate::{
@@ -19,11 +23,11 @@ use crate::{
     base::version::VersionSet,
     engine::lint::{
         Detail, Error, Notices,
-        boundary::ReadersAtRisk,
+        boundary::{BoundaryResults, ReadersAtRisk},
         load::{
             coverage::{WeakValue, weak_values},
             inventory::Inventory,
-            loaded::{ClientId, Interest, LoadedFile},
+            loaded::{Interest, LoadedFile},
             reading::report_unreadable,
             skipped::{SkippedInputs, file_gaps, not_checked_entries, report_limits},
         },
@@ -95,7 +99,7 @@ pub(crate) struct Pass {
     /// The clients with their guarantees. Empty unless `lists_clients` is set.
     pub(crate) clients: Vec<ListedClient>,
     /// The subjects of the findings in each file. Empty unless the run has a base revision.
-    pub(crate) subjects: std::collections::HashMap<FileId, super::subjects::Subjects>,
+    pub(crate) subjects: HashMap<FileId, Subjects>,
     /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
     /// point at one.
     pub(crate) unread: Vec<(Arc<Task>, ReportedFile)>,
@@ -103,7 +107,7 @@ pub(crate) struct Pass {
     pub(crate) weak_values: Vec<WeakValue>,
     pub(crate) fits: WindowFits,
     /// A pipeline of each client that has one, by the client's id.
-    pub(crate) pipeline_members: std::collections::HashMap<String, PipelineDeclaration>,
+    pub(crate) pipeline_members: HashMap<String, PipelineDeclaration>,
     pub(crate) renders: Arc<Renders>,
     /// Warnings about the globs and profiles of requirements.
     pub(crate) requirement_warnings: Vec<String>,
@@ -119,106 +123,30 @@ pub(crate) struct Pass {
     errors: Vec<(Input, Error)>,
 }
 
-fn log_reading(file: &LoadedFile, context: &Context) {
-    let name = &file.task.input.shown;
-    let why = match file.interest {
-        Interest::Requested => "it is among the paths to check",
-        Interest::Related => "another file may depend on it",
-        Interest::Excluded => "another file may depend on it, although it is excluded",
-    };
-    log::debug!("{name}: read{} because {why}", if gate::is_test(file, context) { " as a test" } else { "" });
-    for (part, found) in file.classification.zip_parts(&file.document) {
-        let layers = if part.is_part() { ", from all its layers" } else { "" };
-        log::debug!("{name}: role {}{layers}: {}", found.kind.name(), found.because);
-        if found.is_checked() {
-            let release = file.task.applied.releases_for(part);
-            log::debug!("{name}: release {}: {}", release.clients, release.because);
-        }
-    }
-}
-
 impl Pass {
+    /// Loads the requested files, checks their clients and builds the report.
     pub(crate) fn new(
         request: &FileRequest,
         context: &Context,
         notices: &mut dyn Notices,
     ) -> Result<Self, Error> {
         let saved = SavedWindows::to_check(request);
-        let writers = saved.requested_writers();
-        let partners = [context.pipelines.members(), writers.clone()].concat();
-        let mut inventory = Inventory::load(request, &partners, notices, |inventory, notices| {
-            load_siblings(inventory, request, &writers, notices)
-        })?;
-        for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
-            if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
-                file.affected.fill(true);
-            }
-        }
-        if log::log_enabled!(log::Level::Debug) {
-            log::debug!(
-                "reading the {}",
-                if request.lookup.is_base_revision() { "base revision" } else { "current files" }
-            );
-            inventory.files.iter().for_each(|file| log_reading(file, context));
-        }
+        let mut inventory = load_inventory(request, &saved, context, notices)?;
+
+        // The windows are checked before the rules run, because `collect` merges the findings of both.
         let mut windows = saved.check(&inventory, request, context);
-        let Collected { mut findings, evaluations, mut boundary } =
+        let Collected { mut findings, evaluations, boundary } =
             findings::collect(&inventory, context, &request.lookup, &mut windows);
-        let WindowResults { gaps, mut errors, sized, fits, .. } = windows;
-        harmful_fixes::remove_harmful_fixes(&mut findings, &inventory, &context.here);
-        let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
-        let run = Run {
-            report: Report { here: path_from_root(&request.lookup), ..Report::default() },
-            tasks: Vec::new(),
-            mended: Vec::new(),
-            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
-            differences: patch_differences(&inventory, context),
-            incomplete: request.failed,
-        };
-        errors.splice(0..0, std::mem::take(&mut inventory.errors));
-        let mut skipped = SkippedInputs::default();
-        let name = |client: ClientId| &inventory.files[client.file].task.input.shown;
-        skipped.not_checked.extend(gaps.into_iter().map(|(client, gap)| NotChecked::new(name(client), gap)));
-        let gate = &request.lookup.gate;
-        let clients = if gate.lists_clients {
-            let detail = if gate.has_base { RowDetail::Full } else { RowDetail::Guarantees };
-            gate::list_all_clients(&inventory, context, detail)
-        } else {
-            Vec::new()
-        };
-        let readers_at_risk = (!gate.has_base)
-            .then(|| ReadersAtRisk::find(&clients, &boundary, &inventory, &request.lookup))
-            .flatten();
-        let mut pairing_notes = Vec::from_iter(note_producers_without_broker(&inventory.files, context));
-        if gate.detail == Detail::Full {
-            pairing_notes.append(&mut boundary.notes);
-        }
-        let mut pass = Self {
-            run,
-            requested: HashSet::new(),
-            unaffected: Vec::new(),
-            owners: Vec::new(),
-            subjects: std::collections::HashMap::new(),
-            unread: Vec::new(),
-            weak_values: if request.recordings.is_some() { weak_values(&inventory) } else { Vec::new() },
-            renders: Arc::clone(&inventory.renders),
-            clients,
-            requirement_warnings: Vec::new(),
-            evaluations,
-            fits,
-            readers_at_risk,
-            pipeline_members: boundary.members,
-            pipeline_warnings: boundary.warnings,
-            pairing_notes,
-            skipped,
-            errors,
-        };
-        for client in pass.clients.iter_mut().filter(|client| client.needs_window) {
-            client.needs_window = !sized.contains(&client.id());
-        }
+        remove_harmful_fixes(&mut findings, &inventory, &context.here);
+
+        let mut pass = Self::with_clients(&mut inventory, boundary, evaluations, request, context);
+        pass.keep_window_results(windows, &inventory);
+
+        // The report omits some of the loaded files, so the findings need the ids that the others get in it.
         let ids = pass.list_files(&inventory, &findings);
         pass.keep_files_with_weak_values(&inventory, &ids);
         pass.add_findings(findings, &ids);
+
         let Run { report, tasks, .. } = &mut pass.run;
         pass.requirement_warnings = empty_selections::report(&inventory, request, context, report, tasks)?;
         pass.run.report.sort();
@@ -232,9 +160,13 @@ impl Pass {
 
     /// Reports unreadable files and what was not checked. Only the last pass of a run does this.
     pub(crate) fn emit_final_notices(&mut self, request: &FileRequest, notices: &mut dyn Notices) {
-        self.requirement_warnings.iter().for_each(|message| notices.warning(message));
-        self.pipeline_warnings.iter().for_each(|message| notices.warning(message));
-        self.pairing_notes.iter().for_each(|message| notices.note(message));
+        for message in self.requirement_warnings.iter().chain(&self.pipeline_warnings) {
+            notices.warning(message);
+        }
+        for message in &self.pairing_notes {
+            notices.note(message);
+        }
+
         self.report_unread_input(notices);
         let nothing_checked = self.run.tasks.is_empty() && !self.run.incomplete && !request.all_excluded;
         self.skipped.emit_notes(request.inputs.len(), nothing_checked, request.lookup.gate.detail, notices);
@@ -250,6 +182,71 @@ impl Pass {
         run.report.not_checked.clone_from(&skipped.not_checked);
     }
 
+    /// Creates a pass that lists the clients if the run needs them, but has no files or findings yet.
+    fn with_clients(
+        inventory: &mut Inventory,
+        boundary: BoundaryResults,
+        evaluations: Vec<Evaluation>,
+        request: &FileRequest,
+        context: &Context,
+    ) -> Self {
+        let lookup = &request.lookup;
+        let gate = &lookup.gate;
+        let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
+        let run = Run {
+            report: Report { here: path_from_root(lookup), ..Report::default() },
+            tasks: Vec::new(),
+            mended: Vec::new(),
+            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
+            differences: patch_differences(inventory, context),
+            incomplete: request.failed,
+        };
+
+        let detail = if gate.has_base { RowDetail::Full } else { RowDetail::Guarantees };
+        let clients =
+            if gate.lists_clients { gate::list_all_clients(inventory, context, detail) } else { Vec::new() };
+        let readers_at_risk =
+            if gate.has_base { None } else { ReadersAtRisk::find(&clients, &boundary, inventory, lookup) };
+        let mut pairing_notes = Vec::from_iter(note_producers_without_broker(&inventory.files, context));
+        if gate.detail == Detail::Full {
+            pairing_notes.extend(boundary.notes);
+        }
+
+        Self {
+            run,
+            requested: HashSet::new(),
+            unaffected: Vec::new(),
+            owners: Vec::new(),
+            clients,
+            subjects: HashMap::new(),
+            unread: Vec::new(),
+            weak_values: if request.recordings.is_some() { weak_values(inventory) } else { Vec::new() },
+            fits: WindowFits::default(),
+            pipeline_members: boundary.members,
+            renders: Arc::clone(&inventory.renders),
+            requirement_warnings: Vec::new(),
+            evaluations,
+            readers_at_risk,
+            pipeline_warnings: boundary.warnings,
+            pairing_notes,
+            skipped: SkippedInputs::default(),
+            errors: std::mem::take(&mut inventory.errors),
+        }
+    }
+
+    /// Keeps the fits, errors and gaps of the saved windows, and marks the listed clients that have a window.
+    fn keep_window_results(&mut self, windows: WindowResults, inventory: &Inventory) {
+        self.fits = windows.fits;
+        self.errors.extend(windows.errors);
+        for (client, gap) in windows.gaps {
+            let path = &inventory.files[client.file].task.input.shown;
+            self.skipped.not_checked.push(NotChecked::new(path, gap));
+        }
+        for client in self.clients.iter_mut().filter(|client| client.needs_window) {
+            client.needs_window = !windows.sized.contains(&client.id());
+        }
+    }
+
     /// Adds files to the report, sorted by name. Returns each loaded file's id in the report, or `None` if it
     /// was omitted.
     fn list_files(&mut self, inventory: &Inventory, findings: &[FileFindings]) -> Vec<Option<FileId>> {
@@ -259,6 +256,7 @@ impl Pass {
         let mut order: Vec<usize> = (0..files.len()).collect();
         order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
         order.sort_by_key(|index| &files[*index].task.input.shown);
+
         let mut ids = vec![None; files.len()];
         for index in order {
             let file = &files[index];
@@ -266,8 +264,11 @@ impl Pass {
             let reader =
                 readers.filter(|other| other.is_checked()).min_by_key(|other| &other.task.input.shown);
             let owner = if file.is_checked() { Some(file) } else { reader };
-            if mentioned[index] || owner.is_some() && file.affected.contains(&true) {
+
+            let has_affected_client = owner.is_some() && file.affected.contains(&true);
+            if mentioned[index] || has_affected_client {
                 ids[index] = Some(self.add_to_report(file, owner.unwrap_or(file)));
+                // A file that is only listed for a finding may have been skipped as a whole.
                 if owner.is_none() && file.document.gaps().is_empty() {
                     let path = &file.task.input.shown;
                     self.skipped
@@ -278,6 +279,7 @@ impl Pass {
                 self.record_skipped(file);
             }
         }
+
         if inventory.renders.is_enabled {
             self.account_for_rendered_files(inventory, &ids);
         }
@@ -297,24 +299,18 @@ impl Pass {
             file.role_because = renders.reword(&file.role_because, &file.document);
             file.client_because = renders.reword(&file.client_because, &file.document).into();
         }
+
         for file in &inventory.files {
-            let manifest =
-                renders.file(&file.document).and_then(|own| inventory.render_inputs.get(own.manifest()));
-            let Some(&index) = manifest else { continue };
+            let Some(rendered) = renders.file(&file.document) else { continue };
+            let Some(&index) = inventory.render_inputs.get(rendered.manifest()) else { continue };
             let manifest = &inventory.files[index];
             let release = file.task.applied.releases_for(&file.document);
-            match ids[index] {
-                Some(id)
-                    if file.has_clients()
-                        && release.from != ReleaseOrigin::File
-                        && !self.owners.contains(&id) =>
-                {
+            if let Some(id) = ids[index] {
+                if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
                     self.owners.push(id);
                 }
-                None if !self.unread.iter().any(|(task, _)| Arc::ptr_eq(task, &manifest.task)) => {
-                    self.keep_unread(manifest);
-                }
-                _ => {}
+            } else if !self.unread.iter().any(|(task, _)| Arc::ptr_eq(task, &manifest.task)) {
+                self.keep_unread(manifest);
             }
         }
     }
@@ -322,19 +318,22 @@ impl Pass {
     /// Adds a file to the report with the role and release of `owner`, whose clients read it.
     fn add_to_report(&mut self, file: &LoadedFile, owner: &LoadedFile) -> FileId {
         let id = FileId(self.run.tasks.len());
+        let is_owner = std::ptr::eq(file, owner);
         let release = owner.task.applied.releases_for(&owner.document);
+        // A file that only contributes settings takes its owner's kind of source, such as `compose`.
+        let document = match (file.document.source_kind(None), owner.document.source_kind(None)) {
+            (None, holder @ Some(_)) if !file.has_clients() => {
+                let metadata = ClientMetadata { holder, ..ClientMetadata::default() };
+                Arc::new(file.document.copy().with_metadata(metadata))
+            }
+            _ => Arc::clone(&file.document),
+        };
+
         self.run.report.files.push(ReportedFile {
-            document: match (file.document.source_kind(None), owner.document.source_kind(None)) {
-                (None, holder @ Some(_)) if !file.has_clients() => Arc::new(
-                    file.document
-                        .copy()
-                        .with_metadata(ClientMetadata { holder, ..ClientMetadata::default() }),
-                ),
-                _ => Arc::clone(&file.document),
-            },
+            document,
             role: owner.classification.kind.name(),
             roles: owner.classification.roles(),
-            role_because: if std::ptr::eq(file, owner) {
+            role_because: if is_owner {
                 file.classification.because.clone()
             } else {
                 format!("a client in {} reads it", owner.task.input.shown)
@@ -343,7 +342,8 @@ impl Pass {
             client_because: release.because,
         });
         self.run.tasks.push(Arc::clone(&file.task));
-        if std::ptr::eq(file, owner) && file.has_clients() {
+
+        if is_owner && file.has_clients() {
             self.owners.push(id);
         }
         if file.affected.contains(&true) {
@@ -358,11 +358,15 @@ impl Pass {
         id
     }
 
+    /// Adds the files with a weak value to `unread`, unless they are in the report.
     fn keep_files_with_weak_values(&mut self, inventory: &Inventory, ids: &[Option<FileId>]) {
         let mut names: HashSet<_> = self.weak_values.iter().map(|value| value.file.clone()).collect();
         let lines = self.clients.iter().flat_map(|row| &row.lines.weak);
         names.extend(lines.map(|line| line.at.source.name().to_owned()));
-        self.unread.iter().for_each(|(task, _)| _ = names.remove(&task.input.shown));
+        for (task, _) in &self.unread {
+            names.remove(&task.input.shown);
+        }
+
         for (file, _) in inventory.files.iter().zip(ids).filter(|(_, id)| id.is_none()) {
             if names.remove(&file.task.input.shown) {
                 self.keep_unread(file);
@@ -382,10 +386,12 @@ impl Pass {
         self.unread.push((Arc::clone(&file.task), listed));
     }
 
+    /// Records why a requested file is not in the report.
     fn record_skipped(&mut self, file: &LoadedFile) {
         if !self.clients.is_empty() && !file_gaps(file).is_empty() {
             self.keep_unread(file);
         }
+
         let gaps = not_checked_entries(&file.document, VersionSet::ALL);
         // An application may have no client under the chosen profiles.
         let is_unused = file.is_claimed
@@ -393,27 +399,29 @@ impl Pass {
                 file.classification.kind,
                 Kind::Dialect(Dialect::Spring | Dialect::Quarkus | Dialect::Camel)
             );
-        if is_unused || file.is_declared || file.classification.is_checked() && !file.has_clients() {
+        let has_nothing_to_check = file.classification.is_checked() && !file.has_clients();
+        if is_unused || file.is_declared || has_nothing_to_check {
             self.skipped.not_checked.extend(gaps);
         } else {
             self.skipped.add(&file.task, file.classification.clone(), gaps);
         }
     }
 
+    /// Moves the findings into the report, and replaces their indices of loaded files with the `ids` in the report.
     fn add_findings(&mut self, findings: Vec<FileFindings>, ids: &[Option<FileId>]) {
         let report = &mut self.run.report;
-        for (mut found, id) in findings.into_iter().zip(ids) {
+        for (mut in_file, id) in findings.into_iter().zip(ids) {
             let Some(file) = *id else { continue };
-            found.evidence.attach_to(&mut report.files[file.0].document);
-            self.subjects.insert(file, found.subjects);
-            report.findings.append(&mut found.reported);
-            report.suppressed.append(&mut found.suppressed);
+            in_file.evidence.attach_to(&mut report.files[file.0].document);
+            self.subjects.insert(file, in_file.subjects);
+            report.findings.append(&mut in_file.reported);
+            report.suppressed.append(&mut in_file.suppressed);
             let detached = |finding| Finding { file, related: Vec::new(), fix: None, ..finding };
-            self.unaffected.extend(found.unaffected.into_iter().map(detached));
+            self.unaffected.extend(in_file.unaffected.into_iter().map(detached));
         }
-        for finding in
-            report.findings.iter_mut().chain(report.suppressed.iter_mut().map(|one| &mut one.finding))
-        {
+
+        let suppressed = report.suppressed.iter_mut().map(|suppressed| &mut suppressed.finding);
+        for finding in report.findings.iter_mut().chain(suppressed) {
             let related = finding.related.iter_mut().map(|related| &mut related.file);
             let edits = finding.fix.iter_mut().flat_map(|fix| &mut fix.edits).map(|edit| &mut edit.file);
             for file in related.chain(edits).chain([&mut finding.file]) {
@@ -423,19 +431,71 @@ impl Pass {
     }
 }
 
+/// Loads the requested files, and the files that their pipelines, saved windows and directories relate them to.
+fn load_inventory(
+    request: &FileRequest,
+    saved: &SavedWindows,
+    context: &Context,
+    notices: &mut dyn Notices,
+) -> Result<Inventory, Error> {
+    let writers = saved.requested_writers();
+    let partners = [context.pipelines.members(), writers.clone()].concat();
+    let mut inventory = Inventory::load(request, &partners, notices, |inventory, notices| {
+        load_siblings(inventory, request, &writers, notices)
+    })?;
+
+    // A requested broker configuration affects every client of its pipeline.
+    for file in inventory.files.iter_mut().filter(|file| file.interest == Interest::Related) {
+        if context.pipelines.has_requested_broker(&absolute_path(&file.task.input, &context.here)) {
+            file.affected.fill(true);
+        }
+    }
+
+    if log::log_enabled!(log::Level::Debug) {
+        let revision = if request.lookup.is_base_revision() { "base revision" } else { "current files" };
+        log::debug!("reading the {revision}");
+        for file in &inventory.files {
+            log_reading(file, context);
+        }
+    }
+    Ok(inventory)
+}
+
+fn log_reading(file: &LoadedFile, context: &Context) {
+    let name = &file.task.input.shown;
+    let why = match file.interest {
+        Interest::Requested => "it is among the paths to check",
+        Interest::Related => "another file may depend on it",
+        Interest::Excluded => "another file may depend on it, although it is excluded",
+    };
+    log::debug!("{name}: read{} because {why}", if gate::is_test(file, context) { " as a test" } else { "" });
+    for (part, classification) in file.classification.zip_parts(&file.document) {
+        let layers = if part.is_part() { ", from all its layers" } else { "" };
+        log::debug!("{name}: role {}{layers}: {}", classification.kind.name(), classification.because);
+        if classification.is_checked() {
+            let release = file.task.applied.releases_for(part);
+            log::debug!("{name}: release {}: {}", release.clients, release.because);
+        }
+    }
+}
+
 /// Returns a flag for each loaded file, set if any finding refers to that file.
 fn mentioned_files(findings: &[FileFindings]) -> Vec<bool> {
     let mut mentioned = vec![false; findings.len()];
-    for found in findings {
-        for finding in found.reported.iter().chain(found.suppressed.iter().map(|one| &one.finding)) {
+    for in_file in findings {
+        let suppressed = in_file.suppressed.iter().map(|suppressed| &suppressed.finding);
+        for finding in in_file.reported.iter().chain(suppressed) {
             let related = finding.related.iter().map(|related| related.file);
             let edits = finding.fix.iter().flat_map(|fix| &fix.edits).map(|edit| edit.file);
-            related.chain(edits).chain([finding.file]).for_each(|file| mentioned[file.0] = true);
+            for file in related.chain(edits).chain([finding.file]) {
+                mentioned[file.0] = true;
+            }
         }
     }
     mentioned
 }
 
+/// Returns the results that differ on other patch releases, for the files whose version is partial.
 fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
     let is_partial = |file: &&LoadedFile| {
         !file.task.applied.partial.is_empty() && file.is_checked() && file.affected.contains(&true)
@@ -443,6 +503,7 @@ fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
     let compared = parallel::map(inventory.files.iter().filter(is_partial).collect(), |file| {
         (&file.task.input.shown, context.patch_differences(&file.task, &file.rule_input(0)))
     });
+
     let mut differences = Differences::default();
     for (name, differing) in compared {
         let name = &inventory

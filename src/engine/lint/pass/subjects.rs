@@ -58,7 +58,7 @@ impl Mistake {
 
     /// Whether `other` was reported instead of this mistake, for the same values.
     pub(crate) fn yields_to(&self, other: &Self) -> bool {
-        rule(self.rule).is_some_and(|own| own.yields_to.contains(&other.rule))
+        rule(self.rule).is_some_and(|rule| rule.yields_to.contains(&other.rule))
             && self.settings.iter().all(|setting| other.settings.contains(setting))
     }
 
@@ -114,12 +114,14 @@ impl Subjects {
         let part = |id: &ClientId| &files[id.file].parts()[id.part];
         let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
         let first = unread.map_or(part(&client).identity(), |(_, identity)| identity);
+
         let subject = self.by_finding.entry(FindingKey::of(finding)).or_insert_with(|| {
             let flagged = finding.span.and_then(|span| files[finding.file.0].document.entry_at(span.start));
             let mut digest = |value: &str| {
-                let known = self.digests.entry((value.as_ptr().addr(), value.len()));
-                *known.or_insert_with(|| FixedState::default().hash_one(value))
+                let cached = self.digests.entry((value.as_ptr().addr(), value.len()));
+                *cached.or_insert_with(|| FixedState::default().hash_one(value))
             };
+
             // A framework's prefixes select its clients, but an application's prefix is only a name.
             let drops_prefix = files[client.file].client(client).classification.kind.is_client();
             let settings = finding.keys.iter().map(|key| setting(key, drops_prefix, part(&client), flagged));
@@ -132,7 +134,8 @@ impl Subjects {
                 };
                 (key, value)
             }));
-            let demand = shortfall.and_then(|own| Some(own.requirement.as_ref()?.condition.clone()));
+
+            let demand = shortfall.and_then(|facts| Some(facts.requirement.as_ref()?.condition.clone()));
             Subject {
                 mistake: Mistake { rule: finding.rule, demand, settings, causes: causes.clone() },
                 clients: Vec::new(),
@@ -184,7 +187,8 @@ fn setting<'a>(
 ) -> (String, Option<&'a str>) {
     let entry = client.last_by_raw_key(raw_key).or(flagged.filter(|entry| entry.raw_key() == raw_key));
     let name = entry.map_or(raw_key, |entry| entry.key);
-    let unprefixed = split_own_name(name).filter(|_| drops_prefix && KeyId::named(name).is_none());
+    let may_have_prefix = drops_prefix && KeyId::named(name).is_none();
+    let unprefixed = if may_have_prefix { split_own_name(name) } else { None };
     let key = unprefixed.map_or(name, |(_, key)| key.name()).replace(['.', '-', '_'], "").to_lowercase();
     (key, entry.filter(|entry| !entry.span().is_empty()).map(|entry| entry.value.trim()))
 }

@@ -17,6 +17,7 @@ use crate::{
         inventory::Inventory,
         loaded::{ClientId, LoadedFile},
     },
+    input::document::Document,
 };
 
 /// A rule violation and the client in which it was found.
@@ -39,49 +40,53 @@ pub(super) fn merge_deployed_defaults(
     by_file: Vec<Vec<ClientViolation>>,
     files: &[LoadedFile],
 ) -> Vec<ClientViolation> {
-    let part = |found: &ClientViolation| &files[found.client.file].parts()[found.client.part];
-    let key = |found: &ClientViolation| {
-        let Violation { finding: Finding { message, keys, .. }, shortfall, .. } = &found.violation;
-        (shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty()).then(|| {
-            let part = part(found);
+    let part = |violation: &ClientViolation| &files[violation.client.file].parts()[violation.client.part];
+    let key = |candidate: &ClientViolation| {
+        let Violation { finding: Finding { message, keys, .. }, shortfall, .. } = &candidate.violation;
+        let is_unset = shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty();
+        is_unset.then(|| {
+            let part = part(candidate);
             (&part.identity().service, &part.identity().name, part.profile(None), message.clone())
         })
     };
-    let (deployed, mut all): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|found| {
-        key(found).is_some() && part(found).client().is_some_and(|client| client.deployed_module.is_some())
+
+    let (deployed, mut merged): (Vec<_>, Vec<_>) = by_file.into_iter().flatten().partition(|violation| {
+        key(violation).is_some()
+            && part(violation).client().is_some_and(|client| client.deployed_module.is_some())
     });
     let positions: HashMap<_, _> =
-        all.iter().enumerate().filter_map(|(index, found)| Some((key(found)?, index))).collect();
-    for found in deployed {
-        match key(&found).and_then(|key| positions.get(&key)) {
-            Some(index) => all[*index].merge(&found),
-            None => all.push(found),
+        merged.iter().enumerate().filter_map(|(index, violation)| Some((key(violation)?, index))).collect();
+    for violation in deployed {
+        match key(&violation).and_then(|key| positions.get(&key)) {
+            Some(index) => merged[*index].merge(&violation),
+            None => merged.push(violation),
         }
     }
-    all
+    merged
 }
 
 /// Merges a rendered connector's requirement finding into that of its worker, whose line sets the value.
 pub(super) fn merge_inherited_from_workers(
-    all: Vec<ClientViolation>,
+    violations: Vec<ClientViolation>,
     inventory: &Inventory,
 ) -> Vec<ClientViolation> {
-    let (inherited, mut all): (Vec<_>, Vec<_>) = all.into_iter().partition(|found| {
-        found.violation.shortfall.as_ref().is_some_and(|facts| facts.is_from_worker)
-            && rendered_environment(found.client, &inventory.files).is_some()
+    let (inherited, mut merged): (Vec<_>, Vec<_>) = violations.into_iter().partition(|candidate| {
+        candidate.violation.shortfall.as_ref().is_some_and(|facts| facts.is_from_worker)
+            && rendered_environment(candidate.client, &inventory.files).is_some()
     });
-    for found in inherited {
+
+    for of_connector in inherited {
         let is_cause = |other: &&mut ClientViolation| {
-            let shortfalls = found.violation.shortfall.as_ref().zip(other.violation.shortfall.as_ref());
-            shortfalls.is_some_and(|(own, other)| own.has_same_cause(other))
-                && inventory.links.contains(&(found.client, other.client))
+            let Some(effect) = &of_connector.violation.shortfall else { return false };
+            other.violation.shortfall.as_ref().is_some_and(|cause| effect.has_same_cause(cause))
+                && inventory.links.contains(&(of_connector.client, other.client))
         };
-        match all.iter_mut().find(is_cause) {
-            Some(cause) => cause.merge(&found),
-            None => all.push(found),
+        match merged.iter_mut().find(is_cause) {
+            Some(of_worker) => of_worker.merge(&of_connector),
+            None => merged.push(of_connector),
         }
     }
-    all
+    merged
 }
 
 /// Returns the name of the rendered environment that a read or unread client belongs to.
@@ -93,42 +98,42 @@ pub(super) fn rendered_environment(client: ClientId, files: &[LoadedFile]) -> Op
 
 /// Merges identical findings of several clients at one location. Keeps the most severe, preferring a client
 /// without a profile.
-pub(super) fn merge_duplicates(mut all: Vec<ClientViolation>, files: &[LoadedFile]) -> Vec<ClientViolation> {
-    if all.len() < 2 {
-        return all;
+pub(super) fn merge_duplicates(
+    mut violations: Vec<ClientViolation>,
+    files: &[LoadedFile],
+) -> Vec<ClientViolation> {
+    if violations.len() < 2 {
+        return violations;
     }
-    all.sort_by_key(|found| {
-        let file = &files[found.client.file];
-        let severity = std::cmp::Reverse(found.violation.finding.severity);
+
+    violations.sort_by_key(|ClientViolation { violation, client, .. }| {
+        let file = &files[client.file];
+        let severity = std::cmp::Reverse(violation.finding.severity);
         // Prefer the application's client to its container's, because its help text suits the application's
         // files.
         let directory = |index: usize| Path::new(&files[index].task.input.shown).parent();
-        let is_remote = directory(found.client.file) != directory(found.violation.finding.file.0);
-        (
-            severity,
-            found.violation.evidence,
-            file.parts()[found.client.part].profile(None),
-            is_remote,
-            &file.task.input.shown,
-        )
+        let is_remote = directory(client.file) != directory(violation.finding.file.0);
+        let profile = file.parts()[client.part].profile(None);
+        (severity, violation.evidence, profile, is_remote, &file.task.input.shown)
     });
-    let mut merged: Vec<ClientViolation> = Vec::with_capacity(all.len());
+
+    let mut merged: Vec<ClientViolation> = Vec::with_capacity(violations.len());
     let mut positions: HashMap<_, usize> = HashMap::new();
-    for found in all {
-        let Finding { rule, span, message, .. } = &found.violation.finding;
+    for violation in violations {
+        let Finding { rule, span, message, .. } = violation.finding();
         match positions.entry((*rule, *span, message.clone())) {
-            Entry::Occupied(first) if found.is_duplicate_of(&merged[*first.get()]) => {
+            Entry::Occupied(first) if violation.is_duplicate_of(&merged[*first.get()]) => {
                 let first = &mut merged[*first.get()];
                 // The services that load a shared line may use different releases.
-                if files[found.client.file].parts()[found.client.part].declared().is_some() {
+                if files[violation.client.file].parts()[violation.client.part].declared().is_some() {
                     let finding = &mut first.violation.finding;
-                    finding.clients = finding.clients.union(found.violation.finding.clients);
+                    finding.clients = finding.clients.union(violation.finding().clients);
                 }
-                first.merge(&found);
+                first.merge(&violation);
             }
             entry => {
                 entry.or_insert(merged.len());
-                merged.push(found);
+                merged.push(violation);
             }
         }
     }
@@ -147,6 +152,10 @@ impl ClientViolation {
         }
     }
 
+    pub(super) fn finding(&self) -> &Finding {
+        &self.violation.finding
+    }
+
     /// Returns the settings that apply to the finding where it now is.
     pub(super) fn settings(&self, files: &[LoadedFile]) -> FindingSettings {
         let file = &files[self.violation.finding.file.0].task;
@@ -160,13 +169,10 @@ impl ClientViolation {
     /// Whether this violation duplicates `first`. One client's findings for different roles or releases are
     /// not duplicates, even with the same message.
     fn is_duplicate_of(&self, first: &Self) -> bool {
+        let this = self.finding();
+        let other = first.finding();
         self.client != first.client
-            || (&self.violation.finding.roles, self.violation.finding.clients, &self.violation.finding.inner)
-                == (
-                    &first.violation.finding.roles,
-                    first.violation.finding.clients,
-                    &first.violation.finding.inner,
-                )
+            || (&this.roles, this.clients, &this.inner) == (&other.roles, other.clients, &other.inner)
     }
 
     fn merge(&mut self, repeat: &Self) {
@@ -174,10 +180,12 @@ impl ClientViolation {
         self.problems.extend(repeat.problems.iter().cloned());
         let corrections = &mut self.violation.corrections;
         for correction in &repeat.violation.corrections {
-            corrections.extend((!corrections.contains(correction)).then(|| correction.clone()));
+            if !corrections.contains(correction) {
+                corrections.push(correction.clone());
+            }
         }
-        if let (Some(own), Some(other)) = (&mut self.violation.shortfall, &repeat.violation.shortfall) {
-            own.clients.extend_from_slice(&other.clients);
+        if let (Some(kept), Some(repeated)) = (&mut self.violation.shortfall, &repeat.violation.shortfall) {
+            kept.clients.extend_from_slice(&repeated.clients);
         }
         self.also_in.extend(repeat.also_in.iter().chain([&repeat.client]));
     }
@@ -197,26 +205,25 @@ impl ClientViolation {
         let Some(fix) = self.violation.finding.fix.as_mut().filter(|fix| fix.safe) else { return };
         if let Some(declared) = files[self.client.file].parts()[self.client.part].declared() {
             fix.safe = fix.edits.iter().all(|edit| {
-                let is_own =
-                    declared.own_files().any(|own| own.name() == files[edit.file.0].document.source().name());
+                let name = files[edit.file.0].document.source().name();
+                let is_own = declared.own_files().any(|source| source.name() == name);
                 let readers = dependents.get(&edit.file.0).into_iter().flatten().chain([&edit.file.0]);
                 let mut clients = readers.flat_map(|&file| {
                     (0..files[file].document.parts().len()).map(move |part| ClientId { file, part })
                 });
                 is_own
                     && clients.all(|id| {
-                        id == self.client
-                            || self.also_in.contains(&id)
-                            || declared.files.len() == 1 && id.file == self.client.file
+                        let shares_only_file = declared.files.len() == 1 && id.file == self.client.file;
+                        id == self.client || self.also_in.contains(&id) || shares_only_file
                     })
             });
             return;
         }
-        let reaches = |edit: &Edit, other: &LoadedFile| {
+
+        let changes_setting_of = |edit: &Edit, other: &LoadedFile| {
             let source = files[edit.file.0].document.source();
             let span = other.document.source_map().and_then(|map| map.global_span(source, edit.span));
-            let mut entries =
-                other.document.parts().iter().flat_map(crate::input::document::Document::entries);
+            let mut entries = other.document.parts().iter().flat_map(Document::entries);
             span.is_some_and(|span| {
                 entries.any(|entry| entry.span().start < span.end && span.start < entry.span().end)
             })
@@ -226,7 +233,7 @@ impl ClientViolation {
             let mut others = readers.filter(|file| {
                 **file != self.client.file && self.also_in.iter().all(|other| other.file != **file)
             });
-            others.any(|other| reaches(edit, &files[*other]))
+            others.any(|other| changes_setting_of(edit, &files[*other]))
         });
     }
 }
