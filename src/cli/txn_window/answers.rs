@@ -2,7 +2,7 @@
 
 use strum::VariantArray as _;
 
-use super::{args::WindowArgs, prompt, terminal_input::Prompter};
+use super::{args::WindowArgs, prompt, solve::apply_vary_and_save, terminal_input::Prompter};
 use crate::{
     analysis::rows::ListedClient,
     base::source::normalize_path,
@@ -22,7 +22,7 @@ const CONSUMER_HELP: &str = "Answer yes if the producer sends that consumer's of
 pub(super) struct Answers<'a> {
     pub(super) args: &'a WindowArgs,
     /// The client, if a search of the paths found it.
-    pub(super) found: Option<&'a ListedClient>,
+    pub(super) listed: Option<&'a ListedClient>,
     /// The options, with the chosen type of application as `--for`.
     pub(super) sizing: Sizing,
     pub(super) query: Query,
@@ -38,17 +38,26 @@ impl<'a> Answers<'a> {
         args: &'a WindowArgs,
         sizing: &Sizing,
         query: Query,
-        found: Option<&'a ListedClient>,
+        listed: Option<&'a ListedClient>,
     ) -> Self {
         let sizing = sizing.with_paths(sizing.paths.clone());
-        Self { args, found, sizing, query, confirmed: Vec::new(), declined: Vec::new(), driver_in_code: None }
+        Self {
+            args,
+            listed,
+            sizing,
+            query,
+            confirmed: Vec::new(),
+            declined: Vec::new(),
+            driver_in_code: None,
+        }
     }
 
     /// Asks the questions. Escape goes back one, and returns false at the first.
     pub(super) fn ask(&mut self, prompter: &mut Prompter<'_>) -> Result<bool, CliError> {
         let needs_driver = self.query.request.driver.is_none();
         // Enter must not discard a consumer that the files show.
-        let has_consumer = self.query.participants.iter().any(|one| one.role == Role::Consumer);
+        let has_consumer =
+            self.query.participants.iter().any(|participant| participant.role == Role::Consumer);
         let mut driver =
             self.driver_in_code.or(Some(if has_consumer { Driver::Loop } else { Driver::Plain }));
 
@@ -89,10 +98,7 @@ impl<'a> Answers<'a> {
         let Some(mut again) = self.read_files()?.into_iter().next() else { return Ok(query) };
         again.is_one_of_several = query.is_one_of_several;
         again.request.pipeline = query.request.pipeline;
-        again.request.vary.clone_from(&self.args.vary);
-        if self.args.save {
-            again.request.sources.drop_replaced_saved_values();
-        }
+        apply_vary_and_save(self.args, &mut again);
         Ok(again)
     }
 
@@ -130,7 +136,9 @@ impl<'a> Answers<'a> {
     }
 
     pub(super) fn drop_declined_consumers(&self, query: &mut Query) {
-        self.declined.iter().for_each(|file| query.drop_consumer(file));
+        for file in &self.declined {
+            query.drop_consumer(file);
+        }
     }
 
     /// Returns a query that was built from the files, with the answers so far.
@@ -153,22 +161,24 @@ impl<'a> Answers<'a> {
     /// Reads the files as they are now. Returns the client's query, and then those of the only code that loads its file.
     pub(super) fn read_files(&self) -> Result<Vec<Query>, CliError> {
         let profiles = &self.args.files.profile;
-        let mut all: Vec<Query> = Vec::new();
-        if let Some(listed) = self.found {
+        let mut queries: Vec<Query> = Vec::new();
+        if let Some(listed) = self.listed {
             let survey = self.sizing.survey(profiles, &mut NoNotices)?;
             let mut clients: Vec<_> = survey.clients.into_iter().chain(survey.possible).collect();
             clients.sort_by_key(|client| client.listed.keys != listed.keys);
-            all.extend(clients.into_iter().filter_map(|mut client| client.queries.pop()));
+            queries.extend(clients.into_iter().filter_map(|mut client| client.queries.pop()));
         } else if self.query.owner().is_some() {
-            all.extend(self.sizing.queries(profiles, &mut NoNotices)?.iter_mut().filter_map(Vec::pop));
+            queries.extend(self.sizing.queries(profiles, &mut NoNotices)?.iter_mut().filter_map(Vec::pop));
         }
 
         // One client may have several saved windows.
         let name_of = |query: &Query| query.pipeline.as_ref().map(|located| located.name.clone());
-        all.sort_by_cached_key(|query| name_of(query) != name_of(&self.query));
+        queries.sort_by_cached_key(|query| name_of(query) != name_of(&self.query));
 
-        let own = all.iter().find(|query| self.query.has_same_writer(query));
-        let loaders = all.iter().filter(|query| own.is_some() && self.query.has_as_only_loader(query));
-        Ok(own.into_iter().chain(loaders).cloned().collect())
+        let Some(sized) = queries.iter().find(|query| self.query.has_same_writer(query)) else {
+            return Ok(Vec::new());
+        };
+        let loaders = queries.iter().filter(|query| self.query.has_as_only_loader(query));
+        Ok([sized].into_iter().chain(loaders).cloned().collect())
     }
 }

@@ -299,10 +299,12 @@ impl WindowArgs {
         let inputs = Transaction::from(&self.inputs);
         let transaction =
             Transaction { latencies, latency_column, latency_percentile, latency_unit, ..inputs };
+
         let FileArgs { release, producer, consumer, streams, worker, connector, .. } = self.files.clone();
         let BrokerArgs { broker, broker_set, broker_version } = self.broker.clone();
         let broker_set =
             broker_set.into_iter().map(|(key, value)| (key, BrokerSettingValue(value))).collect();
+
         let transaction = Some(transaction).filter(|table| *table != Transaction::default());
         Pipeline {
             client: release.client,

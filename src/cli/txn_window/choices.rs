@@ -2,7 +2,7 @@
 
 use super::{answers::Answers, solve::query_error, terminal_input::Prompter};
 use crate::{
-    cli::CliError,
+    cli::{CliError, Terminal},
     engine::sizing::{Query, takes_precedence},
     kafka::key,
     render::{
@@ -39,6 +39,13 @@ struct Choice {
     solution: Solution,
 }
 
+/// The result of trying a remedy.
+enum Trial {
+    Possible(Box<Choice>),
+    /// The files or the broker decide the input, as this sentence explains.
+    Blocked(String),
+}
+
 /// Shows why no timeout fits, and asks which change is possible.
 pub(super) fn ask(
     answers: &Answers<'_>,
@@ -50,8 +57,8 @@ pub(super) fn ask(
     let mut other_changes = Vec::new();
     for remedy in &solution.answer().mends {
         match try_remedy(*remedy, query, solution.answer())? {
-            Ok(choice) => choices.push(choice),
-            Err(sentence) => other_changes.push(sentence),
+            Trial::Possible(choice) => choices.push(*choice),
+            Trial::Blocked(sentence) => other_changes.push(sentence),
         }
     }
 
@@ -59,22 +66,10 @@ pub(super) fn ask(
         other_changes.push("Without a change, --fix and --save still write their parts.".into());
     }
 
-    // There is no plan yet, so the screen has no notes about an advised timeout or its limits.
-    let window = query.solve_window().map_err(|error| query_error(query, error))?;
-    let style = prompter.terminal.look;
-    let out = prompter.terminal.out();
-    if args.verbose || !args.vary.is_empty() {
-        writeln!(out)?;
-        text::write(&window, args.verbose, style, out)?;
-        other_changes
-            .iter()
-            .try_for_each(|sentence| writeln!(out, "{}", style.fill_prose(&escaped(sentence), "", "")))?;
-    } else {
-        plan::write_without_fit(&window, &other_changes, style, out)?;
-    }
-    writeln!(out)?;
+    show_window(answers, &other_changes, prompter.terminal)?;
+    let width = prompter.terminal.look.width;
+    prompter.list(&menu_rows(&choices, width))?;
 
-    prompter.list(&menu_rows(&choices, style.width))?;
     let parse = |typed: &str| match typed.parse::<usize>() {
         Ok(number @ 1..) if number <= choices.len() + 1 => Ok(Some(number - 1)),
         _ => match &*typed.to_lowercase() {
@@ -93,8 +88,32 @@ pub(super) fn ask(
     }
 }
 
-/// Solves the query with a remedy. If the files or the broker decide that input, returns a sentence that says so.
-fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Result<Choice, String>, CliError> {
+/// Prints the window that no timeout fits, and the changes that are not on the menu.
+fn show_window(
+    answers: &Answers<'_>,
+    other_changes: &[String],
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    let Answers { args, query, .. } = answers;
+    // There is no plan yet, so the screen has no notes about an advised timeout or its limits.
+    let window = query.solve_window().map_err(|error| query_error(query, error))?;
+
+    let style = terminal.look;
+    let out = terminal.out();
+    if args.verbose || !args.vary.is_empty() {
+        writeln!(out)?;
+        text::write(&window, args.verbose, style, out)?;
+        for sentence in other_changes {
+            writeln!(out, "{}", style.fill_prose(&escaped(sentence), "", ""))?;
+        }
+    } else {
+        plan::write_without_fit(&window, other_changes, style, out)?;
+    }
+    Ok(writeln!(out)?)
+}
+
+/// Solves the query with a remedy, unless the files or the broker decide that input.
+fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Trial, CliError> {
     let inputs = &answer.inputs;
     let (input, value, statement) = match remedy {
         Remedy::CommitInterval(to) => (
@@ -124,23 +143,26 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Result<C
                 format!("a headroom of {factor}× is enough, not {}×", inputs.headroom),
             )
         }
-        Remedy::BrokerMax(maximum) => return Ok(Err(describe_broker_change(maximum, None, answer))),
+        Remedy::BrokerMax(maximum) => {
+            return Ok(Trial::Blocked(describe_broker_change(maximum, None, answer)));
+        }
         Remedy::VisibilityAndBrokerMax(visibility, maximum) => {
-            return Ok(Err(describe_broker_change(maximum, Some(visibility), answer)));
+            return Ok(Trial::Blocked(describe_broker_change(maximum, Some(visibility), answer)));
         }
     };
-    let describe_obstacle = |own: &Candidate| {
+
+    let describe_obstacle = |decided: &Candidate| {
         format!(
             "A timeout would fit with a {} of {value}, but that is {} from {}.",
             answer.word_for(input),
-            own.value,
-            own.origin
+            decided.value,
+            decided.origin
         )
     };
 
     let mut supplied = query.supplied.iter().filter(|(name, _)| *name == input);
-    if let Some((_, own)) = supplied.find(|(_, own)| takes_precedence(input, own.value, value)) {
-        return Ok(Err(describe_obstacle(own)));
+    if let Some((_, decided)) = supplied.find(|(_, decided)| takes_precedence(input, decided.value, value)) {
+        return Ok(Trial::Blocked(describe_obstacle(decided)));
     }
 
     let mut query = query.clone();
@@ -150,10 +172,10 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Result<C
 
     // The solver raises an input to the least value that the files allow, such as Flink's restart delay.
     let mut used = solution.answer().origins.iter();
-    if let Some((_, own)) = used.find(|(name, own)| *name == input && own.value != value) {
-        return Ok(Err(describe_obstacle(own)));
+    if let Some((_, decided)) = used.find(|(name, decided)| *name == input && decided.value != value) {
+        return Ok(Trial::Blocked(describe_obstacle(decided)));
     }
-    Ok(Ok(Choice { statement, query, solution }))
+    Ok(Trial::Possible(Box::new(Choice { statement, query, solution })))
 }
 
 fn describe_broker_change(maximum: Millis, visibility: Option<Millis>, answer: &Answer) -> String {

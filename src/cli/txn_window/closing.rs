@@ -94,9 +94,10 @@ fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -
     let mut sentences = vec!["Nothing was written.".to_owned()];
     if !windows[0].1.status.fails() {
         sentences.push(verdict(&windows, answers)?);
-    } else if !solution.answer().needs_other_inputs() {
-        sentences
-            .extend(shortened_pause(&windows).map(|pause| format!("With the files as they are, {pause}.")));
+    } else if !solution.answer().needs_other_inputs()
+        && let Some(pause) = shortened_pause(&windows)
+    {
+        sentences.push(format!("With the files as they are, {pause}."));
     }
     prompter.say(&sentences.join(" "))?;
 
@@ -125,12 +126,14 @@ fn findings<'a>(
 /// Reads the sized client again, and each profile, environment and loader that its saved window covers.
 fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<Covered>, CliError> {
     let sized = &answers.query;
-    let own = if sized.owner().is_some() { answers.read_files()? } else { vec![sized.clone()] };
+    let queries = if sized.owner().is_some() { answers.read_files()? } else { vec![sized.clone()] };
 
     let mut covered = Vec::new();
-    for query in own {
-        let loader = query.owner().filter(|_| !sized.has_same_writer(&query));
-        let place = loader.map(|loader| format!(" in {}", loader.input.shown)).unwrap_or_default();
+    for query in queries {
+        let place = match query.owner() {
+            Some(loader) if !sized.has_same_writer(&query) => format!(" in {}", loader.input.shown),
+            _ => String::new(),
+        };
         covered.push(Covered { place, queries: vec![answers.apply_to(query)] });
     }
 
@@ -147,7 +150,9 @@ fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<
             continue;
         }
 
-        client.queries.iter_mut().for_each(|query| answers.drop_declined_consumers(query));
+        for query in &mut client.queries {
+            answers.drop_declined_consumers(query);
+        }
         covered.push(Covered {
             place: format!(" at {}", overview::title(&client.listed)),
             queries: client.queries,
@@ -207,7 +212,7 @@ fn shortened_pause(windows: &[(&str, CheckedWindow<'_>)]) -> Option<String> {
         let by_limits = solution.pause_limits.as_ref().map(|reached| reached.longest_pause);
         let Some(longest) = by_timeout.into_iter().chain(by_limits).min() else { continue };
 
-        if longest < inputs.restart && shortest.as_ref().is_none_or(|(known, _)| longest < *known) {
+        if longest < inputs.restart && shortest.as_ref().is_none_or(|(so_far, _)| longest < *so_far) {
             let text =
                 format!("a transaction{place} survives a pause of at most {longest}, not {}", inputs.restart);
             shortest = Some((longest, text));

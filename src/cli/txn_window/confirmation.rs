@@ -41,30 +41,31 @@ pub(super) fn confirm(
     prompter: &mut Prompter<'_>,
 ) -> Result<Option<Parts>, CliError> {
     let args = proposal.answers.args;
-    let all = proposal.all_parts();
+    let planned = proposal.all_parts();
     let by_flags = proposal.parts_of_flags();
-    let objection = if all == by_flags { None } else { proposal.objection(all)? };
+    let objection = if planned == by_flags { None } else { proposal.objection(planned)? };
 
     show(proposal, objection.as_deref(), prompter.terminal)?;
-    if all == by_flags && args.edits_files() {
-        return Ok(Some(all));
+    if planned == by_flags && args.edits_files() {
+        return Ok(Some(planned));
     }
 
     writeln!(prompter.terminal.err())?;
-    if all == by_flags {
+    // With nothing left to confirm, the only choice is to change an input.
+    if planned == by_flags {
         let reply = prompter.ask_yes_or_no("change an input? (no, yes)", false, CHANGE_HELP)?;
-        return Ok((reply == Some(false)).then_some(all));
+        return Ok((reply == Some(false)).then_some(planned));
     }
 
-    let open_parts = [all.timeout != by_flags.timeout, all.limits, all.inputs != by_flags.inputs];
+    let open_parts = [planned.timeout != by_flags.timeout, planned.limits, planned.inputs != by_flags.inputs];
     let some = if open_parts.iter().filter(|is_open| **is_open).count() > 1 { " some," } else { "" };
     let question = format!("write this? (yes,{some} no, change)");
     let is_proposed =
-        objection.is_none() && fits(proposal, all) && (by_flags.timeout || !is_unsafe(proposal));
+        objection.is_none() && fits(proposal, planned) && (by_flags.timeout || !is_unsafe(proposal));
 
     loop {
         match prompter.ask(&question, Some(if is_proposed { "yes" } else { "no" }), parse_reply)? {
-            Some(Reply::All) => return Ok(Some(all)),
+            Some(Reply::All) => return Ok(Some(planned)),
             Some(Reply::Nothing) => return Ok(Some(by_flags)),
             Some(Reply::ChangeInputs) | None => return Ok(None),
             Some(Reply::InTurn) => {
@@ -82,7 +83,9 @@ pub(super) fn warn_of_flags(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>
     if answers.args.edits_timeout() {
         let shown = answers.query.solve_window().map_err(|error| query_error(&answers.query, error))?;
         let mut rest = (*solution).clone();
-        shown.answer().notes.iter().for_each(|note| rest.remove_note(note));
+        for note in &shown.answer().notes {
+            rest.remove_note(note);
+        }
 
         prompter.say(&price::price_of_timeout(proposal).join(" "))?;
         let style = prompter.terminal.error_style();
@@ -114,16 +117,16 @@ fn ask_in_turn(
     mut chosen: Parts,
     prompter: &mut Prompter<'_>,
 ) -> Result<Option<Parts>, CliError> {
-    let all = proposal.all_parts();
-    if all.timeout && !chosen.timeout {
-        let is_proposed = fits(proposal, all) && !is_unsafe(proposal);
+    let planned = proposal.all_parts();
+    if planned.timeout && !chosen.timeout {
+        let is_proposed = fits(proposal, planned) && !is_unsafe(proposal);
         let Some(reply) = prompter.ask_yes_or_no("write the timeout?", is_proposed, TIMEOUT_HELP)? else {
             return Ok(None);
         };
         chosen.timeout = reply;
     }
 
-    if all.limits && chosen.timeout == all.timeout {
+    if planned.limits && chosen.timeout == planned.timeout {
         let limits = proposal.limits.edits.iter().flat_map(|edit| &edit.limits);
         let keys = join_and(&unique_in_order(limits.map(|limit| &limit.key)));
         prompter.say(&format!("The client's limits are {keys}."))?;
@@ -133,7 +136,7 @@ fn ask_in_turn(
         chosen.limits = reply;
     }
 
-    if all.inputs && !chosen.inputs {
+    if planned.inputs && !chosen.inputs {
         let is_proposed =
             fits(proposal, chosen) && proposal.objection(Parts { inputs: true, ..chosen })?.is_none();
         let Some(reply) = prompter.ask_yes_or_no("save the inputs?", is_proposed, INPUTS_HELP)? else {
@@ -197,6 +200,7 @@ fn setting_changes(proposal: &Proposal<'_>) -> Vec<SettingChange> {
             new: setting.timeout,
         });
     }
+
     for edit in &limits.edits {
         for limit in &edit.limits {
             let Some(new) = limit.required else { continue };

@@ -37,23 +37,13 @@ impl Unchecked<'_> {
         terminal: &mut Terminal,
     ) -> Result<Status, CliError> {
         terminal.flush()?;
+
         let mut paths: Vec<&Path> = self.undecided.iter().map(|client| client.path.as_ref()).collect();
-        for sized in self.incomplete {
-            let client = &sized.listed;
-            let query = sized.newest();
-            let flags: Vec<String> = query
-                .missing_inputs()
-                .iter()
-                .map(|input| Driver::flag_for(query.request.driver, *input))
-                .collect();
-            let title = overview::title(client);
-            terminal.warning(&format!(
-                "{}: the window was not checked; give {}",
-                escaped(&title),
-                join_and(&flags)
-            ));
-            paths.push(client.path.as_ref());
+        for client in self.incomplete {
+            warn_of_missing_inputs(client, terminal);
+            paths.push(client.listed.path.as_ref());
         }
+
         if !self.has_clients {
             terminal.warning(NO_CLIENT);
             if sizing.has_measured_inputs()? {
@@ -65,6 +55,15 @@ impl Unchecked<'_> {
     }
 }
 
+fn warn_of_missing_inputs(client: &SizedClient, terminal: &mut Terminal) {
+    let query = client.newest();
+    let flags: Vec<String> =
+        query.missing_inputs().iter().map(|input| Driver::flag_for(query.request.driver, *input)).collect();
+
+    let title = overview::title(&client.listed);
+    terminal.warning(&format!("{}: the window was not checked; give {}", escaped(&title), join_and(&flags)));
+}
+
 /// Whether an unchecked client at one of the `paths` fails the run.
 fn fails_on_unchecked(
     args: &WindowArgs,
@@ -74,9 +73,10 @@ fn fails_on_unchecked(
 ) -> Result<bool, CliError> {
     for path in paths {
         let (has_key, edition) = sizing.gate_of(path)?;
-        // Before preset 2026.5, a run without a path ignored the clients that have no pipeline.
+        // In presets before 2026.5, a run without a path ignores the clients that have no pipeline.
         let is_ignored = is_whole_project && edition < Edition::V2026_5;
-        if !is_ignored && (args.fail_on_unchecked || has_key && edition >= Edition::V2026_4) {
+        let is_required_by_key = has_key && edition >= Edition::V2026_4;
+        if !is_ignored && (args.fail_on_unchecked || is_required_by_key) {
             return Ok(true);
         }
     }
@@ -99,17 +99,11 @@ pub(super) fn cover_project(
     if let Some((_, error)) = failures.into_iter().next() {
         return Err(error.into());
     }
-    let config_of = |query: &Query| query.pipeline.as_ref()?.config_file();
-    let known: HashSet<_> = pipelines.iter().flatten().filter_map(config_of).collect();
+
     let (saved, unsaved): (Vec<_>, Vec<_>) =
         clients.into_iter().partition(|client| client.newest().pipeline.is_some());
-    if known.is_empty() && !saved.is_empty() {
-        pipelines.clear();
-    }
-    let others = saved
-        .into_iter()
-        .filter(|client| config_of(client.newest()).is_none_or(|path| !known.contains(&path)));
-    pipelines.extend(others.map(|client| client.queries));
+    add_saved_windows(pipelines, saved);
+
     note_undecided(args, &undecided, terminal);
     for SizedClient { listed, .. } in &unsaved {
         terminal.warning(&format!(
@@ -118,6 +112,7 @@ pub(super) fn cover_project(
             listed.path
         ));
     }
+
     let mut unchecked: Vec<&Path> = unsaved
         .iter()
         .map(|client| &client.listed)
@@ -133,17 +128,35 @@ pub(super) fn cover_project(
     fails_on_unchecked(args, sizing, &unchecked, true)
 }
 
-pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut Terminal) {
-    if !undecided.is_empty() {
-        let shown = if args.verbose { undecided.len() } else { 3 };
-        let mut places: Vec<String> = undecided.iter().take(shown).map(ListedClient::location).collect();
-        places.extend((undecided.len() > shown).then(|| "more (-v lists all)".into()));
-        let count = pluralize(undecided.len(), "client");
-        terminal.note(&format!(
-            "{count} not fully read, and may be transactional: {}",
-            escaped(&join_and(&places))
-        ));
+/// Adds the `saved` windows of each `ackward.toml` that `pipelines` has none of.
+fn add_saved_windows(pipelines: &mut Vec<Vec<Query>>, saved: Vec<SizedClient>) {
+    let config_of = |query: &Query| query.pipeline.as_ref()?.config_file();
+    let covered_configs: HashSet<_> = pipelines.iter().flatten().filter_map(config_of).collect();
+    // Without a pipeline, the list holds only a window without inputs, which would be an error.
+    if covered_configs.is_empty() && !saved.is_empty() {
+        pipelines.clear();
     }
+
+    let others = saved
+        .into_iter()
+        .filter(|client| config_of(client.newest()).is_none_or(|path| !covered_configs.contains(&path)));
+    pipelines.extend(others.map(|client| client.queries));
+}
+
+pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut Terminal) {
+    if undecided.is_empty() {
+        return;
+    }
+
+    let shown = if args.verbose { undecided.len() } else { 3 };
+    let mut places: Vec<String> = undecided.iter().take(shown).map(ListedClient::location).collect();
+    if undecided.len() > shown {
+        places.push("more (-v lists all)".into());
+    }
+
+    let count = pluralize(undecided.len(), "client");
+    let places = join_and(&places);
+    terminal.note(&format!("{count} not fully read, and may be transactional: {}", escaped(&places)));
 }
 
 /// Returns the exit status for the verdicts. Only `--check` fails on one.

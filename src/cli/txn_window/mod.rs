@@ -24,7 +24,7 @@ use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
 use mode::{discover_clients, is_interactive, search_working_dir, should_offer_prompt};
 use reports::Reports;
-use solve::{merge_releases, require_solved, solve_without_interval};
+use solve::{apply_vary_and_save, require_solved, solve_without_interval};
 use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
@@ -42,6 +42,8 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     }
 
     let mut sizing = build_sizing(args)?;
+
+    // The repair comes first, because it can remove paths from `sizing`.
     let has_repaired = args.save && sizing.repair_pipelines(terminal)?;
     if has_repaired && sizing.is_empty() && !args.fix {
         return Ok(Status::Clean);
@@ -50,7 +52,7 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
         save::prepare(args, &mut sizing)?;
     }
 
-    match size_clients(args, &sizing, terminal) {
+    match size_request(args, &sizing, terminal) {
         // The usual message says that nothing was written.
         Err(CliError::Cancelled) if has_repaired => {
             terminal.note("cancelled; only the pipeline's paths were repaired");
@@ -60,21 +62,28 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     }
 }
 
-fn size_clients(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
+/// Chooses the source of the windows: the paths, the project, or the flags. Flags need no search for clients.
+fn size_request(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
+    if !sizing.paths.is_empty() {
+        return size_paths(args, sizing, terminal);
+    }
+    if sizing.is_empty() {
+        return size_project(args, sizing, terminal);
+    }
+
+    let requested = sizing.queries(&args.files.profile, terminal)?;
+    solve_all(args, sizing, requested, Reports::Each, terminal)
+}
+
+/// Sizes the clients that a search of the paths finds, or else the named files.
+fn size_paths(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
     if let Some((survey, reports)) = discover_clients(args, sizing, terminal)? {
         return solve_discovered_clients(args, sizing, survey, reports, terminal);
     }
 
-    let mut requested = sizing.queries(&args.files.profile, terminal)?;
-    if let Some((project, survey)) = search_working_dir(args, sizing, &requested, terminal)? {
-        return solve_discovered_clients(args, &project, survey, Reports::Each, terminal);
-    }
-
-    let checks_project = args.check && sizing.is_empty() && sizing.pipeline.is_none();
-    let fails_unchecked = checks_project && gate::cover_project(args, sizing, &mut requested, terminal)?;
+    let requested = sizing.queries(&args.files.profile, terminal)?;
     // A gate on paths without a transactional client must not pass.
     let lacks_client = args.check
-        && !sizing.paths.is_empty()
         && args.inputs.timeout.is_none()
         && !requested.iter().flatten().any(Query::may_have_transactions);
 
@@ -84,12 +93,30 @@ fn size_clients(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> 
         terminal.warning(gate::NO_CLIENT);
         return Ok(Status::Findings);
     }
+    Ok(status)
+}
+
+/// Sizes the pipelines of `ackward.toml`, for a run without files or input values. If there is none, an interactive run
+/// searches the working directory.
+fn size_project(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
+    let mut requested = sizing.queries(&args.files.profile, terminal)?;
+    if let Some((project, survey)) = search_working_dir(args, sizing, &requested, terminal)? {
+        return solve_discovered_clients(args, &project, survey, Reports::Each, terminal);
+    }
+
+    let mut fails_unchecked = false;
+    if args.check && sizing.pipeline.is_none() {
+        fails_unchecked = gate::cover_project(args, sizing, &mut requested, terminal)?;
+    }
+
+    let status = solve_all(args, sizing, requested, Reports::Each, terminal)?;
     Ok(if fails_unchecked { Status::Failed } else { status })
 }
 
 fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
     let files = &args.files;
     let flags = args.to_pipeline();
+
     let roles =
         [&flags.producer, &flags.consumer, &flags.streams, &flags.worker, &flags.connector, &flags.broker];
     let clients_on_stdin =
@@ -97,6 +124,7 @@ fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
     if clients_on_stdin && args.fix && !args.diff {
         return Err(CliError::Unread("--fix cannot write to standard input; use --diff".into()));
     }
+
     let reads_stdin = clients_on_stdin || files.latencies.as_deref().is_some_and(reading::is_stdin);
     Ok(Sizing {
         here: reading::current_dir(),
@@ -129,13 +157,8 @@ fn solve_discovered_clients(
         return Err(errors.remove(0));
     }
     gate::note_undecided(args, &undecided, terminal);
-    // With a path, JSON's `pipeline` is the client's title. That was released, so it stays.
-    for SizedClient { listed, queries, .. } in &mut clients {
-        for query in queries {
-            let name = query.pipeline.as_ref().map(|located| format!(", pipeline {}", located.name));
-            query.request.pipeline = Some(overview::title(listed) + &name.unwrap_or_default());
-        }
-    }
+    title_queries(&mut clients);
+
     let has_inputs = |client: &&SizedClient| {
         if edits_others {
             is_solved(client)
@@ -144,18 +167,14 @@ fn solve_discovered_clients(
         }
     };
     let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
-    // `--fix` edits the clients that have their inputs without asking about the others.
-    let asks = should_offer_prompt(args) && (!args.fix || complete.is_empty());
-    let is_only = (clients.len() == 1 || reports == Reports::Worst)
-        && is_interactive(args)
-        && (args.edits_timeout() || args.format == WindowFormat::Svg);
-    if !incomplete.is_empty() && (asks || is_only) {
+    if should_prompt_for_client(args, reports, &complete, &incomplete) {
         let status = writers::prompt_for_client(args, sizing, &clients, &undecided, terminal)?;
         return Ok(if is_complete { status } else { Status::Failed });
     }
     if args.save {
         save::require_one_client(args, sizing, &clients)?;
     }
+
     // A search lists the clients that lack inputs, while a run without a path or with `--pipeline` exits with 2 for them.
     let status = if !clients.is_empty() && (args.needs_window() || incomplete.is_empty()) {
         let queries = if complete.is_empty() { &incomplete } else { &complete };
@@ -163,12 +182,7 @@ fn solve_discovered_clients(
         let status = solve_all(args, sizing, queries, reports, terminal)?;
         // Print the complete clients' results first, then fail for each client that could not be sized.
         errors.extend(incomplete.iter().filter_map(|client| require_solved(client.judge()).err()));
-        if let Some(last) = errors.pop() {
-            for error in &errors {
-                terminal.print_error(error);
-            }
-            return Err(last);
-        }
+        require_no_errors(errors, terminal)?;
         status
     } else {
         output::list_clients(args, &clients, &undecided, reports, terminal)?
@@ -183,37 +197,73 @@ fn solve_discovered_clients(
     Ok(if is_complete { status } else { Status::Failed })
 }
 
-/// Solves the timeout queries of all pipelines. Each pipeline has one query per release.
+/// Gives each query the title of its client, followed by the name of its pipeline if it has one.
+///
+/// JSON reports this title in the `pipeline` field, and JSON fields keep their meaning between versions.
+fn title_queries(clients: &mut [SizedClient]) {
+    for SizedClient { listed, queries, .. } in clients {
+        for query in queries {
+            let name = query.pipeline.as_ref().map(|located| format!(", pipeline {}", located.name));
+            query.request.pipeline = Some(overview::title(listed) + &name.unwrap_or_default());
+        }
+    }
+}
+
+/// Whether to ask for the inputs of a discovered client. The `incomplete` clients lack some.
+fn should_prompt_for_client(
+    args: &WindowArgs,
+    reports: Reports,
+    complete: &[&SizedClient],
+    incomplete: &[&SizedClient],
+) -> bool {
+    if incomplete.is_empty() {
+        return false;
+    }
+    // `--fix` edits the clients that have their inputs without asking about the others.
+    if should_offer_prompt(args) && (!args.fix || complete.is_empty()) {
+        return true;
+    }
+
+    // An edit or a chart needs a window, and there is no other result to fall back on.
+    let has_one_result = complete.len() + incomplete.len() == 1 || reports == Reports::Worst;
+    has_one_result && is_interactive(args) && (args.edits_timeout() || args.format == WindowFormat::Svg)
+}
+
+/// Fails with the last of the `errors`, after printing the earlier ones.
+fn require_no_errors(mut errors: Vec<CliError>, terminal: &mut Terminal) -> Result<(), CliError> {
+    let Some(last) = errors.pop() else { return Ok(()) };
+    for error in &errors {
+        terminal.print_error(error);
+    }
+    Err(last)
+}
+
+/// Solves the `requested` windows, prints them, and makes the edits that the flags ask for. Each window has one query
+/// per release.
 fn solve_all(
     args: &WindowArgs,
     sizing: &Sizing,
-    mut pipelines: Vec<Vec<Query>>,
+    mut requested: Vec<Vec<Query>>,
     reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    for query in pipelines.iter_mut().flatten() {
-        query.request.vary.clone_from(&args.vary);
-        if args.save {
-            query.request.sources.drop_replaced_saved_values();
-        }
+    requested.retain(|queries| !queries.is_empty());
+    for query in requested.iter_mut().flatten() {
+        apply_vary_and_save(args, query);
     }
-    pipelines.retain(|queries| !queries.is_empty());
-    let judged: Vec<_> = pipelines.iter().map(|queries| CheckedWindow::judge(queries)).collect();
+    let checked: Vec<_> = requested.iter().map(|queries| CheckedWindow::judge(queries)).collect();
 
-    if let [only] = &judged[..]
+    if let [only] = &checked[..]
         && matches!(only.status, WindowStatus::Incomplete(..))
         && is_interactive(args)
     {
-        if args.prints_text() {
-            output::print_solutions(args, &[], &solve_without_interval(args, only)?, terminal)?;
-        }
-        let answers = Answers::new(args, sizing, only.newest().clone(), None);
-        return session::run(answers, &mut Prompter::new(terminal)?)?.ok_or(CliError::Cancelled);
+        return prompt_for_inputs(args, sizing, only, terminal);
     }
 
+    // A window that lacks only its commit interval may get a partial answer. Any other unsolved one is an error.
     let mut windows = Vec::new();
     let mut partial = Vec::new();
-    for window in judged {
+    for window in checked {
         let without_interval = solve_without_interval(args, &window)?;
         if without_interval.is_empty() {
             windows.push(require_solved(window)?);
@@ -221,22 +271,29 @@ fn solve_all(
         partial.extend(without_interval);
     }
 
-    let distinct = windows.iter().map(|window| (window.newest(), window)).collect();
-    let distinct = reports::without_repeats(distinct, |window| &window.status);
-    let reported = reports.select(distinct.clone(), |window| &window.status);
-    let solutions: Vec<_> =
-        reported.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
-    output::require_own_timeouts(args, &solutions)?;
-    if args.diff {
-        output::print_notes(&solutions, terminal);
-    } else {
-        output::print_solutions(args, &solutions, &partial, terminal)?;
-    }
+    let with_queries = windows.iter().map(|window| (window.newest(), window)).collect();
+    let distinct = reports::without_repeats(with_queries, |window| &window.status);
+    output::print_windows(args, &distinct, &partial, reports, terminal)?;
 
     if args.edits_files() {
         return write_files(args, sizing, &windows, &distinct, terminal);
     }
     gate::exit_status(args, &windows.iter().map(|window| &window.status).collect::<Vec<_>>())
+}
+
+/// Prints the partial answer of an incomplete window, if it has one, and starts the dialogue.
+fn prompt_for_inputs(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    window: &CheckedWindow<'_>,
+    terminal: &mut Terminal,
+) -> Result<Status, CliError> {
+    if args.prints_text() {
+        output::print_solutions(args, &[], &solve_without_interval(args, window)?, terminal)?;
+    }
+
+    let answers = Answers::new(args, sizing, window.newest().clone(), None);
+    session::run(answers, &mut Prompter::new(terminal)?)?.ok_or(CliError::Cancelled)
 }
 
 /// Saves the inputs and writes the timeouts, as far as the flags ask for that. The closing line is about the `distinct`
@@ -277,6 +334,7 @@ pub(super) fn explain_exactly_once(inputs: &InputArgs, terminal: &mut Terminal) 
     let style = terminal.look;
     let flags = WindowArgs { inputs: inputs.clone(), ..WindowArgs::default() }.to_pipeline();
     let sizing = Sizing { here: reading::current_dir(), said: flags, ..Sizing::default() };
+
     let queries = sizing.queries(&[], terminal)?.into_iter().filter_map(|mut queries| queries.pop());
     for (index, query) in queries.enumerate() {
         if sizing.is_empty() && query.request.pipeline.is_none() {

@@ -16,8 +16,8 @@ use crate::{
     kafka::Role,
 };
 
-/// Searches the working directory, for an interactive run without a path or a pipeline. Returns `None` if it has no
-/// transactional client.
+/// Searches the working directory, for a run without files or input values. Returns `None` if the run has a pipeline or
+/// cannot prompt, or if the directory has no transactional client.
 pub(super) fn search_working_dir(
     args: &WindowArgs,
     sizing: &Sizing,
@@ -25,7 +25,7 @@ pub(super) fn search_working_dir(
     terminal: &mut Terminal,
 ) -> Result<Option<(Sizing, Survey)>, CliError> {
     let has_pipeline = requested.iter().flatten().any(|query| query.request.pipeline.is_some());
-    if !sizing.is_empty() || has_pipeline || !should_offer_prompt(args) || !sizing.may_search_working_dir() {
+    if has_pipeline || !should_offer_prompt(args) || !sizing.may_search_working_dir() {
         return Ok(None);
     }
 
@@ -65,13 +65,13 @@ pub(super) fn discover_clients(
     Ok(Some((sizing.survey(profiles, terminal)?, reports)))
 }
 
-/// Whether the command line has paths but no measurements or pipeline, so that no window can be computed.
+/// Whether the paths come without measurements or a pipeline, so that no window can be computed.
 fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
     let inputs = &args.inputs;
     let files = &args.files;
     let has_inputs = inputs.commit_latency.or(inputs.restart).is_some() || files.latencies.is_some();
     let has_pipeline = sizing.pipeline.is_some() || sizing.config.is_some() || files.role_flag().is_some();
-    !(has_inputs || has_pipeline || sizing.paths.is_empty() || sizing.given.is_some()) && args.vary.is_empty()
+    !has_inputs && !has_pipeline && sizing.given.is_none() && args.vary.is_empty()
 }
 
 /// Whether the one named file has several transactional clients without saved inputs, or code creates its client.
@@ -85,9 +85,11 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
     {
         return false;
     }
+
     let Ok(Survey { clients, failures, .. }) = sizing.survey(&args.files.profile, &mut NoNotices) else {
         return false;
     };
+
     let is_sized_separately = |query: &Query| {
         let Some(writer) = query.writer() else { return false };
         // One environment's saved window must not hide the others of a declared client.
@@ -100,6 +102,7 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
     if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
         return false;
     }
+
     clients.len() > 1 || clients.iter().any(|client| !path.ends_with(file_name(client.listed.path.as_ref())))
 }
 

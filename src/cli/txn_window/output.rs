@@ -6,7 +6,7 @@ use super::{
     args::{WindowArgs, WindowFormat},
     gate,
     reports::{Reports, without_repeats},
-    solve::query_error,
+    solve::{merge_releases, query_error},
 };
 use crate::{
     analysis::{
@@ -43,6 +43,26 @@ fn print(
     write_to_file(path, false, |out| write(TextStyle { color: false, ..style }, out))
 }
 
+/// Prints the windows that `reports` selects, and then the partial answers. With `--diff`, prints only the notes.
+pub(super) fn print_windows(
+    args: &WindowArgs,
+    windows: &[&CheckedWindow<'_>],
+    without_interval: &[Answer],
+    reports: Reports,
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    let reported = reports.select(windows.to_vec(), |window| &window.status);
+    let solutions: Vec<_> =
+        reported.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
+    require_own_timeouts(args, &solutions)?;
+
+    if args.diff {
+        print_notes(&solutions, terminal);
+        return Ok(());
+    }
+    print_solutions(args, &solutions, without_interval, terminal)
+}
+
 pub(super) fn print_solutions(
     args: &WindowArgs,
     solutions: &[Solution],
@@ -72,10 +92,12 @@ pub(super) fn print_solutions(
 }
 
 /// Prints only the notes of a report, for a run whose output is a diff.
-pub(super) fn print_notes(solutions: &[Solution], terminal: &mut Terminal) {
+fn print_notes(solutions: &[Solution], terminal: &mut Terminal) {
     for note in solutions.iter().flat_map(|solution| &solution.requested.notes) {
         terminal.note(&escaped(&note.line()));
-        note.listed_help().into_iter().flatten().for_each(|line| terminal.note(&escaped(line)));
+        for line in note.listed_help().into_iter().flatten() {
+            terminal.note(&escaped(line));
+        }
     }
 }
 
@@ -122,9 +144,9 @@ fn print_overviews(
 
 /// Fails if an edit is requested, but the advice is not about the timeout in the client's files.
 pub(super) fn require_own_timeouts(args: &WindowArgs, solutions: &[Solution]) -> Result<(), CliError> {
-    if args.edits_timeout()
-        && solutions.iter().any(|one| one.has_given_timeout() && !matches!(one.advice, Advice::Keep(_)))
-    {
+    let advises_on_given_timeout =
+        |solution: &Solution| solution.has_given_timeout() && !matches!(solution.advice, Advice::Keep(_));
+    if args.edits_timeout() && solutions.iter().any(advises_on_given_timeout) {
         return Err(CliError::Unread(
             "--fix and --diff need the client's own timeout, but another is given".into(),
         ));
@@ -181,9 +203,12 @@ pub(super) fn apply_plan(
     let _guard = WriteGuard::acquire();
     for (name, [before, after]) in &plan.files {
         if args.diff {
-            let [before, after] = [before, after].map(|source| reader::read(source.clone()));
+            let before = reader::read(before.clone());
+            let after = reader::read(after.clone());
             let style = terminal.look;
-            write_patch(&before, &after, style, terminal.verbatim_out())?.inspect(|note| terminal.note(note));
+            if let Some(note) = write_patch(&before, &after, style, terminal.verbatim_out())? {
+                terminal.note(&note);
+            }
             continue;
         }
 

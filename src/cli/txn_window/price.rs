@@ -74,6 +74,7 @@ fn price_of_pause(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String>
         Some(Driver::Loop | Driver::Spring) => "a batch, which must then be processed again",
         _ => "a transaction",
     };
+
     let remaining =
         limits.iter().filter(|limit| limit.required.is_none()).min_by_key(|limit| limit.longest_pause);
     let longest = reached.longest_pause;

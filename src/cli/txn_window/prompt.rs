@@ -37,8 +37,11 @@ pub(super) fn collect_inputs(request: &mut Request, prompter: &mut Prompter<'_>)
     let optional = request.unread.iter().map(|(input, _)| *input).find(|input| *input == InputName::Timeout);
     let pending = InputName::FLOOR.into_iter().chain([InputName::Visibility]).chain(optional);
     let pending: Vec<InputName> = pending
-        .filter(|input| request.sources.get(*input).is_none_or(|own| own.origin == Origin::Prompt))
+        .filter(|input| {
+            request.sources.get(*input).is_none_or(|candidate| candidate.origin == Origin::Prompt)
+        })
         .collect();
+
     let mut at = 0;
     while let Some(input) = pending.get(at) {
         match prompt_input(request, *input, prompter)? {
@@ -90,6 +93,7 @@ fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), 
     if let Ok(solution) = query.solve_window() {
         text::write_without_interval(solution.answer(), style, terminal.out())?;
     }
+
     writeln!(terminal.out(), "No timeout can be recommended until these inputs are known:")?;
     let driver = query.request.driver;
     for input in missing {
@@ -165,23 +169,27 @@ fn prompt_input(
     let otherwise = if is_optional(input) { "or type \"none\"" } else { "or type \"unknown\"" };
     let hint = format!("{meaning}; {}; {otherwise}", input_hint(input, request.driver));
     let proposed = initial_value(request, input).or_else(|| is_optional(input).then(|| "none".into()));
-    let parse = |typed: &str| match typed {
-        "?" | "" => Err(hint.clone()),
-        _ if is_copied_from_setting(input, request.driver, typed) => {
+    let parse = |typed: &str| {
+        if matches!(typed, "?" | "") {
+            Err(hint.clone())
+        } else if is_copied_from_setting(input, request.driver, typed) {
             parse_reply(input, &format!("{typed}ms"))
+        } else {
+            parse_reply(input, typed)
         }
-        _ => parse_reply(input, typed),
     };
+
     let Some(parsed) = prompter.ask(&question(input, request.driver), proposed.as_deref(), parse)? else {
         return Ok(Reply::Back);
     };
+
+    // An unchanged value keeps its origin, unless the answer confirms a value that the files leave unknown.
     let is_confirmation = request.unread.iter().any(|(unread, _)| *unread == input);
-    if !is_confirmation
-        && parsed.is_some()
-        && parsed == request.sources.get(input).map(|present| present.value)
-    {
+    let is_unchanged = parsed.is_some() && parsed == request.sources.get(input).map(|present| present.value);
+    if is_unchanged && !is_confirmation {
         return Ok(Reply::Answered);
     }
+
     request.notes.retain(|note| note.rule.is_some() || note.about != Some(input));
     match parsed {
         Some(value) => request.sources.replace(input, value, Origin::Prompt),
@@ -200,13 +208,15 @@ fn initial_value(request: &Request, input: InputName) -> Option<String> {
     if let Some(candidate) = request.sources.get(input) {
         return Some(candidate.value.as_flag());
     }
-    if let Some((value, _)) = request
-        .driver
-        .and_then(|driver| driver.default_of(input, request.client))
-        .filter(|_| input != InputName::Timeout && !request.without_default.contains(&input))
+
+    if input != InputName::Timeout
+        && !request.without_default.contains(&input)
+        && let Some(driver) = request.driver
+        && let Some((value, _)) = driver.default_of(input, request.client)
     {
         return Some(value.as_flag());
     }
+
     match input {
         InputName::Sweep => Some(DEFAULT_SWEEP.as_flag()),
         InputName::BrokerMax => Some(DEFAULT_BROKER_MAX.as_flag()),
@@ -283,6 +293,7 @@ fn describe_changes(before: &Solution, after: &Solution) -> String {
             ("verdict", messages::headline(answer)),
         ]
     };
+
     let changes: Vec<String> = figures(before)
         .into_iter()
         .zip(figures(after))

@@ -128,9 +128,13 @@ impl<'a> Proposal<'a> {
     /// Returns the parts that `--fix` and `--save` write whatever the user answers.
     pub(super) fn parts_of_flags(&self) -> Parts {
         let args = self.answers.args;
-        let all = self.all_parts();
+        let planned = self.all_parts();
 
-        Parts { timeout: all.timeout && args.edits_timeout(), limits: false, inputs: all.inputs && args.save }
+        Parts {
+            timeout: planned.timeout && args.edits_timeout(),
+            limits: false,
+            inputs: planned.inputs && args.save,
+        }
     }
 
     /// Returns the limits that the pause reaches. librdkafka's can include the timeout, which is left out if the plan sets it.

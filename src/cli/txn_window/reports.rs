@@ -51,8 +51,10 @@ pub(super) fn without_repeats<'a, T>(
 
 /// Orders the verdicts by how much the user needs to see them.
 const fn concern(status: &WindowStatus) -> u8 {
+    if status.fails() {
+        return 3;
+    }
     match status {
-        _ if status.fails() => 3,
         WindowStatus::Uncertain(_) => 2,
         WindowStatus::Fits => 0,
         _ => 1,

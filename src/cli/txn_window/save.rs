@@ -70,7 +70,7 @@ pub(super) fn write_for_flag(
     require_client(windows)?;
 
     let saved = write(args, sizing, windows)?;
-    for (path, names) in group_by_key(saved.iter().map(|one| (&one.path, &one.name))) {
+    for (path, names) in group_by_key(saved.iter().map(|pipeline| (&pipeline.path, &pipeline.name))) {
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));
     }
@@ -103,7 +103,7 @@ pub(super) fn warn_of_unsaved_values(
 ) {
     // A later run would assume the Java client, whose limits differ.
     if sizing.said.client.is_some()
-        && windows.iter().any(|one| one.newest().request.client.family() != Family::Java)
+        && windows.iter().any(|window| window.newest().request.client.family() != Family::Java)
     {
         terminal.note(
             "--client is not saved; unless a build file names that library, set `client` in ackward.toml",
@@ -114,25 +114,26 @@ pub(super) fn warn_of_unsaved_values(
     }
 
     for query in windows.iter().map(CheckedWindow::newest) {
-        for (input, own) in &query.supplied {
-            let typed = query.request.sources.get(*input).filter(|typed| typed.origin.is_override());
-            if let Some(typed) = typed.filter(|typed| takes_precedence(*input, own.value, typed.value)) {
-                let remedy = if *input == InputName::Timeout {
-                    "; `ackward txn-window --fix` writes the recommended one"
-                } else {
-                    ""
-                };
-                // Another writer may need the value, which is then saved.
-                let result =
-                    if windows.len() == 1 { "was not saved" } else { "does not apply to every client" };
-                terminal.warning(&format!(
-                    "the {} of {} {result}, because it is {} from {}{remedy}",
-                    input.description(),
-                    typed.value,
-                    own.value,
-                    own.origin
-                ));
+        for (input, supplied) in &query.supplied {
+            let Some(typed) = query.request.sources.get(*input) else { continue };
+            if !typed.origin.is_override() || !takes_precedence(*input, supplied.value, typed.value) {
+                continue;
             }
+
+            let remedy = if *input == InputName::Timeout {
+                "; `ackward txn-window --fix` writes the recommended one"
+            } else {
+                ""
+            };
+            // Another writer may need the value, which is then saved.
+            let result = if windows.len() == 1 { "was not saved" } else { "does not apply to every client" };
+            terminal.warning(&format!(
+                "the {} of {} {result}, because it is {} from {}{remedy}",
+                input.description(),
+                typed.value,
+                supplied.value,
+                supplied.origin
+            ));
         }
     }
 }
@@ -142,10 +143,9 @@ fn is_unconfirmed(window: &CheckedWindow<'_>) -> bool {
     let query = window.newest();
     let is_contradicted = |input: InputName| {
         let typed = query.request.sources.get(input);
-        query
-            .supplied
-            .iter()
-            .any(|(name, own)| *name == input && typed.is_some_and(|typed| typed.value != own.value))
+        query.supplied.iter().any(|(name, supplied)| {
+            *name == input && typed.is_some_and(|typed| typed.value != supplied.value)
+        })
     };
 
     query.request.unread.iter().any(|(input, _)| is_contradicted(*input))
@@ -224,20 +224,7 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
 
     let mut text = match sizing.first_failure(poll_interval) {
-        Ok(None) => {
-            let steps: Vec<_> =
-                step_for_pause(sized).into_iter().chain(step_for_unreported_limit(sizing, sized)).collect();
-            let verdict = match describe_doubt(sizing, sized) {
-                Some(doubt) => format!("the window is not confirmed: {doubt}"),
-                None => "`ackward` now passes".into(),
-            };
-            if steps.is_empty() {
-                verdict
-            } else {
-                let steps = steps.join("; also ");
-                format!("{verdict}, but the pause can still fail the transaction; to prevent that, {steps}")
-            }
-        }
+        Ok(None) => describe_passing_run(sizing, sized),
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; still to do: {step}"),
         Ok(Some(Failure { step, others })) => {
             format!(
@@ -247,12 +234,29 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
         }
         Err(error) => format!("`ackward` does not pass yet: {error}"),
     };
+
     if let Some(file) = sized.iter().find_map(|(query, _)| query.file_outside_pipeline()) {
         text = format!(
             "{text}; but that pipeline is for another file, so the window of {file} is not checked: save it without --pipeline"
         );
     }
     terminal.closing_note(&escaped(&text));
+}
+
+/// Says that a plain run passes, or why the window is not confirmed, and which limits are left to raise.
+fn describe_passing_run(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> String {
+    let steps: Vec<_> =
+        step_for_pause(sized).into_iter().chain(step_for_unreported_limit(sizing, sized)).collect();
+    let verdict = match describe_doubt(sizing, sized) {
+        Some(doubt) => format!("the window is not confirmed: {doubt}"),
+        None => "`ackward` now passes".into(),
+    };
+    if steps.is_empty() {
+        return verdict;
+    }
+
+    let steps = steps.join("; also ");
+    format!("{verdict}, but the pause can still fail the transaction; to prevent that, {steps}")
 }
 
 /// Returns a warning if no timeout fits the inputs that are to be saved.

@@ -30,7 +30,7 @@ use crate::{
 /// Returns `None` if the user goes back from the first question.
 pub(super) fn run(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Option<Status>, CliError> {
     let in_file = answers.query.writer().map(|writer| writer.input.shown.clone());
-    let subject = answers.found.map(overview::title).or(in_file).unwrap_or_else(|| "a timeout".into());
+    let subject = answers.listed.map(overview::title).or(in_file).unwrap_or_else(|| "a timeout".into());
     prompter.say(&format!("Sizing {subject}. Esc goes back, and ? explains a question."))?;
     writeln!(prompter.terminal.err())?;
 
@@ -109,7 +109,7 @@ fn print_command(
     solution: &Solution,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
-    writeln!(terminal.out(), "{}", command(solution.answer(), &selection(answers.args, answers.found)))?;
+    writeln!(terminal.out(), "{}", command(solution.answer(), &selection(answers.args, answers.listed)))?;
     if !save::can_save(&answers.query) && !answers.sizing.isolated && !solution.answer().needs_other_inputs()
     {
         terminal
@@ -119,12 +119,13 @@ fn print_command(
 }
 
 /// Returns the arguments that name the client's files, with its release and profiles. Empty if it has no file.
-fn selection(args: &WindowArgs, found: Option<&ListedClient>) -> Vec<String> {
+fn selection(args: &WindowArgs, listed: Option<&ListedClient>) -> Vec<String> {
     let files = &args.files;
-    let mut words: Vec<_> = match found {
+    let mut words: Vec<_> = match listed {
         Some(client) => vec![shell_word(&client.path)],
         None => files.paths.iter().map(|path| shell_word(&slash_path(path))).collect(),
     };
+
     let roles = [
         ("producer", &files.producer),
         ("consumer", &files.consumer),
@@ -135,6 +136,7 @@ fn selection(args: &WindowArgs, found: Option<&ListedClient>) -> Vec<String> {
     for (flag, path) in roles {
         words.extend(path.iter().map(|path| format!("--{flag} {}", shell_word(&slash_path(path)))));
     }
+
     if !words.is_empty() {
         words.extend(files.release.client.iter().map(|release| format!("--client {}", shell_word(release))));
         words.extend(files.profile.iter().map(|name| format!("--profile {}", shell_word(name))));

@@ -11,6 +11,14 @@ use crate::{
     },
 };
 
+/// Adds the ranges of `--vary` to a query. With `--save`, drops the saved values that the flags replace.
+pub(super) fn apply_vary_and_save(args: &WindowArgs, query: &mut Query) {
+    query.request.vary.clone_from(&args.vary);
+    if args.save {
+        query.request.sources.drop_replaced_saved_values();
+    }
+}
+
 /// Solves the queries assuming the shortest commit interval. Returns an empty list unless the interval is the
 /// only missing input and no flag requires it.
 pub(super) fn solve_without_interval(
@@ -23,6 +31,7 @@ pub(super) fn solve_without_interval(
     if needs_interval || !lacks_only_interval {
         return Ok(Vec::new());
     }
+
     let mut queries = window.queries.to_vec();
     for query in &mut queries {
         query.request.sources.default_to_shortest_interval();
@@ -45,19 +54,20 @@ pub(super) fn require_solved(window: CheckedWindow<'_>) -> Result<CheckedWindow<
 pub(super) fn merge_releases(by_release: Vec<Solution>) -> Vec<Solution> {
     let mut solutions: Vec<Solution> = Vec::new();
     for mut solution in by_release {
-        let is_same = |known: &&mut Solution| {
-            known.requested.is_same_as(&solution.requested)
-                && known.advice == solution.advice
-                && known.pause_limits == solution.pause_limits
+        let is_same = |earlier: &&mut Solution| {
+            earlier.requested.is_same_as(&solution.requested)
+                && earlier.advice == solution.advice
+                && earlier.pause_limits == solution.pause_limits
         };
-        let Some(known) = solutions.iter_mut().find(is_same) else {
+        let Some(earlier) = solutions.iter_mut().find(is_same) else {
             solutions.push(solution);
             continue;
         };
+
         for answer in solution.answers_mut() {
-            answer.clients = answer.clients.union(known.requested.clients);
+            answer.clients = answer.clients.union(earlier.requested.clients);
         }
-        *known = solution;
+        *earlier = solution;
     }
     solutions
 }
@@ -67,8 +77,8 @@ pub(super) fn query_error(query: &Query, error: SolveError) -> CliError {
         // Without a pipeline, the request has the client's title.
         (None, Some(title)) => CliError::Unread(format!("{title}: {error}")),
         (located, _) => {
-            SizingError::Answer { pipeline: located.as_ref().map(|own| own.pipeline.name.clone()), error }
-                .into()
+            let pipeline = located.as_ref().map(|located| located.pipeline.name.clone());
+            SizingError::Answer { pipeline, error }.into()
         }
     }
 }

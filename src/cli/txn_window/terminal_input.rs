@@ -44,6 +44,7 @@ impl<'a> Prompter<'a> {
         parse: impl Fn(&str) -> Result<T, String>,
     ) -> Result<Option<T>, CliError> {
         self.terminal.flush()?;
+
         let prompt = proposed.map_or_else(|| question.to_owned(), |value| format!("{question} [{value}]"));
         // The terminal would break a long question inside a word.
         let wrapped = self.terminal.error_style().fill_prose(&escaped(&prompt), "", "");
@@ -51,6 +52,7 @@ impl<'a> Prompter<'a> {
         if !above.is_empty() {
             writeln!(self.terminal.err(), "{above}")?;
         }
+
         let prompt = format!("{last} ");
         let mut typed = proposed.unwrap_or_default().to_owned();
         loop {
@@ -61,6 +63,7 @@ impl<'a> Prompter<'a> {
                 }
                 line => line.map_err(prompt_error)?,
             };
+
             let reply = match typed.trim() {
                 "" => proposed.unwrap_or_default(),
                 "q" => return Err(CliError::Cancelled),

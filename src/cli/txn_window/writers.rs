@@ -74,13 +74,14 @@ fn start_answers<'a>(
 }
 
 /// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.
-fn repeats_base_settings(client: &SizedClient, all: &[SizedClient]) -> bool {
+fn repeats_base_settings(client: &SizedClient, clients: &[SizedClient]) -> bool {
     if client.listed.profile.is_empty() {
         return false;
     }
-    let Ok(own) = Overview::of(client) else { return false };
+    let Ok(of_profile) = Overview::of(client) else { return false };
 
-    let bases =
-        all.iter().filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
-    bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &own))
+    let bases = clients
+        .iter()
+        .filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
+    bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &of_profile))
 }

@@ -36,8 +36,11 @@ impl Sizing {
         let PlanOptions { profiles, accepts_risk, replaces_saved_inputs } = options;
 
         // The planner skips the windows that need no edit. Leaving them out here only saves loading their files.
-        let queries: Vec<_> =
-            to_fix.iter().filter(|one| one.new_timeout().is_some()).map(CheckedWindow::newest).collect();
+        let queries: Vec<_> = to_fix
+            .iter()
+            .filter(|window| window.new_timeout().is_some())
+            .map(CheckedWindow::newest)
+            .collect();
         if queries.is_empty() {
             return Ok(EditPlan::default());
         }
@@ -101,15 +104,16 @@ impl Sizing {
         plan: &mut EditPlan,
         queries: &[&Query],
     ) -> Result<(), SizingError> {
-        let edited: Vec<_> = plan.files.values().map(|[_, new]| new.clone()).collect();
-        let all: Vec<_> = edited.iter().collect();
-        let preview = Preview::new(self, queries, &all);
-        if all.is_empty() || preview.first_new_finding(&[], &all, Severity::Error)?.is_none() {
+        // The texts are copies, because refusing a file changes the plan.
+        let new_texts: Vec<_> = plan.files.values().map(|[_, new]| new.clone()).collect();
+        let edited: Vec<_> = new_texts.iter().collect();
+        let preview = Preview::new(self, queries, &edited);
+        if edited.is_empty() || preview.first_new_finding(&[], &edited, Severity::Error)?.is_none() {
             return Ok(());
         }
 
         let mut kept = Vec::new();
-        for file in all {
+        for file in edited {
             match preview.first_new_finding(&kept, &[file], Severity::Error)? {
                 Some(rule) => {
                     plan.refuse_file(file.name(), &format!("the edit would cause the error {rule}"));

@@ -69,7 +69,11 @@ impl Sizing {
     /// Returns the directory of the nearest `ackward.toml`, unless `--config` replaces it.
     pub(crate) fn project_directory(&self) -> Result<Option<PathBuf>, SizingError> {
         let project = self.sizer(&[])?.lookup.project(&self.here)?;
-        let nearest = project.layers.first().filter(|_| self.config.is_none());
+        if self.config.is_some() {
+            return Ok(None);
+        }
+
+        let nearest = project.layers.first();
         Ok(nearest.map(|layer| Path::new(".").join(display_path(&layer.folder, &self.here))))
     }
 

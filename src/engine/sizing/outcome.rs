@@ -28,14 +28,15 @@ impl Sizing {
             ..Scope::default()
         };
         let run = Check { scope, ..Check::default() }.run(&mut NoNotices)?;
+
         let failing: Vec<_> =
             run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
         let is_about_window = |finding: &Finding| finding.rule.starts_with("transaction-timeout");
         let Some(first) = failing.iter().min_by_key(|finding| !is_about_window(finding)) else {
-            return Ok(run
-                .incomplete
-                .then(|| Failure { step: "some files cannot be read".into(), others: 0 }));
+            let unreadable = || Failure { step: "some files cannot be read".into(), others: 0 };
+            return Ok(run.incomplete.then(unreadable));
         };
+
         // If the help is to remove a line, the step names that line, which may not be the finding's.
         let removal = first.fix.as_ref().and_then(|fix| match &fix.edits[..] {
             [edit] if edit.text.is_empty() && edit.file == first.file => Some(edit.span.start),
@@ -46,10 +47,14 @@ impl Sizing {
             .map(|start| source.line_at(start))
             .or(run.report.position(first).map(|position| position.line));
         let line = line.map(|line| format!(":{line}")).unwrap_or_default();
-        let advice = first.help.as_deref().unwrap_or(&first.message);
-        let advice = match poll_interval.filter(|_| first.rule == rule_id::POLL_INTERVAL_BELOW_SESSION) {
-            Some(interval) => format!("set max.poll.interval.ms={}", interval.get()),
-            None => SecretsCache::new(&run.report).file(first.file).scrub(advice).into_owned(),
+
+        let advice = if let Some(interval) = poll_interval
+            && first.rule == rule_id::POLL_INTERVAL_BELOW_SESSION
+        {
+            format!("set max.poll.interval.ms={}", interval.get())
+        } else {
+            let help = first.help.as_deref().unwrap_or(&first.message);
+            SecretsCache::new(&run.report).file(first.file).scrub(help).into_owned()
         };
         let step = format!("{}{line}: {advice}", source.name());
         Ok(Some(Failure { step, others: failing.len() - 1 }))

@@ -68,11 +68,15 @@ impl Sizing {
         }
 
         let project = &client.applied.project;
-        let directory = match project.layers.first() {
-            _ if project.top.parent().is_some() => &project.top,
-            Some(nearest) => &nearest.folder,
-            None if self.may_search_working_dir() => &self.here,
-            None => return None,
+        // Without a repository or a configured root, `top` is the root of the file system.
+        let directory = if project.top.parent().is_some() {
+            &project.top
+        } else if let Some(nearest) = project.layers.first() {
+            &nearest.folder
+        } else if self.may_search_working_dir() {
+            &self.here
+        } else {
+            return None;
         };
         Some(PathBuf::from(".").join(display_path(directory, &self.here)))
     }

@@ -11,40 +11,48 @@ impl Sizing {
     #[cfg(feature = "system")]
     pub(crate) fn has_selected_pipeline(&self) -> Result<bool, SizingError> {
         let project = self.sizer(&[])?.lookup.project(&self.here)?;
-        let mut all = project.layers.iter().flat_map(|layer| &layer.config.pipelines);
-        Ok(all.any(|pipeline| self.pipeline.as_ref() == Some(&pipeline.value.name)))
+        let mut pipelines = project.layers.iter().flat_map(|layer| &layer.config.pipelines);
+        Ok(pipelines.any(|pipeline| self.pipeline.as_ref() == Some(&pipeline.value.name)))
+    }
+
+    /// Whether `--config` or `--pipeline` asks for pipelines.
+    pub(super) const fn requests_pipelines(&self) -> bool {
+        self.config.is_some() || self.pipeline.is_some()
     }
 
     /// Returns the pipelines to solve, sorted by name. The nearest `ackward.toml` is used only if a pipeline
     /// is requested or there are no other inputs.
     pub(super) fn pipelines(&self, lookup: &Lookup) -> Result<Vec<LocatedPipeline>, SizingError> {
-        let is_requested = self.config.is_some() || self.pipeline.is_some();
+        let is_requested = self.requests_pipelines();
         if self.isolated || !(is_requested || self.is_empty()) {
             return Ok(Vec::new());
         }
+
         let project = lookup.project(&self.here)?;
         let Some(nearest) = project.layers.first() else {
             return if is_requested { Err(SizingError::NoProject) } else { Ok(Vec::new()) };
         };
-        let mut all: Vec<LocatedPipeline> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
-        let known: Vec<String> = all.iter().map(|located| located.pipeline.name.clone()).collect();
-        all.retain(|located| {
-            self.pipeline
-                .as_ref()
-                .map_or(located.pipeline.transaction.is_some(), |name| *name == located.pipeline.name)
+
+        let mut pipelines: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
+        let declared_names: Vec<String> =
+            pipelines.iter().map(|located| located.pipeline.name.clone()).collect();
+        pipelines.retain(|located| match &self.pipeline {
+            Some(name) => *name == located.pipeline.name,
+            None => located.pipeline.transaction.is_some(),
         });
-        if all.is_empty() && is_requested {
+        if pipelines.is_empty() && is_requested {
             return Err(SizingError::NoPipeline {
                 path: nearest.shown.to_string(),
                 name: self.pipeline.clone(),
-                known,
+                known: declared_names,
             });
         }
-        all.sort_by(|one, other| one.pipeline.name.cmp(&other.pipeline.name));
-        let should_split = self.said.writers().next().is_none();
-        Ok(all
-            .into_iter()
-            .flat_map(|located| if should_split { located.split_by_writer() } else { vec![located] })
-            .collect())
+        pipelines.sort_by(|a, b| a.pipeline.name.cmp(&b.pipeline.name));
+
+        // A flag such as `--producer` names the writer in place of the pipeline's own.
+        if self.said.writers().next().is_some() {
+            return Ok(pipelines);
+        }
+        Ok(pipelines.into_iter().flat_map(LocatedPipeline::split_by_writer).collect())
     }
 }

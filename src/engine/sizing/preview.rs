@@ -54,11 +54,11 @@ impl<'a> Preview<'a> {
     pub(crate) fn objection(&self, changed: &[&Source]) -> Result<Option<String>, SizingError> {
         let after = self.check(changed)?;
         let mut first =
-            after.findings.iter().find(|one| one.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT);
+            after.findings.iter().find(|finding| finding.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT);
         if first.is_none() {
             let new = new_findings(&self.check(&[])?, &after, Severity::Warning);
             let file_of = |finding: &Finding| after.file(finding.file).source().name();
-            first = after.findings.iter().find(|one| new.get(file_of(one)) == Some(&one.rule));
+            first = after.findings.iter().find(|finding| new.get(file_of(finding)) == Some(&finding.rule));
         }
         let Some(finding) = first else { return Ok(None) };
 

@@ -30,7 +30,7 @@ impl Sizing {
         let pipelines = project.enclosing_layers().flat_map(|(_, layer)| LocatedPipeline::all_in(layer));
 
         let mut is_changed = false;
-        let mut used = Vec::new();
+        let mut only_for_repair = Vec::new();
         for located in
             pipelines.filter(|located| self.pipeline.as_ref().is_none_or(|name| *name == located.name))
         {
@@ -38,19 +38,24 @@ impl Sizing {
             for missing in MissingFile::all(&located.pipeline, &located.directory, &self.sizer(&[])?.lookup) {
                 let successor = self.successor(&missing, &named);
                 let is_sized = located.pipeline.transaction.is_some() && missing.role != Role::Consumer;
-                used.extend(successor.filter(|_| self.pipeline.is_some() && !is_sized).cloned());
+                if let Some(path) = successor
+                    && self.pipeline.is_some()
+                    && !is_sized
+                {
+                    only_for_repair.push(path.clone());
+                }
 
                 let new = successor.map(|path| relative_path(path, &located.directory));
-                if new.is_some()
-                    || self.pipeline.is_some() && named.is_empty() && missing.candidates.is_empty()
-                {
+                let should_drop =
+                    self.pipeline.is_some() && named.is_empty() && missing.candidates.is_empty();
+                if new.is_some() || should_drop {
                     notices.note(&self.repair(&located, &missing, new.as_deref())?);
                     is_changed = true;
                 }
             }
         }
 
-        self.paths.retain(|path| !used.contains(&normalize_path(self.here.join(path))));
+        self.paths.retain(|path| !only_for_repair.contains(&normalize_path(self.here.join(path))));
         Ok(is_changed)
     }
 
@@ -61,8 +66,13 @@ impl Sizing {
             .candidates
             .iter()
             .filter(|path| named.is_empty() || named.iter().any(|root| path.starts_with(root)));
-        let only = selected.next().filter(|_| selected.next().is_none())?;
-        (missing.are_similar || self.pipeline.is_some() && named.contains(only)).then_some(only)
+        let only = selected.next()?;
+        if selected.next().is_some() {
+            return None;
+        }
+
+        let is_chosen_by_user = self.pipeline.is_some() && named.contains(only);
+        (missing.are_similar || is_chosen_by_user).then_some(only)
     }
 
     /// Replaces or removes one file of a pipeline, and describes the change.
@@ -76,17 +86,18 @@ impl Sizing {
         let name = &located.name;
         let old = missing.written.to_string_lossy();
         let _locks = lock_directories(&[config.clone()].into());
-        if new.is_none() && located.pipeline.writers().map(|(_, path)| path).eq([&missing.written]) {
+
+        let is_only_writer = located.pipeline.writers().map(|(_, path)| path).eq([&missing.written]);
+        if new.is_none() && is_only_writer {
             EditedConfig::new(&config, &self.here, |text| comment_out(text, name))?.write()?;
             return Ok(format!("commented out pipeline {name}, because {old} no longer exists"));
         }
-        EditedConfig::new(&config, &self.here, |text| {
-            replace_path(text, name, role_key(missing.role), &old, new)
-        })?
-        .write()?;
-        Ok(new.map_or_else(
-            || format!("removed {old} from pipeline {name}"),
-            |new| format!("replaced {old} with {new} in pipeline {name}"),
-        ))
+
+        let edit = |text: &str| replace_path(text, name, role_key(missing.role), &old, new);
+        EditedConfig::new(&config, &self.here, edit)?.write()?;
+        Ok(match new {
+            Some(new) => format!("replaced {old} with {new} in pipeline {name}"),
+            None => format!("removed {old} from pipeline {name}"),
+        })
     }
 }

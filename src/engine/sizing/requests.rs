@@ -13,8 +13,8 @@ use crate::{
         files::InputSource,
         note_releases,
         window::{
-            self, LocatedPipeline, Query, Selected, SelectedWindow, Selection, SizedClient, Sizer,
-            SizingError, TransactionUse, select, writers_left_out,
+            self, LocatedPipeline, Participant, Query, Selected, SelectedWindow, Selection, SizedClient,
+            Sizer, SizingError, TransactionUse, select, writers_left_out,
         },
     },
     kafka::Role,
@@ -45,18 +45,53 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let mut sizer = self.sizer(profiles)?;
-        let mut all = self.windows_of_named_files(&mut sizer, notices)?;
-        let mut pipelines = if all.is_empty() { self.pipelines(&sizer.lookup)? } else { Vec::new() };
-        if all.is_empty() && pipelines.is_empty() {
-            pipelines.push(LocatedPipeline::empty(&self.here));
+        if self.has_only_values() {
+            return Ok(vec![self.size_flags(&mut sizer, notices)?]);
         }
-        all.extend(self.size_pipelines(&pipelines, profiles, &mut sizer, notices)?);
 
-        let clients = all
-            .iter()
-            .filter_map(|queries| queries.first()?.participants.iter().find(|one| one.role != Role::Broker));
+        let windows = self.size_files_and_pipelines(profiles, &mut sizer, notices)?;
+        let clients = windows.iter().filter_map(|queries| first_client(&queries.first()?.participants));
         note_releases(clients.map(|client| client.applied.default_releases()), notices);
-        Ok(all)
+        Ok(windows)
+    }
+
+    /// Whether the flags give input values, and name neither a file nor a pipeline. `--config` requests the pipelines of
+    /// its file, so it counts as naming them.
+    fn has_only_values(&self) -> bool {
+        let names_file = !self.paths.is_empty() || self.said.files().next().is_some();
+        !self.is_empty() && !names_file && !self.requests_pipelines()
+    }
+
+    /// Builds the queries of the one window that the flags describe. It has no client.
+    fn size_flags(
+        &self,
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Query>, SizingError> {
+        let without_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
+        let releases = self.requested_or_newest_releases(&without_pipeline, notices)?;
+        sizer.queries(&without_pipeline, Vec::new(), releases, None)
+    }
+
+    /// Sizes the saved windows of the named files, or else the pipelines, or else the named files without a pipeline.
+    fn size_files_and_pipelines(
+        &self,
+        profiles: &[String],
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let saved = self.windows_of_named_files(sizer, notices)?;
+        if !saved.is_empty() {
+            return Ok(saved);
+        }
+
+        let pipelines = self.pipelines(&sizer.lookup)?;
+        if !pipelines.is_empty() {
+            return self.size_pipelines(&pipelines, profiles, sizer, notices);
+        }
+
+        let without_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
+        self.size_named_files(&without_pipeline, sizer, notices)
     }
 
     /// Sizes the clients of the files on the command line that a saved window or the selected pipeline covers.
@@ -70,14 +105,16 @@ impl Sizing {
         if named.is_empty() {
             return Ok(Vec::new());
         }
+
         let Some(listing) = Listing::with_windows(&named, self.pipeline.as_deref(), &sizer.lookup, notices)?
         else {
             return Ok(Vec::new());
         };
-        let named: Vec<PathBuf> = named.iter().map(|path| normalize_path(self.here.join(path))).collect();
+
+        let absolute: Vec<PathBuf> = named.iter().map(|path| normalize_path(self.here.join(path))).collect();
         let selection = Selection {
             paths: &self.paths,
-            writers_files: &named,
+            writers_files: &absolute,
             pipeline: self.pipeline.as_deref(),
             ..Selection::default()
         };
@@ -95,7 +132,7 @@ impl Sizing {
 
         let without_pipeline = LocatedPipeline::empty(&self.here);
         let named = sizer.participants(&without_pipeline, &self.paths, None, None, &mut NoNotices)?;
-        Ok(named.iter().any(|one| !matches!(one.role, Role::Consumer | Role::Broker)))
+        Ok(named.iter().any(|participant| !matches!(participant.role, Role::Consumer | Role::Broker)))
     }
 
     /// Sizes the clients that each pipeline covers, unless the command line names a writer in their place.
@@ -109,28 +146,27 @@ impl Sizing {
         let has_writer = |located: &LocatedPipeline| located.writer().is_some();
         let sizes_members = pipelines.iter().any(has_writer) && !self.names_writer(sizer)?;
 
-        let mut all = Vec::new();
+        let mut windows = Vec::new();
         if sizes_members {
             let directory = self.project_directory()?.unwrap_or_else(|| ".".into());
             let listing = Listing::of_pipelines(pipelines, &self.scope(vec![directory], profiles), notices)?;
-            all = self.size_windows(
-                &Selection { paths: &self.paths, ..Selection::default() },
-                &listing,
-                sizer,
-                notices,
-            )?;
+            let selection = Selection { paths: &self.paths, ..Selection::default() };
+            windows = self.size_windows(&selection, &listing, sizer, notices)?;
         }
+
+        // Each other pipeline is sized once, even if it was split by writer.
         for parts in pipelines.chunk_by(LocatedPipeline::is_same_as) {
-            if !(sizes_members && has_writer(&parts[0])) {
-                all.extend(self.size_named_files(&Arc::new(parts[0].clone()), sizer, notices)?);
+            let is_sized = sizes_members && has_writer(&parts[0]);
+            if !is_sized {
+                windows.extend(self.size_named_files(&Arc::new(parts[0].clone()), sizer, notices)?);
             }
         }
 
-        all.sort_by_cached_key(|queries| Some(queries.first()?.pipeline.as_ref()?.name.clone()));
-        Ok(all)
+        windows.sort_by_cached_key(|queries| Some(queries.first()?.pipeline.as_ref()?.name.clone()));
+        Ok(windows)
     }
 
-    /// Sizes the files on the command line, or only the flags. `located` supplies the other inputs.
+    /// Sizes the files on the command line, if there are any. `located` supplies the other files and inputs.
     fn size_named_files(
         &self,
         located: &Arc<LocatedPipeline>,
@@ -138,32 +174,35 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let mut participants = sizer.participants(located, &self.paths, None, None, notices)?;
-        if let Some(writer) = participants.iter().find(|one| one.is_declared_writer()) {
-            let all = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
-            if !all.is_empty() {
-                return Ok(all);
+        if let Some(writer) = participants.iter().find(|participant| participant.is_declared_writer()) {
+            let windows = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
+            if !windows.is_empty() {
+                return Ok(windows);
             }
         }
-        let releases = match participants.iter().find(|one| one.role != Role::Broker) {
+
+        let releases = match first_client(&participants) {
             Some(client) => client.applied.clients,
             None => self.requested_or_newest_releases(located, notices)?,
         };
-        let producer = participants
-            .iter()
-            .find(|one| one.role == Role::Producer && matches!(one.input.place, InputSource::Disk(_)))
-            .cloned();
-        let Some(producer) = producer else {
+        let is_producer_on_disk = |participant: &&Participant| {
+            participant.role == Role::Producer && matches!(participant.input.place, InputSource::Disk(_))
+        };
+        let Some(producer) = participants.iter().find(is_producer_on_disk).cloned() else {
             return Ok(vec![sizer.queries(located, participants, releases, None)?]);
         };
+
+        // The listed client supplies the broker and the consumer that were not named.
         let listing = Listing::of_file(producer.input.shown.clone().into(), &sizer.lookup)?;
         let client = listing
             .producers
             .all
             .iter()
             .find(|client| window::participants(client)[0].key() == producer.key());
+
         // A consumer does not belong to the producer merely because they share a file.
         if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
-            participants.retain(|one| one.role != Role::Consumer || one.input != producer.input);
+            participants.retain(|other| other.role != Role::Consumer || other.input != producer.input);
         }
         Ok(vec![sizer.queries(located, participants, releases, client)?])
     }
@@ -178,20 +217,23 @@ impl Sizing {
         let listing = Listing::of_file(file.into(), &sizer.lookup)?;
         let path = normalize_path(self.here.join(file));
         let clients = listing.producers.reading(&path).filter(|client| client.listed.unread.is_none());
-        let (known, others): (Vec<_>, Vec<_>) =
+        let (transactional, others): (Vec<_>, Vec<_>) =
             clients.partition(|client| TransactionUse::of(client) == TransactionUse::Configured);
-        let clients = if known.is_empty() { others } else { known };
-        let mut all = Vec::new();
+        let clients = if transactional.is_empty() { others } else { transactional };
+
+        let mut windows = Vec::new();
         for &client in &clients {
             let participants =
                 sizer.participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
             let mut queries = sizer.queries(located, participants, client.listed.releases, Some(client))?;
-            for query in queries.iter_mut().filter(|_| clients.len() > 1) {
-                query.request.pipeline = client.listed.title_with_environments();
+            if clients.len() > 1 {
+                for query in &mut queries {
+                    query.request.pipeline = client.listed.title_with_environments();
+                }
             }
-            all.push(queries);
+            windows.push(queries);
         }
-        Ok(all)
+        Ok(windows)
     }
 
     /// Sizes the clients of the selected windows. Several clients of one window are told apart by their titles.
@@ -204,11 +246,11 @@ impl Sizing {
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let Selected { windows, .. } = select(selection, &listing.saved, &listing.producers, sizer)?;
         let pipelines: Vec<_> = windows.iter().map(|window| &*window.located).collect();
-        for parts in pipelines.chunk_by(|one, other| one.is_same_as(other)) {
+        for parts in pipelines.chunk_by(|a, b| a.is_same_as(b)) {
             note_writers_left_out(&parts[0].name, &writers_left_out(parts, &listing.producers), notices);
         }
 
-        let mut all = Vec::new();
+        let mut by_client = Vec::new();
         for SelectedWindow { located, clients } in windows {
             let clients = clients?;
             if let Some((_, writer)) = located.writer()
@@ -220,16 +262,19 @@ impl Sizing {
                 }
                 notices.warning(&format!("pipeline {}: {cause}", located.name));
             }
+
             let has_several = clients.len() > 1;
             for SizedClient { listed, mut queries, .. } in clients {
-                let title = listed.title_with_environments().unwrap_or_else(|| listed.location());
-                for query in queries.iter_mut().filter(|_| has_several) {
-                    query.request.pipeline = Some(format!("{} ({title})", located.name));
+                if has_several {
+                    let title = listed.title_with_environments().unwrap_or_else(|| listed.location());
+                    for query in &mut queries {
+                        query.request.pipeline = Some(format!("{} ({title})", located.name));
+                    }
                 }
-                all.push(queries);
+                by_client.push(queries);
             }
         }
-        Ok(all)
+        Ok(by_client)
     }
 
     fn requested_or_newest_releases(
@@ -238,11 +283,20 @@ impl Sizing {
         notices: &mut dyn Notices,
     ) -> Result<VersionSet, SizingError> {
         let spec = self.said.client.as_ref().or(located.pipeline.client.as_ref());
-        let clients =
-            spec.map_or_else(|| Ok(ReleaseSpec::newest_known()), |spec| ReleaseSpec::parse(spec))?;
-        clients.notes.iter().for_each(|note| notices.note(note));
-        Ok(clients.set)
+        let releases = match spec {
+            Some(spec) => ReleaseSpec::parse(spec)?,
+            None => ReleaseSpec::newest_known(),
+        };
+
+        for note in &releases.notes {
+            notices.note(note);
+        }
+        Ok(releases.set)
     }
+}
+
+fn first_client(participants: &[Participant]) -> Option<&Participant> {
+    participants.iter().find(|participant| participant.role != Role::Broker)
 }
 
 fn note_writers_left_out(pipeline: &str, places: &[String], notices: &mut dyn Notices) {

@@ -22,7 +22,7 @@ use crate::{
     workspace::{
         git::display_path,
         project::{
-            FILE_NAME,
+            FILE_NAME, Project,
             pipeline::{edit::PipelineEdit, role_key},
         },
     },
@@ -44,6 +44,15 @@ struct Target {
 }
 
 impl Target {
+    /// Whether this pipeline covers the client of `query`, whose writer reads these `files`.
+    fn covers(&self, query: &Query, files: &BTreeSet<PathBuf>) -> bool {
+        if let Some(saved) = &query.pipeline {
+            return saved.name == self.edit.name && saved.config_file().as_ref() == Some(&self.config);
+        }
+        files.contains(&self.writer)
+            && self.id.as_ref().is_none_or(|id| query.client_id().as_ref() == Some(id))
+    }
+
     /// Saves the `typed` inputs of a further writer, although the files of the earlier writers supply them.
     fn keep_needed_inputs(&mut self, typed: &[(&'static str, Option<String>)]) {
         for (key, value) in self.edit.inputs.iter_mut().filter(|(_, value)| value.is_none()) {
@@ -98,8 +107,9 @@ impl Sizing {
     ) -> Result<Vec<EditedConfig<'a>>, SizingError> {
         let mut edited = Vec::new();
         for config in configs {
-            let mut own = targets.iter().filter(|target| target.config == *config);
-            let apply = |text: &str| own.try_fold(text.to_owned(), |text, target| target.edit.apply(&text));
+            let mut in_file = targets.iter().filter(|target| target.config == *config);
+            let apply =
+                |text: &str| in_file.try_fold(text.to_owned(), |text, target| target.edit.apply(&text));
             edited.push(EditedConfig::new(config, &self.here, apply)?);
         }
         Ok(edited)
@@ -115,18 +125,12 @@ impl Sizing {
         let mut clients: Vec<_> = clients.to_vec();
         // A base file comes before its profiles, so that one pipeline covers them all.
         clients.sort_by_key(|query| query.writer().map_or(0, |writer| self.files_of(writer).len()));
+
         let mut targets: Vec<Target> = Vec::new();
         for query in clients {
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
-            let covering = targets.iter_mut().find(|known| match &query.pipeline {
-                Some(own) => own.name == known.edit.name && own.config_file().as_ref() == Some(&known.config),
-                None => {
-                    files.contains(&known.writer)
-                        && known.id.as_ref().is_none_or(|id| query.client_id().as_ref() == Some(id))
-                }
-            });
-            if let Some(known) = covering {
-                known.keep_needed_inputs(&self.typed_inputs(query, &|path| slash_path(path)));
+            if let Some(covering) = targets.iter_mut().find(|target| target.covers(query, &files)) {
+                covering.keep_needed_inputs(&self.typed_inputs(query, &|path| slash_path(path)));
             } else {
                 targets.push(self.target(query, self.writer_file(query, has_profile), name, &targets)?);
             }
@@ -150,11 +154,15 @@ impl Sizing {
         let requested =
             self.paths.iter().map(PathBuf::as_path).chain(self.said.writers().map(|(_, path)| path));
         let requested: Vec<_> = requested.map(|path| self.absolute(path)).collect();
-        let declared = document.declared().filter(|_| !has_profile);
-        let mut own =
-            declared.iter().flat_map(|client| client.own_files()).map(|file| self.absolute(file.name()));
-        own.find(|file| requested.iter().any(|path| file.starts_with(path)))
-            .unwrap_or_else(|| self.absolute(document.source().name()))
+
+        // With `--profile`, the other environments must not get these inputs.
+        if !has_profile && let Some(client) = document.declared() {
+            let mut own_files = client.own_files().map(|file| self.absolute(file.name()));
+            if let Some(file) = own_files.find(|file| requested.iter().any(|path| file.starts_with(path))) {
+                return file;
+            }
+        }
+        self.absolute(document.source().name())
     }
 
     /// Finds the client's pipeline, or plans a new one whose name differs from those in `planned`.
@@ -165,10 +173,7 @@ impl Sizing {
         name: Option<&str>,
         planned: &[Target],
     ) -> Result<Target, SizingError> {
-        let sizer = self.sizer(&[])?;
-        let writer = query.writer();
-        let directory = file.parent().unwrap_or(&self.here);
-        let project = sizer.lookup.project(directory)?;
+        let project = self.sizer(&[])?.lookup.project(file.parent().unwrap_or(&self.here))?;
         let declared: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
         let is_reusable = |located: &&LocatedPipeline| {
             !query.is_one_of_several
@@ -177,64 +182,86 @@ impl Sizing {
                 && name.is_none_or(|name| name == located.name)
         };
         let existing = query.pipeline.as_deref().or_else(|| declared.iter().find(is_reusable));
-        let config =
-            existing.and_then(LocatedPipeline::config_file).unwrap_or_else(|| match project.layers.first() {
-                Some(nearest) => {
-                    nearest.folder.join(Path::new(&*nearest.shown).file_name().unwrap_or_default())
-                }
-                None if project.top.parent().is_some() => project.top.join(FILE_NAME),
-                None => if file.starts_with(&self.here) { &self.here } else { directory }.join(FILE_NAME),
-            });
+
+        let config = existing
+            .and_then(LocatedPipeline::config_file)
+            .unwrap_or_else(|| self.config_for_new_pipeline(&project, &file));
         let relative =
             |path: &Path| relative_path(&self.absolute(path), config.parent().unwrap_or(&self.here));
         let mut edit = PipelineEdit {
+            keys: self.file_keys(query, existing, &file, &relative),
             inputs: self.typed_inputs(query, &relative),
             driver: query.request.driver,
             ..PipelineEdit::default()
         };
+
         let mut id = None;
         if let Some(existing) = existing {
             edit.name.clone_from(&existing.name);
-        } else if let Some(writer) = writer {
-            let is_taken = |name: &String| {
-                declared.iter().any(|one| one.name == *name)
-                    || planned.iter().any(|one| one.edit.name == *name)
-            };
+        } else if let Some(writer) = query.writer() {
             let base = name.map_or_else(|| default_name(writer), str::to_owned);
-            let numbered = (2..=usize::MAX).map(|number| format!("{base}-{number}"));
-            edit.name =
-                [base.clone()].into_iter().chain(numbered).find(|name| !is_taken(name)).unwrap_or(base);
-            id = (query.is_one_of_several || self.role_would_change(writer, &file)?)
-                .then(|| query.client_id())
-                .flatten();
-        }
-        for participant in &query.participants {
-            let path = Path::new(&participant.input.shown);
-            let is_writer = writer.is_some_and(|writer| std::ptr::eq(writer, participant));
-            let is_named = self
-                .paths
-                .iter()
-                .map(PathBuf::as_path)
-                .chain(self.said.members().map(|(_, path)| path))
-                .chain(self.said.broker.as_deref())
-                .any(|named| self.absolute(named) == self.absolute(path));
-            let is_found_with_writer = participant.role == Role::Consumer
-                && self.said.consumer.is_none()
-                && query.reads(&participant.input.shown);
-            let is_listed = existing.is_some_and(|located| {
-                let mut readers =
-                    located.pipeline.consumers.iter().filter(|_| participant.role == Role::Consumer);
-                readers.any(|own| located.absolute(own) == self.absolute(path))
-            });
-            if is_writer && existing.is_none_or(|existing| existing.writer().is_none()) {
-                edit.keys.insert(0, (role_key(participant.role), relative(&file)));
-            } else if is_named && !is_writer && !is_found_with_writer && !is_listed {
-                edit.keys.push((role_key(participant.role), relative(path)));
+            edit.name = unused_name(base, &declared, planned);
+            if query.is_one_of_several || self.role_would_change(writer, &file)? {
+                id = query.client_id();
             }
         }
+
         edit.keys.extend(id.clone().map(|id| ("id", id)));
         edit.keys.extend(self.said.broker_version.clone().map(|version| ("broker-version", version)));
         Ok(Target { config, writer: file, id, edit })
+    }
+
+    /// Returns the nearest `ackward.toml` of the writer's `file`. A new one goes in the repository's root, or else in the
+    /// working directory if that contains the file, or else next to the file.
+    fn config_for_new_pipeline(&self, project: &Project, file: &Path) -> PathBuf {
+        if let Some(nearest) = project.layers.first() {
+            nearest.folder.join(Path::new(&*nearest.shown).file_name().unwrap_or_default())
+        } else if project.top.parent().is_some() {
+            project.top.join(FILE_NAME)
+        } else if file.starts_with(&self.here) {
+            self.here.join(FILE_NAME)
+        } else {
+            file.parent().unwrap_or(&self.here).join(FILE_NAME)
+        }
+    }
+
+    /// Returns the keys of `[[pipeline]]` that name files: first the writer's, unless the `existing` pipeline has a
+    /// writer, and then the other files of the command line.
+    fn file_keys(
+        &self,
+        query: &Query,
+        existing: Option<&LocatedPipeline>,
+        writer_file: &Path,
+        relative: &dyn Fn(&Path) -> String,
+    ) -> Vec<(&'static str, String)> {
+        let mut keys = Vec::new();
+        for participant in &query.participants {
+            let key = role_key(participant.role);
+            if query.writer().is_some_and(|writer| std::ptr::eq(writer, participant)) {
+                if existing.is_none_or(|located| located.writer().is_none()) {
+                    keys.insert(0, (key, relative(writer_file)));
+                }
+                continue;
+            }
+
+            let path = Path::new(&participant.input.shown);
+            let absolute = self.absolute(path);
+            let mut named =
+                self.paths.iter().map(PathBuf::as_path).chain(self.said.files().map(|(_, file)| file));
+            let is_named = named.any(|file| self.absolute(file) == absolute);
+
+            let is_consumer = participant.role == Role::Consumer;
+            let is_found_with_writer =
+                is_consumer && self.said.consumer.is_none() && query.reads(&participant.input.shown);
+            let is_listed = is_consumer
+                && existing.is_some_and(|located| {
+                    located.pipeline.consumers.iter().any(|file| located.absolute(file) == absolute)
+                });
+            if is_named && !is_found_with_writer && !is_listed {
+                keys.push((key, relative(path)));
+            }
+        }
+        keys
     }
 
     /// Returns the keys of `[pipeline.transaction]` for the inputs that the user entered. The value is `None` if the
@@ -247,14 +274,16 @@ impl Sizing {
         let flags = self.said.transaction.clone().unwrap_or_default();
         let mut keys = Vec::from_iter(flags.driver.map(|driver| ("for", Some(driver.name().to_owned()))));
         for &input in InputName::VARIANTS {
-            let supplied = query.supplied.iter().find(|(name, _)| *name == input).map(|(_, own)| own.value);
+            let supplied =
+                query.supplied.iter().find(|(name, _)| *name == input).map(|(_, candidate)| candidate.value);
             match query.request.sources.get(input) {
                 Some(typed) if matches!(typed.origin, Origin::Flag(_) | Origin::Prompt) => {
                     // An equal timeout confirms one that an outside source may replace.
                     let confirms = input == InputName::Timeout
                         && query.request.unread.iter().any(|(unread, _)| *unread == input);
-                    let is_supplied = supplied.is_some_and(|own| {
-                        own == typed.value && !confirms || takes_precedence(input, own, typed.value)
+                    let is_supplied = supplied.is_some_and(|from_files| {
+                        let is_redundant = from_files == typed.value && !confirms;
+                        is_redundant || takes_precedence(input, from_files, typed.value)
                     });
                     keys.push((input.name(), (!is_supplied).then(|| typed.value.as_flag())));
                 }
@@ -262,6 +291,7 @@ impl Sizing {
                 None => keys.push((input.name(), None)),
             }
         }
+
         let measured = [
             ("latencies", flags.latencies.as_deref().map(relative)),
             ("latency-column", flags.latency_column),
@@ -282,6 +312,7 @@ impl Sizing {
         if self.said.writers().any(|(_, path)| self.absolute(path) == file) {
             return Ok(false);
         }
+
         let input = files::named_input(display_path(file, &self.here).as_ref(), &self.here);
         let (loaded, _) = load_clients(self.sizer(&[])?.lookup, vec![input.clone()], &mut NoNotices)?;
         let is_inferred = |part: &Document| part.client().is_some_and(|client| client.inference.is_some());
@@ -291,6 +322,7 @@ impl Sizing {
                 || detected.is_prefixed
                 || document.parts().iter().any(is_inferred)
         };
+
         // A declared client is loaded under the file of its environment, but takes the role of its base file.
         let is_declared = |part: &Document| part.declared().is_some();
         let mut affected = loaded.iter().filter(|(task, document)| {
@@ -302,6 +334,20 @@ impl Sizing {
 
 fn configs_of(targets: &[Target]) -> BTreeSet<PathBuf> {
     targets.iter().map(|target| target.config.clone()).collect()
+}
+
+/// Returns `base`, or else the first of `base-2`, `base-3` and so on that no pipeline has.
+fn unused_name(base: String, declared: &[LocatedPipeline], planned: &[Target]) -> String {
+    let is_taken = |name: &String| {
+        declared.iter().any(|located| located.name == *name)
+            || planned.iter().any(|target| target.edit.name == *name)
+    };
+    if !is_taken(&base) {
+        return base;
+    }
+
+    let mut numbered = (2..=usize::MAX).map(|number| format!("{base}-{number}"));
+    numbered.find(|name| !is_taken(name)).unwrap_or(base)
 }
 
 /// Names a pipeline after its service. A service that is only a path loses its extension.

@@ -34,7 +34,7 @@ impl Sizing {
     /// Returns the `fail-on-unchecked` key and the preset of the project that `path` belongs to.
     pub(crate) fn gate_of(&self, path: &Path) -> Result<(bool, Edition), SizingError> {
         let path = normalize_path(self.here.join(path));
-        let directory = path.parent().filter(|_| !path.is_dir()).unwrap_or(&path);
+        let directory = if path.is_dir() { path.as_path() } else { path.parent().unwrap_or(&path) };
         let project = self.sizer(&[])?.lookup.project(directory)?;
         Ok((project.fails_on_unchecked(), project.settings(&path).preset.value.edition))
     }
