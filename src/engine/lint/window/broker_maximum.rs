@@ -3,14 +3,14 @@
 use std::{
     cell::LazyCell,
     collections::{BTreeSet, HashSet},
+    path::PathBuf,
 };
 
 use super::{
     pipeline::LocatedPipeline, rejection::WindowViolation, sizer::Sizer, transactional::participants,
 };
 use crate::{
-    analysis::rule::Clause,
-    analysis::rule::{DowngradeReason, Options, check_file, rule},
+    analysis::rule::{Clause, DowngradeReason, Options, Violation, check_file, rule},
     base::rule_id,
     engine::lint::{
         Context,
@@ -37,29 +37,19 @@ pub(super) fn check(
     skipped: &HashSet<ClientId>,
 ) -> Vec<(Vec<ClientId>, Vec<WindowViolation>)> {
     // Finding the broker takes a search of the project, which most runs do not need.
-    let files =
-        inventory.files.iter().filter(|file| file.is_checked() && file.parts().iter().any(sets_timeout));
-    let has_limit =
-        LazyCell::new(|| inventory.files.iter().any(|file| sets_transaction_limit(file.document.source())));
-    let reads_all_files = !inventory.renders.is_enabled && !sizer.lookup.gate.tracked_only;
-    let is_read_whole = |file: &LoadedFile| {
-        let project = &file.task.applied.project;
-        let has_no_root = project.top.parent().is_none() && project.layers.is_empty();
-        reads_all_files && (has_no_root || inventory.cache.project().is_requested(&project.top))
-    };
-    let files = files.filter(|file| !is_read_whole(file) || *has_limit);
-    let paths: HashSet<_> = files.map(|file| inventory.cache.path(file.document.source())).collect();
+    let paths = paths_to_check(inventory, sizer);
     if paths.is_empty() {
         return Vec::new();
     }
+
+    let producers =
+        DeployedClients::of(inventory, context, &[], &BTreeSet::new(), |path| paths.contains(path));
     let mut results = Vec::new();
-    for client in
-        DeployedClients::of(inventory, context, &[], &BTreeSet::new(), |path| paths.contains(path)).all
-    {
+    for client in producers.all {
         if skipped.contains(&client.id) || client.brokers.settings.contains_key(BROKER_MAX_KEY) {
             continue;
         }
-        let file = &inventory.files[client.id.file];
+
         let mut facts = client.brokers.clone();
         sizer.project_brokers.fill_missing_limits(
             &mut facts,
@@ -67,41 +57,60 @@ pub(super) fn check(
             &LocatedPipeline::default(),
             &sizer.lookup,
         );
-        let Some(maximum) = facts
-            .settings
-            .get(BROKER_MAX_KEY)
-            .filter(|fact| fact.value.trim().parse::<i32>().is_ok())
-            .cloned()
-        else {
-            continue;
-        };
+        let maximum =
+            facts.settings.get(BROKER_MAX_KEY).filter(|fact| fact.value.trim().parse::<i32>().is_ok());
+        let Some(maximum) = maximum.cloned() else { continue };
+
+        let file = &inventory.files[client.id.file];
         let rules = rule(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM).into_iter().collect();
         let target = context.target(&file.task, &file.client(client.id), client.listed.releases);
         let violations = check_file(&target, &Options { facts, rules, ..context.options(&file.task) });
+        // Older presets do not have this finding, so for them the maximum stays unknown.
         if !violations.is_empty() && !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
             continue;
         }
+
         let clients = [vec![client.id], client.merged].concat();
-        let found = violations.into_iter().map(|mut violation| {
-            violation.downgrade(DowngradeReason::OtherBrokers);
-            violation.client = client.id.part;
-            violation.finding.message =
-                format!("{} (assuming the broker in {})", violation.finding.message, maximum.origin);
-            violation.advise(Clause::Note("name the producer's broker with --broker".into()));
-            WindowViolation {
-                clients: clients.clone(),
-                violation,
-                problems: BTreeSet::new(),
-                only_cause: None,
-            }
+        let violations = violations.into_iter().map(|violation| WindowViolation {
+            clients: clients.clone(),
+            violation: with_assumed_broker(violation, client.id, &maximum.origin),
+            problems: BTreeSet::new(),
+            only_cause: None,
         });
-        results.push((clients.clone(), found.collect()));
+        results.push((clients.clone(), violations.collect()));
     }
     results
+}
+
+/// Returns the absolute paths of the files that set a timeout, and whose project may have a broker that limits it.
+fn paths_to_check(inventory: &Inventory, sizer: &Sizer<'_>) -> HashSet<PathBuf> {
+    let reads_all_files = !inventory.renders.is_enabled && !sizer.lookup.gate.tracked_only;
+    let is_project_loaded = |file: &LoadedFile| {
+        let project = &file.task.applied.project;
+        let has_no_root = project.top.parent().is_none() && project.layers.is_empty();
+        reads_all_files && (has_no_root || inventory.cache.project().is_requested(&project.top))
+    };
+    let has_limit =
+        LazyCell::new(|| inventory.files.iter().any(|file| sets_transaction_limit(file.document.source())));
+
+    let files =
+        inventory.files.iter().filter(|file| file.is_checked() && file.parts().iter().any(sets_timeout));
+    // If the run has loaded the whole project, a broker with a limit is among its files.
+    let files = files.filter(|file| !is_project_loaded(file) || *has_limit);
+    files.map(|file| inventory.cache.path(file.document.source())).collect()
 }
 
 fn sets_timeout(client: &Document) -> bool {
     let mut keys = client.entries().map(|entry| entry.key).filter(|key| key.contains("ransaction"));
     ExactlyOnceSink::of(client).is_some()
         || keys.any(|key| matches!(window_key(key), Some((_, Some(InputName::Timeout)))))
+}
+
+/// Downgrades a violation and names the broker at `origin`, because the producer may use another one.
+fn with_assumed_broker(mut violation: Violation, client: ClientId, origin: &str) -> Violation {
+    violation.downgrade(DowngradeReason::OtherBrokers);
+    violation.client = client.part;
+    violation.finding.message = format!("{} (assuming the broker in {origin})", violation.finding.message);
+    violation.advise(Clause::Note("name the producer's broker with --broker".into()));
+    violation
 }

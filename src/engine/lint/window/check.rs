@@ -12,10 +12,11 @@ use super::{
     error::SizingError,
     fit::{ClientFit, Fit, WindowFits},
     participant::Participant,
+    pipeline::LocatedPipeline,
     plan::Planner,
     rejection::{SavedClient, WindowViolation},
     saved::SavedWindows,
-    select::{SelectedWindow, Selection, select},
+    select::{SelectedWindow, Selection, SizedClient, select},
     sizer::Sizer,
     verdict::WindowStatus,
 };
@@ -64,6 +65,7 @@ impl SavedWindows {
         if request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
+
         let rules = WINDOW_RULES.map(Rule::of);
         let lookup = request.lookup.with_separate_notices();
         Self::of(request, None).filter(|writer| {
@@ -75,6 +77,7 @@ impl SavedWindows {
         })
     }
 
+    /// Checks the saved windows, and then the other timeouts against the project's broker.
     pub(in crate::engine::lint) fn check(
         &self,
         inventory: &Inventory,
@@ -85,9 +88,10 @@ impl SavedWindows {
         let mut sizer =
             Sizer::new(request.lookup.without_gate(), &no_flags, None).with_brokers(context.facts.as_ref());
         let mut results = self.check_saved(&mut sizer, inventory, request, context);
-        for (clients, violations) in
-            broker_maximum::check(&mut sizer, inventory, context, &results.with_broker_max)
-        {
+
+        // This comes second, because it skips the clients whose saved window has a maximum.
+        let against_broker = broker_maximum::check(&mut sizer, inventory, context, &results.with_broker_max);
+        for (clients, violations) in against_broker {
             results.with_broker_max.extend(clients);
             results.violations.extend(violations);
         }
@@ -105,107 +109,143 @@ impl SavedWindows {
         if self.is_empty() {
             return results;
         }
+
         for (writer, reason) in self.left_out() {
             let Some(file) = inventory.index_named(&input_at(writer, request).shown) else { continue };
-            results
-                .gaps
-                .push((ClientId { file, part: 0 }, Gap::new("saved-window", "saved windows", reason)));
+            results.gaps.push((ClientId { file, part: 0 }, window_gap(reason)));
         }
+
         let writers: BTreeSet<_> = self.writers().collect();
         let files = self.files();
         let producers = DeployedClients::of(inventory, context, &[], &files.iter().collect(), |path| {
             writers.contains(path)
         });
-        let mut all = Vec::new();
         // Only a client without a saved window can fail the whole selection.
         let selected = select(&Selection::default(), self, &producers, sizer).unwrap_or_default();
-        for SelectedWindow { located, clients } in selected.windows {
-            let Some((_, writer)) = located.writer() else { continue };
-            let input = input_at(&writer, request);
-            match clients {
-                Ok(clients) => {
-                    results.fits.pipelines.insert(located.name.clone());
-                    all.extend(clients.into_iter().map(|client| (located.clone(), input.clone(), client)));
-                }
-                Err(SizingError::Lint(error @ Error::Project(_))) => results.errors.push((input, error)),
-                Err(error) => results.errors.push((input, located.error(&error.to_string()).into())),
-            }
-        }
+        let clients = results.record_pipelines(selected.windows, request);
 
         let mut checked = Vec::new();
-        for (located, input, client) in &all {
+        for (located, input, client) in &clients {
             results.sized.insert(client.listed.id());
-            // A gap is listed under the pipeline's file, because the client's own may be a rendered one.
             let in_writer = inventory.index_named(&input.shown).map(|file| ClientId { file, part: 0 });
-            let Some((id, in_writer)) = client.id.or(in_writer).zip(in_writer.or(client.id)) else {
-                continue;
-            };
-
-            let maximum = client.newest().request.sources.get(InputName::BrokerMax);
-            if maximum.is_some_and(|own| own.origin.is_explicit()) {
-                results.with_broker_max.extend(client.merged.iter().chain([&id]));
-            }
+            let Some(id) = client.id.or(in_writer) else { continue };
 
             let saved = SavedClient { located, client, id, window: client.judge() };
+            results.record_checked_limits(&saved);
             results.violations.extend(saved.reached_limits(inventory));
-            if saved.window.error().is_none() {
-                let query = client.newest();
-                let streams = query.owner().filter(|owner| owner.role == Role::Streams);
-                let inputs = query.consumers().chain(streams).flat_map(Participant::sources);
-                results.input_files.extend(inputs.map(|file| file.name().to_owned()));
-            }
 
-            let fit = match &saved.window.status {
-                WindowStatus::Fits | WindowStatus::Uncertain(_) => {
-                    let part = client.id.map(|id| &inventory.files[id.file].parts()[id.part]);
-                    Fit::of_passing(&saved.window, part.and_then(Document::client))
-                }
-                WindowStatus::Rejected => Fit::Rejected,
-                WindowStatus::Invalid(error @ SolveError::Input(_, None | Some(Origin::Project { .. }))) => {
-                    results.errors.push((input.clone(), located.error(&error.to_string()).into()));
-                    Fit::Rejected
-                }
-                WindowStatus::Invalid(error) => Fit::UnknownInput(error.to_string()),
-                WindowStatus::Incomplete(_, proved) => {
-                    let missing = client.newest().missing_inputs();
-                    let driver = client.newest().request.driver;
-                    let names = missing.iter().map(|input| format!("`{}`", Driver::name_for(driver, *input)));
-                    let keys = join_and(&names.collect::<Vec<_>>());
-                    results
-                        .violations
-                        .extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));
-                    Fit::UnknownInput(format!("[pipeline.transaction] lacks {keys}"))
-                }
-            };
-
-            results.gaps.extend(
-                fit.describe_gap(&located.name)
-                    .map(|reason| (in_writer, Gap::new("saved-window", "saved windows", reason))),
-            );
-            let fit = ClientFit::new(&located.name, fit, &saved.window);
-            let merged = client.merged.iter().map(|id| inventory.files[id.file].parts()[id.part].identity());
-            for identity in merged.chain([&client.listed.identity]) {
-                results.fits.clients.insert(Arc::clone(identity), fit.clone());
+            let fit = results.report_status(&saved, input, inventory);
+            if let Some(reason) = fit.describe_gap(&located.name) {
+                // A gap is listed under the pipeline's file, because the client's own may be a rendered one.
+                results.gaps.push((in_writer.unwrap_or(id), window_gap(reason)));
             }
-            for DeployedClient { listed, .. } in file_and_only_loader(located, &producers) {
-                let is_only_loader = listed.call.is_some();
-                results.sized.insert(listed.id());
-                results
-                    .fits
-                    .clients
-                    .insert(Arc::clone(&listed.identity), ClientFit { is_only_loader, ..fit.clone() });
-            }
+            results.record_fit(&saved, fit, &producers, inventory);
             checked.push(saved);
         }
         // The profiles of one client share their gaps.
-        results.gaps.dedup_by(|(one, gap), (other, known)| (one.file, gap) == (other.file, known));
+        results
+            .gaps
+            .dedup_by(|(id, gap), (other_id, other_gap)| id.file == other_id.file && gap == other_gap);
 
+        // Rejections come last, because the fix for one window must not break another.
         checked.sort_by_cached_key(|saved| Planner::order_of(&saved.window));
         let windows: Vec<_> = checked.iter().map(|saved| &saved.window).collect();
         let planner = Planner::new(sizer, &windows, &[]);
         results.violations.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));
         results
     }
+}
+
+impl WindowResults {
+    /// Records each pipeline as checked or as invalid. Returns their clients, each with its pipeline and its writer's file.
+    fn record_pipelines(
+        &mut self,
+        windows: Vec<SelectedWindow>,
+        request: &FileRequest,
+    ) -> Vec<(Arc<LocatedPipeline>, Input, SizedClient)> {
+        let mut sized = Vec::new();
+        for SelectedWindow { located, clients } in windows {
+            let Some((_, writer)) = located.writer() else { continue };
+            let input = input_at(&writer, request);
+            match clients {
+                Ok(clients) => {
+                    self.fits.pipelines.insert(located.name.clone());
+                    sized.extend(clients.into_iter().map(|client| (located.clone(), input.clone(), client)));
+                }
+                Err(SizingError::Lint(error @ Error::Project(_))) => self.errors.push((input, error)),
+                Err(error) => self.errors.push((input, located.error(&error.to_string()).into())),
+            }
+        }
+        sized
+    }
+
+    /// Records whether a window has the broker's maximum, and whose poll intervals it checks.
+    fn record_checked_limits(&mut self, saved: &SavedClient<'_>) {
+        let query = saved.client.newest();
+        let maximum = query.request.sources.get(InputName::BrokerMax);
+        if maximum.is_some_and(|maximum| maximum.origin.is_explicit()) {
+            self.with_broker_max.extend(saved.client.merged.iter().chain([&saved.id]));
+        }
+
+        if saved.window.error().is_none() {
+            let streams = query.owner().filter(|owner| owner.role == Role::Streams);
+            let inputs = query.consumers().chain(streams).flat_map(Participant::sources);
+            self.input_files.extend(inputs.map(|file| file.name().to_owned()));
+        }
+    }
+
+    /// Reports an invalid saved input, or a problem that an incomplete window already proves. Returns the client's fit.
+    fn report_status(&mut self, saved: &SavedClient<'_>, input: &Input, inventory: &Inventory) -> Fit {
+        match &saved.window.status {
+            WindowStatus::Fits | WindowStatus::Uncertain(_) => {
+                let part = saved.client.id.map(|id| &inventory.files[id.file].parts()[id.part]);
+                Fit::of_passing(&saved.window, part.and_then(Document::client))
+            }
+            WindowStatus::Rejected => Fit::Rejected,
+            WindowStatus::Invalid(error @ SolveError::Input(_, None | Some(Origin::Project { .. }))) => {
+                self.errors.push((input.clone(), saved.located.error(&error.to_string()).into()));
+                Fit::Rejected
+            }
+            WindowStatus::Invalid(error) => Fit::UnknownInput(error.to_string()),
+            WindowStatus::Incomplete(_, proved) => {
+                let query = saved.client.newest();
+                let missing = query.missing_inputs();
+                let driver = query.request.driver;
+                let names = missing.iter().map(|input| format!("`{}`", Driver::name_for(driver, *input)));
+                let keys = join_and(&names.collect::<Vec<_>>());
+
+                self.violations.extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));
+                Fit::UnknownInput(format!("[pipeline.transaction] lacks {keys}"))
+            }
+        }
+    }
+
+    /// Records the fit of a client, and of the others that its window stands for.
+    fn record_fit(
+        &mut self,
+        saved: &SavedClient<'_>,
+        fit: Fit,
+        producers: &DeployedClients,
+        inventory: &Inventory,
+    ) {
+        let SavedClient { located, client, .. } = *saved;
+        let fit = ClientFit::new(&located.name, fit, &saved.window);
+
+        let merged = client.merged.iter().map(|id| inventory.files[id.file].parts()[id.part].identity());
+        for identity in merged.chain([&client.listed.identity]) {
+            self.fits.clients.insert(Arc::clone(identity), fit.clone());
+        }
+
+        for DeployedClient { listed, .. } in file_and_only_loader(located, producers) {
+            let fit = ClientFit { is_only_loader: listed.call.is_some(), ..fit.clone() };
+            self.sized.insert(listed.id());
+            self.fits.clients.insert(Arc::clone(&listed.identity), fit);
+        }
+    }
+}
+
+fn window_gap(reason: String) -> Gap {
+    Gap::new("saved-window", "saved windows", reason)
 }
 
 fn input_at(path: &Path, request: &FileRequest) -> Input {

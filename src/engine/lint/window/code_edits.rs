@@ -15,10 +15,13 @@ fn line_before(source: &Source, offset: usize) -> Option<(&str, usize)> {
     Some((source.borrowed_text(Span::new(start, offset))?, start))
 }
 
+/// Returns the indentation of an entry's line, or `usize::MAX` if the entry is not in code.
 pub(super) fn indentation(entry: Entry<'_>) -> usize {
     let (source, span) = entry.document().locate(entry.key_span);
-    let before = line_before(source, span.start).filter(|_| reader::is_source_code(source.file_name()));
-    before.map_or(usize::MAX, |(text, _)| text.len() - text.trim_start().len())
+    if !reader::is_source_code(source.file_name()) {
+        return usize::MAX;
+    }
+    line_before(source, span.start).map_or(usize::MAX, |(text, _)| text.len() - text.trim_start().len())
 }
 
 /// Adds `setProperty` to the builder of a Flink sink, before the call that selects exactly-once.
@@ -39,20 +42,27 @@ pub(super) fn insert_similar_line(entry: Entry<'_>, key: &str, value: &str) -> O
     let between = source.borrowed_text(Span::new(key_span.end, value_span.start.max(key_span.end)))?;
     let after = source.bytes().get(value_span.end..)?.split(|byte| *byte == b'\n').next()?;
     let after = std::str::from_utf8(after).ok()?.trim_end();
+
     let is_receiver = |text: &str| text.chars().all(|c| c.is_alphanumeric() || "._".contains(c));
-    let receiver = |open| before.trim_start().strip_suffix(open).is_some_and(is_receiver);
-    let is_call = receiver("put(") || receiver("setProperty(");
+    let opens_with = |open| before.trim_start().strip_suffix(open).is_some_and(is_receiver);
+    let is_call = opens_with("put(") || opens_with("setProperty(");
     let next_line = source.whole_line(key_span.start).end;
     let is_continued = [&b"."[..], b"else"]
         .iter()
         .any(|word| source.bytes()[next_line..].trim_ascii_start().starts_with(word));
+
     let (end, offset) = match (between.trim(), after) {
+        // `.put(key, value)` in a chain. The new call goes before it, because this one may end the statement.
         (",", ");" | ")") if is_call && before.trim_start().starts_with('.') => (")", start),
+        // `props.put(key, value);`
         (",", ");" | ")") if is_call && !is_continued => (after, next_line),
-        ("] =", "") if receiver("[") => (after, next_line),
+        // `props[key] = value`
+        ("] =", "") if opens_with("[") => (after, next_line),
+        // An entry of a map literal. The new one goes before it, because the last one may have no comma.
         (":" | "to" | "->", "," | "") if before.trim().is_empty() => (",", start),
         _ => return None,
     };
+
     let text = format!("{before}\"{key}\"{between}\"{value}\"{end}\n");
     source.bytes()[..offset]
         .ends_with(b"\n")
@@ -62,10 +72,15 @@ pub(super) fn insert_similar_line(entry: Entry<'_>, key: &str, value: &str) -> O
 /// Replaces a value in code that consists only of literals, such as `10 * 60 * 1000 + ""`.
 pub(super) fn replace_arithmetic(entry: Entry<'_>, value: &str) -> Option<(Source, Change)> {
     let (source, span) = entry.document().locate(entry.value_span);
-    let expression = source.borrowed_text(span).filter(|_| reader::is_source_code(source.file_name()))?;
+    if !reader::is_source_code(source.file_name()) {
+        return None;
+    }
+
+    let expression = source.borrowed_text(span)?;
     let numbers = ["String.valueOf", "Integer.toString", ".toString", "\"\""]
         .iter()
         .fold(expression.to_owned(), |rest, word| rest.replace(word, ""));
+    // An expression that was converted to a string is replaced with a string.
     let text = if numbers == expression { value.to_owned() } else { format!("\"{value}\"") };
     let is_arithmetic = numbers.chars().all(|c| c.is_ascii_digit() || " *+()_L".contains(c));
     is_arithmetic.then(|| (source.clone(), Change { span, text }))

@@ -25,10 +25,11 @@ pub(super) fn add_paired(
     client: &DeployedClient,
     driver: Option<Driver>,
 ) -> Option<Note> {
-    let has = |role| participants.iter().any(|one| one.role == role);
+    let has = |role| participants.iter().any(|part| part.role == role);
     if has(Role::Consumer) || !has(Role::Producer) {
         return None;
     }
+
     let unchecked = |reason: &str| {
         let message = format!(
             "max.poll.interval.ms was not checked, because {reason}; specify it with --max-poll-interval"
@@ -53,16 +54,17 @@ pub(super) fn add_paired(
         consumer.keep_inputs_of(&participants[0]);
     }
 
-    let interval = |one: &Participant| one.poll_interval_owner(release).poll_interval(release);
-    let (mut known, unknown): (Vec<_>, Vec<_>) =
-        consumers.into_iter().partition(|one| interval(one).is_some());
-    let warning =
-        unknown.first().map(|one| unchecked(&format!("its value in {} is unknown", one.input.shown)));
+    let interval = |consumer: &Participant| consumer.poll_interval_owner(release).poll_interval(release);
+    let (mut with_interval, without_interval): (Vec<_>, Vec<_>) =
+        consumers.into_iter().partition(|consumer| interval(consumer).is_some());
+    let warning = without_interval
+        .first()
+        .map(|consumer| unchecked(&format!("its value in {} is unknown", consumer.input.shown)));
 
-    known.sort_by_cached_key(interval);
-    let mut known = known.into_iter();
-    participants.extend(known.next());
-    others.extend(known.chain(unknown));
+    with_interval.sort_by_cached_key(interval);
+    let mut shortest_first = with_interval.into_iter();
+    participants.extend(shortest_first.next());
+    others.extend(shortest_first.chain(without_interval));
     warning
 }
 
@@ -72,30 +74,33 @@ pub(super) fn match_environments(
     participants: &mut [Participant],
     sizer: &mut Sizer<'_>,
 ) -> Result<Vec<Participant>, SizingError> {
-    let environments = |one: &Participant| Some(one.document.declared()?.environment_names());
-    let wanted = timeout_owner(participants).and_then(environments).unwrap_or_default();
+    let environments = |client: &Participant| Some(client.document.declared()?.environment_names());
+    let of_writer = timeout_owner(participants).and_then(environments).unwrap_or_default();
     let is_declared_consumer =
-        |one: &Participant| one.role == Role::Consumer && one.document.declared().is_some();
-    let Some(named) = participants.iter_mut().find(|one| is_declared_consumer(one)) else {
+        |client: &Participant| client.role == Role::Consumer && client.document.declared().is_some();
+    let Some(named) = participants.iter_mut().find(|client| is_declared_consumer(client)) else {
         return Ok(Vec::new());
     };
-    if !sizer.declared_consumers.contains_key(&named.input.shown) {
-        let mut all =
-            Participant::load(&named.input, &sizer.read(&named.input)?, &sizer.lookup, &mut NoNotices)?;
-        all.retain(is_declared_consumer);
-        sizer.declared_consumers.insert(named.input.shown.clone(), all);
-    }
 
-    let all = &sizer.declared_consumers[&named.input.shown];
-    let matching =
-        all.iter().filter(|one| environments(one).iter().flatten().any(|name| wanted.contains(name)));
+    if !sizer.declared_consumers.contains_key(&named.input.shown) {
+        let mut loaded =
+            Participant::load(&named.input, &sizer.read(&named.input)?, &sizer.lookup, &mut NoNotices)?;
+        loaded.retain(is_declared_consumer);
+        sizer.declared_consumers.insert(named.input.shown.clone(), loaded);
+    }
+    let declared = &sizer.declared_consumers[&named.input.shown];
+
+    let matching = declared
+        .iter()
+        .filter(|consumer| environments(consumer).iter().flatten().any(|name| of_writer.contains(name)));
     let mut consumers: Vec<_> = matching.cloned().collect();
     if consumers.is_empty() {
-        consumers.clone_from(all);
+        consumers.clone_from(declared);
     }
+
     // An unknown interval comes last, so that it cannot hide one that is too short.
-    consumers.sort_by_cached_key(|one| {
-        let interval = one.applied.clients.newest().and_then(|release| one.poll_interval(release));
+    consumers.sort_by_cached_key(|consumer| {
+        let interval = consumer.applied.clients.newest().and_then(|release| consumer.poll_interval(release));
         (interval.is_none(), interval)
     });
     if !consumers.is_empty() {

@@ -34,23 +34,23 @@ pub(super) fn covered_clients<'a>(
     }
 
     let Some((_, file)) = located.writer() else { return Vec::new() };
-    let (own, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|client| client.reads(&file));
-    let own_where =
-        |test: fn(&DeployedClient) -> bool| own.iter().copied().filter(move |client| test(client));
-    if own.iter().any(|client| TransactionUse::of(client) == TransactionUse::Configured) {
-        return own_where(writes).collect();
+    let (readers, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|client| client.reads(&file));
+    let readers_where =
+        |test: fn(&DeployedClient) -> bool| readers.iter().copied().filter(move |client| test(client));
+    if readers.iter().any(|client| TransactionUse::of(client) == TransactionUse::Configured) {
+        return readers_where(writes).collect();
     }
     if located.may_only_feed {
         return others;
     }
     // A writer that is only mentioned in code must not take the window from the producers beside it.
-    if own.iter().any(|client| writes(client)) {
-        return own_where(may_write).collect();
+    if readers.iter().any(|client| writes(client)) {
+        return readers_where(may_write).collect();
     }
 
-    let covered: Vec<_> = others.into_iter().chain(own_where(may_write)).collect();
+    let covered: Vec<_> = others.into_iter().chain(readers_where(may_write)).collect();
     // Code or the deployment often adds the transactional id.
-    if covered.is_empty() { own.into_iter().take(1).collect() } else { covered }
+    if covered.is_empty() { readers.into_iter().take(1).collect() } else { covered }
 }
 
 /// Returns the file that the pipeline's `id` names and its only loader, if it has one. The window sizes one of them for both.
@@ -75,7 +75,9 @@ fn only_loader<'a>(located: &LocatedPipeline, candidates: &[&'a DeployedClient])
     let Some(file) = candidates.iter().find(|client| has_id(client, id)) else { return Vec::new() };
 
     let mut loaders = candidates.to_vec();
-    loaders.retain(|one| file.config.1.is_loaded_by(&one.config.1) && TransactionUse::of(one).is_possible());
+    loaders.retain(|client| {
+        file.config.1.is_loaded_by(&client.config.1) && TransactionUse::of(client).is_possible()
+    });
     let Some(first) = loaders.first() else { return Vec::new() };
 
     let first_id = stable_id(&first.listed);
@@ -93,20 +95,20 @@ pub(super) fn has_id(client: &DeployedClient, id: &str) -> bool {
 
 /// Returns the places of the writers outside tests that the files of one pipeline stand for, and that its window does not cover.
 pub(crate) fn writers_left_out(parts: &[&LocatedPipeline], producers: &DeployedClients) -> Vec<String> {
-    let mut all = Vec::new();
+    let mut writers = Vec::new();
     let mut covered = HashSet::new();
     for part in parts {
-        let own = covered_clients(part, producers).into_iter().chain(file_and_only_loader(part, producers));
-        covered.extend(own.map(|client| client.listed.id()));
-        all.extend(candidates(part, producers));
+        let sized = covered_clients(part, producers).into_iter().chain(file_and_only_loader(part, producers));
+        covered.extend(sized.map(|client| client.listed.id()));
+        writers.extend(candidates(part, producers));
     }
 
-    all.retain(|client| {
+    writers.retain(|client| {
         client.listed.evidence != EvidenceLevel::Test
             && !covered.contains(&client.listed.id())
             && writes(client)
     });
-    sorted_unique(all.iter().map(|client| client.listed.location()))
+    sorted_unique(writers.iter().map(|client| client.listed.location()))
 }
 
 /// Returns the producers that read the pipeline's file, and then the further writers that it stands for.

@@ -19,7 +19,7 @@ use crate::{
         Notices,
         rules::{
             code_signs::starts_by_itself,
-            deployed::{DeployedClient, DeployedClients},
+            deployed::{Configuration, DeployedClient, DeployedClients},
         },
     },
     input::{config_source::is_application_file, layout::is_properties, reader},
@@ -40,16 +40,6 @@ pub(super) fn files_by_role(pipeline: &Pipeline) -> [(Role, Option<&PathBuf>); 6
     ]
 }
 
-/// Whether Streams or Connect creates a file's producers, so that a pipeline's `producer` does not give it that role.
-fn has_only_framework_producers(candidates: &[Participant]) -> bool {
-    let is_framework = |one: &Participant| {
-        matches!(one.role, Role::Streams | Role::Connector | Role::ConnectWorker)
-            && one.applied.role.is_none()
-            && one.applied.compares_all_pipeline_clients()
-    };
-    candidates.iter().any(is_framework) && candidates.iter().all(|one| one.role != Role::Producer)
-}
-
 impl Sizer<'_> {
     /// Loads the participants from the files of the flags and `paths`, and from the pipeline's files for the
     /// remaining roles. `client` supplies the writer, if it is known already. `loaded` may have the other files, whose
@@ -62,73 +52,25 @@ impl Sizer<'_> {
         loaded: Option<&DeployedClients>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Participant>, SizingError> {
-        let lookup = &self.lookup;
         let mut participants = client.map(transactional::participants).unwrap_or_default();
         // `--worker` replaces the worker that was found for a connector.
         participants.truncate(if self.flags.worker.is_some() { 1 } else { 2 });
+
         let mut add = |role: Option<Role>, path: &Path, participants: &mut Vec<Participant>| {
-            let absolute = normalize_path(lookup.here.join(path));
-            let is_writers_file = located.writer().is_some_and(|(_, own)| own == absolute);
-            let is_known = client.is_some_and(|client| client.reads(&absolute) || is_writers_file);
-            let is_missing = |role| participants.iter().all(|part| part.role != role);
-            if is_known
-                && !role.is_some_and(|role| {
-                    matches!(role, Role::Consumer | Role::ConnectWorker) && is_missing(role)
-                })
-            {
+            let absolute = normalize_path(self.lookup.here.join(path));
+            let is_writers_file = located.writer().is_some_and(|(_, file)| file == absolute);
+            let is_loaded = client.is_some_and(|client| client.reads(&absolute) || is_writers_file);
+            // A file of `client` may also configure the consumer or the worker.
+            let adds_role = role.is_some_and(|role| {
+                matches!(role, Role::Consumer | Role::ConnectWorker) && !has_role(participants, role)
+            });
+            if is_loaded && !adds_role {
                 return Ok(());
             }
-            let is_shared = loaded.is_some() && role == Some(Role::Consumer) && is_missing(Role::Consumer);
-            if is_shared && let Some(consumer) = self.consumers.borrow().get(&absolute) {
-                participants.push(consumer.clone());
-                return Ok(());
-            }
-
-            let input = self.input(path);
-            let file = Arc::new(reader::read(self.read(&input)?));
-            let is_partner = matches!(role, Some(Role::Consumer | Role::Broker));
-            let known =
-                loaded.filter(|_| is_partner).map(|all| all.configurations(&absolute)).unwrap_or_default();
-            let candidates = if known.is_empty() {
-                Participant::load(&input, file.source(), lookup, notices)?
-            } else {
-                known.iter().flat_map(|one| Participant::all_of(one, &input)).collect()
-            };
-
-            let is_pipeline_producer = role == Some(Role::Producer) && self.flags.producer.is_none();
-            let role = role.filter(|_| !(is_pipeline_producer && has_only_framework_producers(&candidates)));
-            let roles = role.map_or_else(|| roles_in_window(&candidates), |role| vec![role]);
-            if roles.is_empty() {
-                return Err(SizingError::NoPart { path: input.shown, because: classify(&file).because });
-            }
-            for role in roles {
-                if let Some(first) = participants.iter().find(|part| part.role == role) {
-                    return Err(SizingError::TwoFiles {
-                        role,
-                        first: first.input.shown.clone(),
-                        second: input.shown,
-                    });
-                }
-                participants.push(if let Some(picked) = select_for_role(&candidates, role, notices) {
-                    picked
-                } else {
-                    let applied = lookup.settings_for(&input, notices)?;
-                    let document = Arc::clone(&file);
-                    Participant {
-                        role,
-                        applied,
-                        input: input.clone(),
-                        document,
-                        loaders: Vec::new(),
-                        file_for_new_lines: None,
-                    }
-                });
-            }
-            if is_shared && let Some(consumer) = participants.last() {
-                self.consumers.borrow_mut().insert(absolute, consumer.clone());
-            }
-            Ok(())
+            self.add_file(role, path, absolute, loaded, participants, notices)
         };
+
+        // The command line comes first, because the pipeline only fills the roles that are left.
         for (role, path) in files_by_role(self.flags) {
             if let Some(path) = path {
                 add(Some(role), path, &mut participants)?;
@@ -137,19 +79,105 @@ impl Sizer<'_> {
         for path in paths {
             add(None, path, &mut participants)?;
         }
+        let has_named_consumer =
+            has_role(&participants, Role::Consumer) && !self.names_only_readers(located, paths);
 
-        let has_named_consumer = participants.iter().any(|part| part.role == Role::Consumer)
-            && !self.names_only_readers(located, paths);
         for (role, path) in files_by_role(&located.pipeline) {
-            if let Some(path) = path.filter(|_| participants.iter().all(|part| part.role != role)) {
+            if let Some(path) = path
+                && !has_role(&participants, role)
+            {
                 add(Some(role), &located.directory.join(path), &mut participants)?;
             }
         }
+
         if !has_named_consumer && self.is_consumer_downstream(located, &participants) {
             participants.retain(|part| part.role != Role::Consumer);
         }
         self.drop_loaders_of_other_applications(&mut participants);
         Ok(participants)
+    }
+
+    /// Adds the participants of a file, and reuses what the run has `loaded` of a consumer or a broker.
+    fn add_file(
+        &self,
+        role: Option<Role>,
+        path: &Path,
+        absolute: PathBuf,
+        loaded: Option<&DeployedClients>,
+        participants: &mut Vec<Participant>,
+        notices: &mut dyn Notices,
+    ) -> Result<(), SizingError> {
+        // All writers of a window share its consumer.
+        let is_shared =
+            loaded.is_some() && role == Some(Role::Consumer) && !has_role(participants, Role::Consumer);
+        if is_shared && let Some(consumer) = self.consumers.borrow().get(&absolute) {
+            participants.push(consumer.clone());
+            return Ok(());
+        }
+
+        let configurations: &[Configuration] = match (loaded, role) {
+            (Some(loaded), Some(Role::Consumer | Role::Broker)) => loaded.configurations(&absolute),
+            _ => &[],
+        };
+        self.select_from_file(role, path, configurations, participants, notices)?;
+
+        if is_shared && let Some(consumer) = participants.last() {
+            self.consumers.borrow_mut().insert(absolute, consumer.clone());
+        }
+        Ok(())
+    }
+
+    /// Adds a participant for `role`, or else for each role of the file. Without `configurations`, it loads the file's clients.
+    fn select_from_file(
+        &self,
+        role: Option<Role>,
+        path: &Path,
+        configurations: &[Configuration],
+        participants: &mut Vec<Participant>,
+        notices: &mut dyn Notices,
+    ) -> Result<(), SizingError> {
+        let input = self.input(path);
+        let file = Arc::new(reader::read(self.read(&input)?));
+        let candidates = if configurations.is_empty() {
+            Participant::load(&input, file.source(), &self.lookup, notices)?
+        } else {
+            configurations.iter().flat_map(|config| Participant::all_of(config, &input)).collect()
+        };
+
+        let is_pipeline_producer = role == Some(Role::Producer) && self.flags.producer.is_none();
+        let is_framework = is_pipeline_producer && has_only_framework_producers(&candidates);
+        let roles = match role {
+            Some(role) if !is_framework => vec![role],
+            _ => roles_in_window(&candidates),
+        };
+        if roles.is_empty() {
+            return Err(SizingError::NoPart { path: input.shown, because: classify(&file).because });
+        }
+
+        for role in roles {
+            if let Some(first) = participants.iter().find(|part| part.role == role) {
+                return Err(SizingError::TwoFiles {
+                    role,
+                    first: first.input.shown.clone(),
+                    second: input.shown,
+                });
+            }
+
+            let participant = match select_for_role(&candidates, role, notices) {
+                Some(selected) => selected,
+                // No client of the file has the role that the user gave, so the whole file takes it.
+                None => Participant {
+                    role,
+                    applied: self.lookup.settings_for(&input, notices)?,
+                    input: input.clone(),
+                    document: Arc::clone(&file),
+                    loaders: Vec::new(),
+                    file_for_new_lines: None,
+                },
+            };
+            participants.push(participant);
+        }
+        Ok(())
     }
 
     /// Whether the command line has only the pipeline's own readers as paths. That does not make one the writer's input.
@@ -185,17 +213,31 @@ impl Sizer<'_> {
         let Some(writer) = timeout_owner(participants).cloned() else { return };
         let writers = if writer.loaders.is_empty() { slice::from_ref(&writer) } else { &writer.loaders };
 
-        for consumer in participants.iter_mut().filter(|one| one.role == Role::Consumer) {
+        for consumer in participants.iter_mut().filter(|part| part.role == Role::Consumer) {
             consumer.loaders.retain(|loader| !writers.iter().all(|writer| self.run_apart(writer, loader)));
         }
     }
 
     /// Whether two clients are each seen to start as an application of its own.
     fn run_apart(&self, writer: &Participant, consumer: &Participant) -> bool {
-        let [own, other] = [writer, consumer].map(|part| part.document.identity());
-        if (own.service_name().short, &own.location) == (other.service_name().short, &other.location) {
+        let [first, second] = [writer, consumer].map(|part| part.document.identity());
+        if first.service_name().short == second.service_name().short && first.location == second.location {
             return false;
         }
         [writer, consumer].into_iter().all(|part| starts_by_itself(&part.document, self.files()))
     }
+}
+
+fn has_role(participants: &[Participant], role: Role) -> bool {
+    participants.iter().any(|part| part.role == role)
+}
+
+/// Whether Streams or Connect creates a file's producers, so that a pipeline's `producer` does not give it that role.
+fn has_only_framework_producers(candidates: &[Participant]) -> bool {
+    let is_framework = |candidate: &Participant| {
+        matches!(candidate.role, Role::Streams | Role::Connector | Role::ConnectWorker)
+            && candidate.applied.role.is_none()
+            && candidate.applied.compares_all_pipeline_clients()
+    };
+    candidates.iter().any(is_framework) && !has_role(candidates, Role::Producer)
 }

@@ -14,14 +14,15 @@ impl Query {
         let has_line = |document: &Document| {
             document.entries().any(|entry| {
                 let (source, span) = entry.document().locate(entry.span());
-                source.name() == name && finding.span.is_some_and(|own| span.contains(own.start))
+                source.name() == name && finding.span.is_some_and(|reported| span.contains(reported.start))
             })
         };
+
         let is_about = |client: &Participant| {
             let is_framework = !matches!(client.role, Role::Producer | Role::Consumer);
-            let has_role = finding.role() == Role::Shared
-                || finding.role() == client.role
-                || is_framework && !finding.inner.is_empty();
+            let is_about_inner_client = is_framework && !finding.inner.is_empty();
+            let has_role =
+                finding.role() == Role::Shared || finding.role() == client.role || is_about_inner_client;
             // A source file can create several clients of one role.
             let is_of_other = reader::is_source_code(file.source().file_name())
                 && !has_line(&client.document)

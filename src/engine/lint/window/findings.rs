@@ -1,6 +1,6 @@
 //! Runs the rules, and keeps the findings that concern the transaction window.
 
-use std::path::Path;
+use std::{path::Path, sync::Arc};
 
 use super::participant::Participant;
 use crate::{
@@ -38,37 +38,40 @@ pub(super) fn check_files(
     working_dir: &Path,
 ) -> Vec<(VersionSet, Note)> {
     let context = Context { here: working_dir.to_owned(), facts: Some(facts), ..Context::default() };
-    let mut found = Vec::new();
+    let mut notes = Vec::new();
     for (index, part) in participants.iter().enumerate() {
-        if participants[..index].iter().any(|other| {
-            other.input == part.input
-                && (!part.document.is_part() || std::sync::Arc::ptr_eq(&other.document, &part.document))
-        }) {
+        if participants[..index].iter().any(|earlier| is_linted_with(part, earlier)) {
             continue;
         }
+
         let task = Task { input: part.input.clone(), applied: part.applied.clone() };
         let Ok(checked) = context.check_file(&task, &part.document) else { continue };
         let secrets = Secrets::of(&part.document);
+
         for finding in checked.findings {
             if gets_id_elsewhere && presumes_no_transactions(&finding) {
                 continue;
             }
-            let known = affected_window_key(&finding);
-            let unreadable = finding.severity == Severity::Error && finding.keys.is_empty();
-            if known.is_none() && !unreadable && finding.rule != rule_id::TRANSACTIONAL_ID_RANDOM {
+            let affected_key = affected_window_key(&finding);
+            let is_unreadable = finding.severity == Severity::Error && finding.keys.is_empty();
+            if affected_key.is_none() && !is_unreadable && finding.rule != rule_id::TRANSACTIONAL_ID_RANDOM {
                 continue;
             }
-            let about = known.and_then(|(_, input)| *input);
+
+            let about = affected_key.and_then(|(_, input)| *input);
             let (source, span) = part.document.locate(finding.span.unwrap_or_default());
-            let line = finding.span.map(|_| source.line_at(span.start));
+            let line = finding.span.is_some().then(|| source.line_at(span.start));
             let place = Some((source.name().to_owned(), line));
-            found.push((
-                finding.clients,
-                Note { place, about, ..finding_to_note(&finding, |text| secrets.clean(text).into_owned()) },
-            ));
+            let note = finding_to_note(&finding, |text| secrets.clean(text).into_owned());
+            notes.push((finding.clients, Note { place, about, ..note }));
         }
     }
-    found
+    notes
+}
+
+/// Whether linting `other` covers `part` too, because they are two roles of one file or of one client in it.
+fn is_linted_with(part: &Participant, other: &Participant) -> bool {
+    other.input == part.input && (!part.document.is_part() || Arc::ptr_eq(&other.document, &part.document))
 }
 
 /// Lints a synthetic configuration built from the values in `answer`. Rules that have already been reported
@@ -77,28 +80,16 @@ pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
     let (Some(timeout), Some(client)) = (answer.timeout(), answer.clients.newest()) else {
         return Vec::new();
     };
+
     let mut texts =
         vec![(Role::Producer, format!("transactional.id=a\ntransaction.timeout.ms={}\n", timeout.get()))];
     if answer.driver == Some(Driver::Streams) {
-        let guarantee = if client < FIRST_WITH_EXACTLY_ONCE_V2 { "exactly_once" } else { "exactly_once_v2" };
-        let interval = answer.inputs.commit_interval.get();
-        let timeout_line = match answer.origin(InputName::Timeout) {
-            Some(Origin::Release(_)) => String::new(),
-            // The key in the file may have a framework's prefix or spelling.
-            _ if timeout_key.to_lowercase().contains("producer") => {
-                timeout.format_assignment(Driver::Streams.timeout_key())
-            }
-            _ => timeout.format_assignment(Driver::Plain.timeout_key()),
-        };
-        texts.push((
-            Role::Streams,
-            format!("processing.guarantee={guarantee}\ncommit.interval.ms={interval}\n{timeout_line}\n"),
-        ));
+        texts.push((Role::Streams, streams_properties(answer, timeout, timeout_key, client)));
     }
-    let is_known = !answer.is_maximum_assumed();
-    let facts = with_broker_max(BrokerFacts::default(), Some(answer.inputs.broker_max).filter(|_| is_known));
-    let options = Options { facts, ..Options::default() };
-    let found = texts.into_iter().flat_map(|(role, text)| {
+
+    let maximum = (!answer.is_maximum_assumed()).then_some(answer.inputs.broker_max);
+    let options = Options { facts: with_broker_max(BrokerFacts::default(), maximum), ..Options::default() };
+    let findings = texts.into_iter().flat_map(|(role, text)| {
         let document = reader::read(Source::new("", text.into_bytes()));
         let classification = classify_as(&document, role, "");
         check(
@@ -108,7 +99,8 @@ pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
             &options,
         )
     });
-    found
+
+    findings
         .filter(|finding| {
             finding.severity > Severity::Info
                 && !answer.notes.iter().any(|note| note.rule == Some(finding.rule))
@@ -117,10 +109,27 @@ pub(super) fn check_values(answer: &Answer, timeout_key: &str) -> Vec<Note> {
         .collect()
 }
 
+/// Returns the file of a Streams application that has the values in `answer`.
+fn streams_properties(answer: &Answer, timeout: Millis, timeout_key: &str, client: Version) -> String {
+    let guarantee = if client < FIRST_WITH_EXACTLY_ONCE_V2 { "exactly_once" } else { "exactly_once_v2" };
+    let interval = answer.inputs.commit_interval.get();
+
+    // The key in the file may have a framework's prefix or spelling.
+    let driver =
+        if timeout_key.to_lowercase().contains("producer") { Driver::Streams } else { Driver::Plain };
+    let is_default = matches!(answer.origin(InputName::Timeout), Some(Origin::Release(_)));
+    let timeout_line =
+        if is_default { String::new() } else { timeout.format_assignment(driver.timeout_key()) };
+
+    format!("processing.guarantee={guarantee}\ncommit.interval.ms={interval}\n{timeout_line}\n")
+}
+
 /// Overrides `transaction.max.timeout.ms` in `facts`, if `maximum` is set.
 pub(super) fn with_broker_max(mut facts: BrokerFacts, maximum: Option<Millis>) -> BrokerFacts {
-    let fact = |maximum: Millis| Fact { value: maximum.get().to_string(), origin: "--broker-max".to_owned() };
-    facts.settings.extend(maximum.map(|maximum| (BROKER_MAX_KEY.to_owned(), fact(maximum))));
+    if let Some(maximum) = maximum {
+        let fact = Fact { value: maximum.get().to_string(), origin: "--broker-max".to_owned() };
+        facts.settings.insert(BROKER_MAX_KEY.to_owned(), fact);
+    }
     facts
 }
 
@@ -147,8 +156,12 @@ fn presumes_no_transactions(finding: &Finding) -> bool {
 /// Returns the transaction window key that a finding is about, even if the key is misspelled. Checks every key
 /// of an error, but only the first key of other findings.
 fn affected_window_key(finding: &Finding) -> Option<&'static WindowKey> {
+    if finding.outcome == Outcome::Hygiene {
+        return None;
+    }
+
     let key_count = if finding.severity == Severity::Error { finding.keys.len() } else { 1 };
     let intended = intended_key(finding);
     let mut keys = finding.keys.iter().take(key_count).map(String::as_str).chain(intended.as_deref());
-    keys.find_map(window_key).filter(|_| finding.outcome != Outcome::Hygiene)
+    keys.find_map(window_key)
 }

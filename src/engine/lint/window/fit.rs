@@ -72,36 +72,21 @@ pub(crate) enum Fit {
 impl Fit {
     /// Judges a client whose known inputs pass on every release.
     pub(super) fn of_passing(window: &CheckedWindow<'_>, client: Option<&LayeredClient>) -> Self {
-        let solved: Vec<_> = window.solved().collect();
-        let fits = |line: &Override| {
-            solved.iter().all(|(_, solution)| {
-                line.number
-                    .zip(solution.fitting_range())
-                    .is_some_and(|(own, [from, to])| (from..=to).contains(&Millis::new(own)))
-            })
-        };
-        let overrides = client.into_iter().flat_map(|client| &client.overrides);
-        let unfit = overrides.filter(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name() && !fits(line));
-        let mut unfit: Vec<_> = unfit.cloned().collect();
-        unfit.sort_by_key(|line| line.number.unwrap_or(i64::MAX));
+        let unfit = unfit_overrides(window, client);
         if !unfit.is_empty() {
             return Self::Overridden(unfit);
         }
-        if solved.iter().all(|(query, solution)| is_timeout_unknown(query, solution)) {
+        if window.solved().all(|(query, solution)| is_timeout_unknown(query, solution)) {
             return Self::UnknownTimeout;
         }
-        let unread = solved.iter().find_map(|(_, solution)| Some(solution.answer().unread.first()?.0));
-        let poll =
-            solved.last().filter(|(query, _)| lacks_poll_interval(query)).map(|_| InputName::MaxPollInterval);
+        let Some(input) = first_uncertain_input(window) else { return Self::Fits };
+
+        // The overrides are known to fit by now.
         let sources: Vec<_> = client.into_iter().flat_map(LayeredClient::unread_sources).collect();
-        match unread.or(poll) {
-            None => Self::Fits,
-            Some(input)
-                if !sources.is_empty() && sources.iter().all(|one| one.is_outside || one.is_override) =>
-            {
-                Self::FitsAsWritten(input)
-            }
-            Some(input) => Self::UnknownInput(format!("the {} is unknown", input.description())),
+        if !sources.is_empty() && sources.iter().all(|source| source.is_outside || source.is_override) {
+            Self::FitsAsWritten(input)
+        } else {
+            Self::UnknownInput(format!("the {} is unknown", input.description()))
         }
     }
 
@@ -129,19 +114,49 @@ impl Fit {
     }
 }
 
+/// Returns the overrides whose timeout is unknown or does not fit on some release, the shortest first.
+fn unfit_overrides(window: &CheckedWindow<'_>, client: Option<&LayeredClient>) -> Vec<Override> {
+    let fits = |line: &Override| {
+        window.solved().all(|(_, solution)| {
+            let Some(timeout) = line.number.map(Millis::new) else { return false };
+            solution.fitting_range().is_some_and(|[from, to]| (from..=to).contains(&timeout))
+        })
+    };
+
+    let overrides = client.into_iter().flat_map(|client| &client.overrides);
+    let unfit = overrides.filter(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name() && !fits(line));
+    let mut unfit: Vec<_> = unfit.cloned().collect();
+    unfit.sort_by_key(|line| line.number.unwrap_or(i64::MAX));
+    unfit
+}
+
 /// Whether the files give no timeout, or a file that was not applied may replace it. An outside source does not count.
 fn is_timeout_unknown(query: &Query, solution: &Solution) -> bool {
     let answer = solution.answer();
-    let timeout = key::TRANSACTION_TIMEOUT_MS.name();
-    let mut layers =
-        query.owner().and_then(|owner| owner.document.client()).into_iter().flat_map(|one| &one.layers);
-    answer.judgement.is_none()
-        || !answer.origin(InputName::Timeout).is_some_and(Origin::is_override)
-            && layers.any(|layer| {
-                layer.open_keys.is_some()
-                    && layer.is_open_for(timeout)
-                    && layer.open.iter().all(|source| !source.is_override)
-            })
+    if answer.judgement.is_none() {
+        return true;
+    }
+    // A timeout from a flag or the pipeline does not depend on the files.
+    if answer.origin(InputName::Timeout).is_some_and(Origin::is_override) {
+        return false;
+    }
+
+    let Some(client) = query.owner().and_then(|owner| owner.document.client()) else { return false };
+    client.layers.iter().any(|layer| {
+        layer.open_keys.is_some()
+            && layer.is_open_for(key::TRANSACTION_TIMEOUT_MS.name())
+            && layer.open.iter().all(|source| !source.is_override)
+    })
+}
+
+/// Returns an input that depends on settings that were not read, or else the poll interval if the newest release lacks it.
+fn first_uncertain_input(window: &CheckedWindow<'_>) -> Option<InputName> {
+    if let Some((input, _)) = window.solved().find_map(|(_, solution)| solution.answer().unread.first()) {
+        return Some(*input);
+    }
+
+    let (newest, _) = window.solved().next_back()?;
+    lacks_poll_interval(newest).then_some(InputName::MaxPollInterval)
 }
 
 /// Whether a consumer's poll interval may bound the window but is unknown. Older presets do not report this.

@@ -13,11 +13,13 @@ const DEFAULT_CHECKPOINT_TIMEOUT: i64 = 600_000;
 /// Adds a Flink job's checkpoint interval as a candidate commit interval, and its restart delay as a lower
 /// bound.
 pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
-    let Some(producer) = participants.iter().find(|one| one.role == Role::Producer && one.is_flink()) else {
+    let Some(producer) = participants.iter().find(|part| part.role == Role::Producer && part.is_flink())
+    else {
         return;
     };
     let request = &mut query.request;
     request.driver.get_or_insert(Driver::Flink);
+
     let Some(ExactlyOnceSink { limits, .. }) = ExactlyOnceSink::of(&producer.document) else {
         let path = producer.document.source().name();
         let message = format!("{path} has no sink that is known to be exactly-once; the result assumes one");
@@ -26,6 +28,7 @@ pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
     if limits.is_batch != Some(false) {
         request.notes.push(Note::warning("in batch mode a job takes no checkpoints, and commits when its input ends; --commit-interval must cover its longest run"));
     }
+
     for (input, period) in [
         (InputName::CommitInterval, limits.active_interval()),
         (InputName::Restart, limits.restart_delay.as_ref()),
@@ -34,7 +37,11 @@ pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
         let Some((value, origin)) = known_duration(period) else {
             let message = format!("{} has an unknown or invalid value; include it in --{input}", period.name);
             let note = note_at(period, message).about(input);
-            request.notes.extend((input == InputName::Restart).then(|| Note { about: None, ..note.clone() }));
+            // The solver drops the note of an unread input once the user gives that input. This copy stays, because the
+            // given restart still has to include the delay.
+            if input == InputName::Restart {
+                request.notes.push(Note { about: None, ..note.clone() });
+            }
             request.unread.push((input, note));
             continue;
         };
@@ -43,6 +50,7 @@ pub(super) fn add_inputs(query: &mut Query, participants: &[Participant]) {
         }
         query.lower_bounds.push((input, value, origin));
     }
+
     let notes = [longest_restart_note(limits), slow_checkpoint_note(limits), unbounded_backlog_note(limits)];
     request.notes.extend(notes.into_iter().flatten());
 }
@@ -74,6 +82,7 @@ fn slow_checkpoint_note(limits: &JobLimits) -> Option<Note> {
     let failures = limits.tolerable_failures.as_ref();
     let latency = Millis::new(timeout.map_or(Some(DEFAULT_CHECKPOINT_TIMEOUT), |period| period.millis)?);
     let count = failures.map_or(Some(0), |period| period.millis)?;
+
     let message = if count == 0 {
         format!("a checkpoint may take up to {latency}, which is the upper bound of the commit latency")
     } else {
@@ -84,5 +93,6 @@ fn slow_checkpoint_note(limits: &JobLimits) -> Option<Note> {
              {open} without a restart"
         )
     };
-    Some(note_at(failures.filter(|_| count > 0).or(timeout)?, message))
+    let cause = if count > 0 { failures } else { timeout };
+    Some(note_at(cause?, message))
 }

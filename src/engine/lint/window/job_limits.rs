@@ -32,14 +32,17 @@ pub(super) fn lower_bound(
     request: &Request,
     owner: Option<&Participant>,
 ) -> Option<(Millis, Origin)> {
-    let inputs = request.sources.inputs().ok().filter(|_| request.driver == Some(Driver::Flink))?;
+    if request.driver != Some(Driver::Flink) || !request.sources.get(input)?.origin.is_explicit() {
+        return None;
+    }
+    let inputs = request.sources.inputs().ok()?;
+
     match input {
-        _ if !request.sources.get(input)?.origin.is_explicit() => None,
         // One checkpoint runs at a time, and the pause starts when it ends.
         InputName::CommitInterval => {
-            let (pause, text) = match flink_job_limits(owner)
-                .and_then(|limits| known_duration(limits.min_pause.as_ref()?))
-            {
+            let min_pause =
+                flink_job_limits(owner).and_then(|limits| known_duration(limits.min_pause.as_ref()?));
+            let (pause, text) = match min_pause {
                 Some((pause, origin)) => (pause, format!("the commit latency plus the pause at {origin}")),
                 None => (Millis::ZERO, "the commit latency, as checkpoints do not overlap".into()),
             };
@@ -47,11 +50,11 @@ pub(super) fn lower_bound(
         }
         InputName::Restart => {
             let limits = flink_job_limits(owner)?;
-            let default = (
-                Millis::new(limits.default_backoff[0]),
-                Origin::Release("Flink's default max-backoff".into()),
-            );
-            limits.longest_restart_delay.as_ref().map_or(Some(default), known_duration)
+            if let Some(delay) = &limits.longest_restart_delay {
+                return known_duration(delay);
+            }
+            let [lowest_default, _] = limits.default_backoff;
+            Some((Millis::new(lowest_default), Origin::Release("Flink's default max-backoff".into())))
         }
         _ => None,
     }
@@ -105,7 +108,8 @@ pub(super) fn raised_timeout_warning(solution: &Solution) -> Option<Note> {
 /// Returns a warning if the job's Flink release is unknown and the advised timeout is too short for some
 /// release's default restart back-off.
 pub(super) fn uncovered_backoff_warning(solution: &Solution, owner: Option<&Participant>) -> Option<Note> {
-    let backoff = Millis::new(flink_job_limits(owner)?.default_backoff[1]);
+    let [_, highest_default] = flink_job_limits(owner)?.default_backoff;
+    let backoff = Millis::new(highest_default);
     (survivable_outage(solution, solution.advice.timeout()?) < backoff).then(|| {
         Note::warning(format!(
             "depending on Flink's release, the default restart delay grows to {backoff}, which loses records with \

@@ -20,20 +20,28 @@ pub(super) fn add_key_and_notes(request: &mut Request, participants: &[Participa
         request.timeout_key =
             request.timeout_key.or(key::TRANSACTION_TIMEOUT_MS.counterpart(family).map(KeyId::name));
     }
-    let answer = (family == Family::Librdkafka).then(|| Answer::of(request.clone()).ok()).flatten();
-    let Some(answer) = answer.filter(|answer| answer.has_transactions) else { return };
+    if family != Family::Librdkafka {
+        return;
+    }
+
+    let Ok(answer) = Answer::of(request.clone()) else { return };
+    if !answer.has_transactions {
+        return;
+    }
     let producer = participants.iter().find(|part| part.role == Role::Producer).map(|part| &*part.document);
     let current = answer.judgement.as_ref().map(|assessment| assessment.timeout);
-    let advised = Advice::of(&answer).timeout().filter(|_| current.is_none() || !answer.fits());
-    let is_reported = !answer.transactions_work();
-    request.notes.extend(
-        current
-            .filter(|_| !is_reported)
-            .and_then(|timeout| timeout_effect_note(timeout, release, producer, Note::error)),
-    );
-    request
-        .notes
-        .extend(advised.and_then(|timeout| timeout_effect_note(timeout, release, producer, Note::warning)));
+
+    // If transactions do not work, an error says so already.
+    if let Some(timeout) = current
+        && answer.transactions_work()
+    {
+        request.notes.extend(timeout_effect_note(timeout, release, producer, Note::error));
+    }
+    if let Some(advised) = Advice::of(&answer).timeout()
+        && (current.is_none() || !answer.fits())
+    {
+        request.notes.extend(timeout_effect_note(advised, release, producer, Note::warning));
+    }
 }
 
 /// Returns a note about the setting that conflicts with `timeout`, or else about the timeouts that librdkafka
@@ -51,6 +59,7 @@ fn timeout_effect_note(
     let settings: Vec<RawSetting<'_>> =
         entries.chain(added.map(|(key, value)| RawSetting::from_entry(key, value, 0))).collect();
     let effective = resolve(Role::Producer, release, &settings, false)?;
+
     let assignment = |key: KeyId| Some(format!("{}={}", key.name(), effective.value(key)?));
     let premise = format!("with transaction.timeout.ms={text}, librdkafka");
     if effective.value(property::TRANSACTION_TIMEOUT_MS) == Some(&Value::Unknown) {
@@ -59,6 +68,7 @@ fn timeout_effect_note(
             i32::MAX
         )));
     }
+
     let rejected = effective.problems.iter().find_map(|problem| match problem.cause {
         Cause::MessageTimeoutAboveTransaction => Some(property::MESSAGE_TIMEOUT_MS),
         Cause::SocketTimeoutAboveTransaction => Some(property::SOCKET_TIMEOUT_MS),
@@ -70,6 +80,7 @@ fn timeout_effect_note(
     if let Some(key) = rejected {
         return Some(conflict(format!("{premise} rejects {}: lower or remove it", assignment(key)?)));
     }
+
     let is_derived =
         |key: &KeyId| effective.setting(*key).is_some_and(|setting| setting.origin != ValueOrigin::Written);
     let derived: Vec<String> = [property::MESSAGE_TIMEOUT_MS, property::SOCKET_TIMEOUT_MS]

@@ -41,7 +41,7 @@ impl LimitEdit<'_> {
     /// Whether this edit gives `client` and its loaders a value that is enough for `limit`.
     fn raises(&self, limit: &PauseLimit, client: &Participant) -> bool {
         self.after.name() == file_for_limits(client).name()
-            && self.limits.iter().any(|own| own.id == limit.id && own.required >= limit.required)
+            && self.limits.iter().any(|raised| raised.id == limit.id && raised.required >= limit.required)
     }
 }
 
@@ -118,8 +118,10 @@ pub(crate) fn raised_limits(
     let mut raised = Vec::new();
     for limit in limits {
         let has_it = |client: &Participant| has_limit(client, limit, query);
-        let owners: Vec<_> =
-            query.all_participants().filter(|one| has_it(one) || one.loaders.iter().any(has_it)).collect();
+        let owners: Vec<_> = query
+            .all_participants()
+            .filter(|client| has_it(client) || client.loaders.iter().any(has_it))
+            .collect();
 
         if !owners.is_empty() && owners.iter().all(|owner| edits.iter().any(|edit| edit.raises(limit, owner)))
         {
@@ -166,7 +168,8 @@ fn is_editable(client: &Participant) -> bool {
 /// Whether the report used the files' value of a limit. A poll interval may also be given, or saved.
 fn is_from_files(limit: &PauseLimit, query: &Query) -> bool {
     let poll_interval = query.request.sources.get(InputName::MaxPollInterval);
-    limit.id != key::MAX_POLL_INTERVAL_MS || poll_interval.is_none_or(|own| !own.origin.is_override())
+    limit.id != key::MAX_POLL_INTERVAL_MS
+        || poll_interval.is_none_or(|interval| !interval.origin.is_override())
 }
 
 /// Returns a file with the required value of a limit, if there is one and no other setting changes with it.
@@ -190,16 +193,20 @@ fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
 /// Whether an edit gives `client` the required value, and lowers it for no sized client. Sized code that loads the file
 /// must not replace it with a lower one.
 fn only_raises(limit: &PauseLimit, client: &Participant, query: &Query, reach: &Reach) -> bool {
-    let value = |one: &Participant| one.duration(query.request.client, limit.client, limit.id);
-    let new_values = |one| reach.branches_of(one).into_iter().map(|(_, new)| new.and_then(value));
+    let value = |reader: &Participant| reader.duration(query.request.client, limit.client, limit.id);
+    let new_values = |reader| reach.branches_of(reader).into_iter().map(|(_, new)| new.and_then(value));
     if new_values(client).next() != Some(limit.required) {
         return false;
     }
 
     let file = file_for_limits(client);
-    let loaders =
-        reach.readers().filter(|one| one.is_in_main_code() && one.reads(file) && is_sized(one, query));
-    let mut changed = reach.changed.iter().filter(|one| is_sized(&one.before, query));
-    loaders.flat_map(new_values).flatten().all(|new| Some(new) >= limit.required)
-        && changed.all(|one| one.after.as_ref().and_then(value) >= value(&one.before))
+    let loaders = reach
+        .readers()
+        .filter(|reader| reader.is_in_main_code() && reader.reads(file) && is_sized(reader, query));
+    if loaders.flat_map(new_values).flatten().any(|new| Some(new) < limit.required) {
+        return false;
+    }
+
+    let mut sized = reach.changed.iter().filter(|changed| is_sized(&changed.before, query));
+    sized.all(|changed| changed.after.as_ref().and_then(value) >= value(&changed.before))
 }

@@ -44,14 +44,16 @@ impl<'a> RunningClient<'a> {
 }
 
 impl Participant {
-    /// Returns this participant with those of its loaders among `all` that may take part in the transaction.
-    pub(super) fn with_loaders(&self, all: &[Self]) -> Self {
-        let is_loader = |one: &&Self| one.role == self.role && self.document.is_loaded_by(&one.document);
-        let mut loaders: Vec<_> = all.iter().filter(is_loader).cloned().collect();
+    /// Returns this participant with those of its loaders among `clients` that may take part in the transaction.
+    pub(super) fn with_loaders(&self, clients: &[Self]) -> Self {
+        let is_loader =
+            |client: &&Self| client.role == self.role && self.document.is_loaded_by(&client.document);
+        let mut loaders: Vec<_> = clients.iter().filter(is_loader).cloned().collect();
 
         if self.role != Role::Consumer {
-            loaders
-                .retain(|one| TransactionUse::of_settings(one, one.applied.clients.newest()).is_possible());
+            loaders.retain(|loader| {
+                TransactionUse::of_settings(loader, loader.applied.clients.newest()).is_possible()
+            });
         }
         if loaders.iter().any(Self::is_known_input) {
             loaders.retain(Self::is_known_input);
@@ -81,14 +83,11 @@ impl Participant {
 
     /// Whether code is seen to send the offsets of `consumer` in this producer's transactions.
     pub(super) fn commits_offsets_of(&self, consumer: &Self) -> bool {
-        let [own, others] = [self, consumer].map(|one| {
-            one.document
-                .client()
-                .into_iter()
-                .flat_map(|client| &client.offset_links)
-                .filter(|link| link.is_certain)
+        let [producer_links, consumer_links] = [self, consumer].map(|participant| {
+            let links = participant.document.client().into_iter().flat_map(|client| &client.offset_links);
+            links.filter(|link| link.is_certain)
         });
-        own.into_iter().any(|link| others.clone().any(|other| other.route == link.route))
+        producer_links.into_iter().any(|link| consumer_links.clone().any(|other| other.route == link.route))
     }
 
     /// Whether the values of this loader count instead of its file's. Otherwise both count: other code may load the file
@@ -121,8 +120,9 @@ impl Participant {
         let mut intervals = Vec::new();
         for client in self.running_clients(release).into_iter().filter(|client| client.has_loaders()) {
             let loader = client.loader_that_sets(release, Role::Consumer, key::MAX_POLL_INTERVAL_MS);
-            intervals
-                .extend(loader.unwrap_or(self).poll_interval(release).map(|interval| (interval, loader)));
+            if let Some(interval) = loader.unwrap_or(self).poll_interval(release) {
+                intervals.push((interval, loader));
+            }
         }
 
         let (_, loader) = intervals.into_iter().min_by_key(|(interval, _)| *interval)?;
@@ -156,8 +156,8 @@ fn without_equal_inputs(consumers: &[Participant]) -> Vec<Participant> {
 
 /// Moves each of the `clients` that loads the file of another into the loaders of that file.
 pub(super) fn group_by_loaded_file(clients: &[Participant]) -> Vec<Participant> {
-    let in_code: Vec<_> = clients.iter().filter(|one| one.is_in_main_code()).cloned().collect();
-    let files: Vec<_> = clients.iter().filter(|one| one.document.is_whole_file()).collect();
+    let in_code: Vec<_> = clients.iter().filter(|client| client.is_in_main_code()).cloned().collect();
+    let files: Vec<_> = clients.iter().filter(|client| client.document.is_whole_file()).collect();
 
     let mut grouped = Vec::new();
     for client in clients {

@@ -22,16 +22,17 @@ impl Misfit {
     /// Returns the reasons, the most direct first. There is at least one unless the solution passes.
     pub(super) fn all(solution: &Solution) -> Vec<Self> {
         let answer = solution.answer();
-        let mut all = Vec::new();
-        let mut add = |name, description| all.push(Self { name, description });
         let window = &answer.window;
-        let inputs = &answer.inputs;
+        let mut misfits = Vec::new();
+        let mut add = |name, description| misfits.push(Self { name, description });
+
         if window.verdict == Verdict::NoLegalValue {
             add(
                 "no-value",
                 format!("the floor of {} is above the ceiling of {}", window.floor, window.ceiling),
             );
         }
+
         for problem in answer.judgement.iter().flat_map(|present| &present.flaws) {
             match problem {
                 TimeoutProblem::NotPositive | TimeoutProblem::BeyondKey => {
@@ -47,13 +48,15 @@ impl Misfit {
                 }
             }
         }
-        if answer
-            .judgement
-            .as_ref()
-            .map_or(window.verdict != Verdict::Fits, |present| !present.enough_headroom)
-        {
-            add("headroom", format!("{}× headroom needs {}", inputs.headroom, window.required));
+
+        let has_headroom = match &answer.judgement {
+            Some(present) => present.enough_headroom,
+            None => window.verdict == Verdict::Fits,
+        };
+        if !has_headroom {
+            add("headroom", format!("{}× headroom needs {}", answer.inputs.headroom, window.required));
         }
+
         if let Some(poll) = answer.poll.filter(|poll| !poll.is_within_limit()) {
             let taken = poll.taken;
             let allowed = poll.allowed;
@@ -70,7 +73,7 @@ impl Misfit {
         if solution.breaks_requirement {
             add("requirement", "[[require]] does not allow it".into());
         }
-        all
+        misfits
     }
 }
 
@@ -84,12 +87,16 @@ pub(super) fn describe_timeout(answer: &Answer) -> String {
 }
 
 pub(super) fn describe_window(answer: &Answer) -> String {
-    let (floor, ceiling) = (answer.window.floor, answer.window.ceiling);
-    let is_inside = answer.judgement.as_ref().is_some_and(|own| (floor..=ceiling).contains(&own.timeout));
-    match answer.window.verdict {
-        Verdict::NoLegalValue => "which is empty".into(),
-        _ if is_inside => format!("although it is inside {floor} to {ceiling}"),
-        _ => format!("which is {floor} to {ceiling}"),
+    if answer.window.verdict == Verdict::NoLegalValue {
+        return "which is empty".into();
+    }
+
+    let floor = answer.window.floor;
+    let ceiling = answer.window.ceiling;
+    if answer.judgement.as_ref().is_some_and(|present| (floor..=ceiling).contains(&present.timeout)) {
+        format!("although it is inside {floor} to {ceiling}")
+    } else {
+        format!("which is {floor} to {ceiling}")
     }
 }
 
@@ -97,6 +104,7 @@ pub(super) fn describe_window(answer: &Answer) -> String {
 pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipeline: &str) -> String {
     let answer = solution.answer();
     let name = shell_word(pipeline);
+
     if let Some(remedy) = answer.mends.first() {
         return format!(
             "{}, because {}; then run `ackward txn-window --pipeline {name} {} --save --fix`",
@@ -111,7 +119,21 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
     if let Some(obstacle) = &solution.obstacle {
         return obstacle.clone();
     }
+
+    let mut steps = steps_to_fit(solution, advised);
+    // With no value to change, only the errors that stop the transactions are left.
+    if steps.is_empty() {
+        let errors = answer.notes.iter().filter(|note| note.severity == Severity::Error);
+        steps.extend(errors.map(|note| note.help.as_ref().unwrap_or(&note.message).clone()));
+    }
+    steps.join("; ")
+}
+
+/// Returns the changes to the timeout and the poll interval, in the files and in the pipeline.
+fn steps_to_fit(solution: &Solution, advised: Option<Millis>) -> Vec<String> {
+    let answer = solution.answer();
     let mut steps = Vec::new();
+
     if solution.fitting_range().is_none() {
         steps.push(format!(
             "allow {} in [[require]], and set it",
@@ -123,19 +145,16 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
             steps.push(format!("save `timeout = \"{}\"` in the pipeline", timeout.as_flag()));
         }
     }
+
     if let Some(poll) = answer.poll.filter(|poll| !poll.is_within_limit()) {
         steps.push(format!("set max.poll.interval.ms={}", poll.recommended.get()));
-        if answer
-            .origin(InputName::MaxPollInterval)
-            .is_some_and(|origin| matches!(origin, Origin::Project { .. } | Origin::Default(_)))
-        {
+        let origin = answer.origin(InputName::MaxPollInterval);
+        if matches!(origin, Some(Origin::Project { .. } | Origin::Default(_))) {
             steps.push(format!(
                 "save `max-poll-interval = \"{}\"` in the pipeline",
                 poll.recommended.as_flag()
             ));
         }
     }
-    let errors = answer.notes.iter().filter(|note| note.severity == Severity::Error && steps.is_empty());
-    let helps: Vec<_> = errors.map(|note| note.help.as_ref().unwrap_or(&note.message).clone()).collect();
-    [steps, helps].concat().join("; ")
+    steps
 }

@@ -81,8 +81,8 @@ impl Participant {
 
         let declared = self.document.declared()?;
         let entry = self.timeout_entry(query.request.client)?;
-        let mut later = declared.files.iter().rev().take_while(|one| !one.is_own).map(|one| one.file.name());
-        let name = later.find(|name| entry.source().name() == *name)?;
+        let later_files = declared.files.iter().rev().take_while(|layer| !layer.is_own);
+        let name = later_files.map(|layer| layer.file.name()).find(|name| entry.source().name() == *name)?;
         Some(format!("the shared file {name} is loaded later, and would override it"))
     }
 }

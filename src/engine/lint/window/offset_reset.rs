@@ -20,7 +20,7 @@ pub(super) fn warn_of_default(query: &Query) -> Option<Note> {
     let name = key::AUTO_OFFSET_RESET.counterpart(release.family())?.name();
     let consumer = query.consumers().find(|consumer| starts_at_end_by_default(consumer, release))?;
 
-    let is_uncertain = consumer.loaders.iter().chain([consumer]).any(|one| one.may_override(name));
+    let is_uncertain = consumer.loaders.iter().chain([consumer]).any(|client| client.may_override(name));
     let doubt = if is_uncertain { "unless settings that were not read set it, " } else { "" };
     let message = format!(
         "{} sets no {name}: {doubt}a new group can lose records until its first commit",

@@ -60,7 +60,7 @@ pub(crate) enum Acceptance {
 impl Overview {
     /// Summarises a client on the newest release that `--check` rejects, or else on its newest one.
     pub(crate) fn of(client: &SizedClient) -> Result<Self, SolveError> {
-        let mut all = Vec::new();
+        let mut windows = Vec::new();
         for query in &client.queries {
             let window = CheckedWindow::judge(slice::from_ref(query));
             if let Some(error) = window.error()
@@ -68,50 +68,55 @@ impl Overview {
             {
                 return Err(error.clone());
             }
-            all.push(window);
+            windows.push(window);
         }
 
-        let window =
-            all.swap_remove(all.iter().rposition(|window| window.status.fails()).unwrap_or(all.len() - 1));
+        let newest_failing = windows.iter().rposition(|window| window.status.fails());
+        let window = windows.swap_remove(newest_failing.unwrap_or(windows.len() - 1));
         Ok(Self::of_release(client.listed.clone(), window))
     }
 
     fn of_release(client: ListedClient, mut window: CheckedWindow<'_>) -> Self {
         let query = window.newest();
         let bounds = TimeoutBounds::of(query);
-        let mut request = query.raised_request();
-        let has_maximum = request.sources.get(InputName::BrokerMax).is_some();
-        let is_unread = |input| request.unread.iter().any(|(name, _)| *name == input);
-        let is_maximum_unread = is_unread(InputName::BrokerMax);
-        request.sources.fill_defaults();
-        let sources = &request.sources;
-        let driver = request.driver.unwrap_or(Driver::Plain);
-        let known = |input| sources.time(input);
         let timeout = bounds.current;
-        let broker_max = known(InputName::BrokerMax).unwrap_or(DEFAULT_BROKER_MAX);
-        let restart =
-            known(InputName::Restart).zip(sources.get(InputName::Restart).map(|candidate| &candidate.origin));
+
+        let mut request = query.raised_request();
+        // This comes before the defaults, which always supply a maximum.
+        let has_maximum = request.sources.get(InputName::BrokerMax).is_some();
+        request.sources.fill_defaults();
+
+        let sources = &request.sources;
+        let broker_max = sources.time(InputName::BrokerMax).unwrap_or(DEFAULT_BROKER_MAX);
+        let is_maximum_unread = request.unread.iter().any(|(input, _)| *input == InputName::BrokerMax);
+        let is_within = if is_maximum_unread { None } else { timeout.map(|timeout| timeout <= broker_max) };
+        let acceptance = match is_within {
+            None => Acceptance::Unknown,
+            Some(true) if has_maximum => Acceptance::Accepted,
+            Some(false) if has_maximum => Acceptance::Rejected,
+            Some(true) => Acceptance::WithinDefault,
+            Some(false) => Acceptance::AboveDefault,
+        };
+
+        let shortest_restart = match (sources.time(InputName::Restart), sources.get(InputName::Restart)) {
+            (Some(restart), Some(candidate)) => Some((restart, &candidate.origin)),
+            _ => query.lower_bound(InputName::Restart),
+        };
+        let driver = request.driver.unwrap_or(Driver::Plain);
         let required = InputName::FLOOR.into_iter().chain([InputName::Visibility, InputName::Timeout]);
+
         Self {
             client,
             driver: request.driver,
             timeout_key: request.timeout_key.unwrap_or(driver.timeout_key()),
             inputs: sources.winners().map(|(input, candidate)| (input, candidate.clone())).collect(),
             timeout,
-            acceptance: match timeout.filter(|_| !is_maximum_unread).map(|timeout| timeout <= broker_max) {
-                None => Acceptance::Unknown,
-                Some(true) if has_maximum => Acceptance::Accepted,
-                Some(false) if has_maximum => Acceptance::Rejected,
-                Some(true) => Acceptance::WithinDefault,
-                Some(false) => Acceptance::AboveDefault,
-            },
+            acceptance,
             broker_max,
             survives_at_most: timeout.map(|timeout| bounds.survives_at_most(timeout)),
-            shortest_restart: restart
-                .or_else(|| query.lower_bound(InputName::Restart))
-                .map(|(value, origin)| (value, origin.clone())),
+            shortest_restart: shortest_restart.map(|(value, origin)| (value, origin.clone())),
             stall: timeout.map(|timeout| bounds.stall(timeout)),
-            missing: required.filter(|input| known(*input).is_none()).collect(),
+            missing: required.filter(|input| sources.time(*input).is_none()).collect(),
             notes: query.applicable_notes(),
             status: window.status,
             solution: window.solutions.pop(),
