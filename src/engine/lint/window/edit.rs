@@ -36,6 +36,15 @@ pub(super) struct TriedEdit {
     pub(super) reach: Rc<Reach>,
 }
 
+/// The outcome of trying an edit in memory.
+pub(super) enum Attempt {
+    Works(TriedEdit),
+    /// Has the reason why the edit must not be made.
+    Harmful(String),
+    /// The edit cannot be made, or the client would not get the timeout from it.
+    NoEffect,
+}
+
 pub(super) struct TimeoutWriter<'a> {
     sizer: &'a Sizer<'a>,
     trials: &'a Trials<'a>,
@@ -60,32 +69,50 @@ impl<'a> TimeoutWriter<'a> {
             && self.owner.file_for_new_lines.as_ref().is_some_and(|file| file.name() == edit.source.name())
     }
 
-    /// Tries the [possible edit](Self::possible_edits) at index `place`. The inner error is the reason why it does harm, or
-    /// `None` if it has no effect.
-    pub(super) fn try_edit(
-        &self,
-        place: usize,
-        timeout: Millis,
-    ) -> Result<Result<TriedEdit, Option<String>>, SizingError> {
+    /// Tries the [possible edit](Self::possible_edits) at index `place`.
+    pub(super) fn try_edit(&self, place: usize, timeout: Millis) -> Result<Attempt, SizingError> {
         let Some(edit) = self.possible_edits(timeout).into_iter().nth(place) else {
-            return Ok(Err(None));
+            return Ok(Attempt::NoEffect);
         };
         let PossibleEdit { source, change, .. } = edit.clone();
+
+        // These checks come first, because they need no reload.
         if let Some(reason) = self.sizer.why_optional(&source, &self.owner) {
-            return Ok(Err(Some(reason)));
+            return Ok(Attempt::Harmful(reason));
         }
         let changed = match apply(&source, change.clone()) {
             Some(Ok(changed)) => changed,
-            Some(Err(SideEffect::Reference(_))) => return Ok(Err(Some(REFERENCED.into()))),
-            _ => return Ok(Err(None)),
+            Some(Err(SideEffect::Reference(_))) => return Ok(Attempt::Harmful(REFERENCED.into())),
+            _ => return Ok(Attempt::NoEffect),
         };
         let end = change.span.start + change.text.len();
         if let Some(others) = Reloader::unloaded_readers(&self.owner, self.sizer, &changed, end) {
-            return Ok(Err(Some(format!("the edit would also change {others}"))));
+            return Ok(Attempt::Harmful(format!("the edit would also change {others}")));
         }
 
         let reach = self.trials.reach(&self.owner, &edit, &changed)?;
+        let branches = self.branches_to_change(&reach);
+
+        // The branches and containers of one client have the same id, and one edit has to reach them all.
+        let Some((first, _)) = branches.first() else { return Ok(Attempt::Harmful(SEVERAL.into())) };
+        if branches.iter().any(|(old, _)| old.stable_id() != first.stable_id()) {
+            return Ok(Attempt::Harmful(SEVERAL.into()));
+        }
+        for (old, new) in branches {
+            let Some(new) = new.filter(|new| self.has_timeout(new, timeout)) else {
+                return Ok(Attempt::NoEffect);
+            };
+            if self.changes_another_setting(old, new) {
+                return Ok(Attempt::Harmful(REFERENCED.into()));
+            }
+        }
+        Ok(Attempt::Works(TriedEdit { source, change, timeout, reach }))
+    }
+
+    /// Returns the owner's branches that need the new timeout, each before and after the edit.
+    fn branches_to_change<'r>(&self, reach: &'r Reach) -> Vec<(&'r Participant, Option<&'r Participant>)> {
         let mut branches = reach.branches_of(&self.owner);
+
         // A branch that does not ask for transactions needs no timeout.
         let writes = |old| TransactionUse::of_settings(old, Some(self.release)) == TransactionUse::Configured;
         if branches.iter().any(|(old, _)| writes(old)) {
@@ -96,19 +123,7 @@ impl<'a> TimeoutWriter<'a> {
         branches.retain(|(old, _)| {
             old.timeout_entry(self.release).is_none_or(|entry| !old.loads_under_condition(entry.source()))
         });
-
-        // The branches and containers of one client have the same id, and one edit has to reach them all.
-        let Some((first, _)) = branches.first() else { return Ok(Err(Some(SEVERAL.into()))) };
-        if branches.iter().any(|(old, _)| old.stable_id() != first.stable_id()) {
-            return Ok(Err(Some(SEVERAL.into())));
-        }
-        for (old, new) in branches {
-            let Some(new) = new.filter(|new| self.has_timeout(new, timeout)) else { return Ok(Err(None)) };
-            if self.changes_another_setting(old, new) {
-                return Ok(Err(Some(REFERENCED.into())));
-            }
-        }
-        Ok(Ok(TriedEdit { source, change, timeout, reach }))
+        branches
     }
 
     /// Whether an edit changed a setting other than the timeout, such as one that refers to it through a
@@ -124,10 +139,10 @@ impl<'a> TimeoutWriter<'a> {
 
     /// Whether a client's effective timeout is known to equal `timeout`.
     fn has_timeout(&self, client: &Participant, timeout: Millis) -> bool {
-        let own = client.resolve(self.release, |_, client| {
+        let effective = client.resolve(self.release, |_, client| {
             client.effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number)
         });
-        own.flatten() == Some(timeout.get())
+        effective.flatten() == Some(timeout.get())
     }
 
     /// Returns the candidate edits that set the timeout, least intrusive first.
@@ -136,14 +151,12 @@ impl<'a> TimeoutWriter<'a> {
         let document = &*owner.document;
         let value = timeout.get().to_string();
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
-        let entry = owner.timeout_entry(self.release);
+
         // A declared client overrides a line of another file.
-        let entry = entry.filter(|entry| {
+        let entry = owner.timeout_entry(self.release).filter(|entry| {
             document.declared().is_none() || entry.source().name() == document.source().name()
         });
-        let replaced = entry.and_then(|entry| entry.with_value(&value));
-        let is_new = entry.is_none_or(|entry| entry.raw_key() != document.name_of(&key));
-        let added = document.with_entry(None, NewEntry::new(&key, &value)).filter(|_| is_new);
+
         let local = |change: Change| {
             let (source, span) = document.locate(change.span);
             (source.clone(), Change { span, ..change })
@@ -151,32 +164,42 @@ impl<'a> TimeoutWriter<'a> {
         let new_value = |(source, change)| PossibleEdit { source, change, is_new_line: false };
         let new_line = |(source, change)| PossibleEdit { source, change, is_new_line: true };
 
+        let replaced = entry.and_then(|entry| entry.with_value(&value));
         let mut edits = Vec::from_iter(replaced.map(local).map(new_value));
-        edits.extend(added.map(local).map(new_line));
+
+        let is_new_key = entry.is_none_or(|entry| entry.raw_key() != document.name_of(&key));
+        if is_new_key {
+            let added = document.with_entry(None, NewEntry::new(&key, &value));
+            edits.extend(added.map(local).map(new_line));
+        }
+
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)).map(new_value));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
-            // A file that git ignores is refused, and so gives the reason if the code takes no line either.
-            let ignored = owner.always_loaded_files().next_back().filter(|file| self.sizer.is_ignored(file));
-            if let Some(file) = owner.file_for_new_lines.as_ref().or(ignored) {
-                let added = reader::read(file.clone()).with_entry(None, NewEntry::new(&key, &value));
-                edits.extend(added.map(|change| new_line((file.clone(), change))));
-            }
-            edits.extend(insert_builder_call(document, &key, &value).map(new_line));
-            // A line that is indented further than the transactional id may be under another condition.
-            let limit = document
-                .last(key::TRANSACTIONAL_ID.name())
-                .or_else(|| document.entries().next())
-                .map(indentation);
-            edits.extend(
-                document
-                    .entries()
-                    .rev()
-                    .filter(|entry| Some(indentation(*entry)) <= limit)
-                    .filter_map(|entry| insert_similar_line(entry, &key, &value))
-                    .take(3)
-                    .map(new_line),
-            );
+            edits.extend(self.new_lines_for_code(&key, &value).into_iter().map(new_line));
         }
         edits
+    }
+
+    /// Returns the ways to add a setting to a client in code: first in a file that it loads, and then in the code itself.
+    fn new_lines_for_code(&self, key: &str, value: &str) -> Vec<(Source, Change)> {
+        let owner = &self.owner;
+        let document = &*owner.document;
+        let mut lines = Vec::new();
+
+        // A file that git ignores is refused, and so gives the reason if the code takes no line either.
+        let ignored = owner.always_loaded_files().next_back().filter(|file| self.sizer.is_ignored(file));
+        if let Some(file) = owner.file_for_new_lines.as_ref().or(ignored) {
+            let added = reader::read(file.clone()).with_entry(None, NewEntry::new(key, value));
+            lines.extend(added.map(|change| (file.clone(), change)));
+        }
+
+        lines.extend(insert_builder_call(document, key, value));
+
+        // A line that is indented further than the transactional id may be under another condition.
+        let anchor = document.last(key::TRANSACTIONAL_ID.name()).or_else(|| document.entries().next());
+        let max_indentation = anchor.map(indentation);
+        let models = document.entries().rev().filter(|entry| Some(indentation(*entry)) <= max_indentation);
+        lines.extend(models.filter_map(|model| insert_similar_line(model, key, value)).take(3));
+        lines
     }
 }

@@ -1,4 +1,6 @@
 //! Step 4: derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
+//!
+//! Start with `select`, which chooses the clients. `verdict` judges their windows, and `plan` finds the edits.
 
 mod broker_maximum;
 pub(crate) mod brokers;

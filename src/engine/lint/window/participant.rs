@@ -211,6 +211,7 @@ impl Participant {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
         let config = configs.first()?;
         let clients = config.resolve(release);
+
         let writes_records = |client: &&ResolvedClient<'_>| {
             client.effective.role == Role::Producer && client.handles_application_records()
         };
@@ -242,10 +243,10 @@ impl Participant {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
         let written = configs.first()?.as_written();
         let clients = written.as_ref().unwrap_or(&configs[0]).resolve(release);
-        let own = clients
+        let client = clients
             .iter()
             .find(|client| client.effective.role == role && client.handles_application_records())?;
-        read(&configs[0], own)
+        read(&configs[0], client)
     }
 
     /// Whether this is a worker whose policy forbids connectors to override the timeout.
@@ -299,16 +300,25 @@ impl Participant {
         to: Millis,
     ) -> Option<Millis> {
         const LONG: i64 = 1_000_000_000;
+        // The problems that remain with a very long timeout have other causes.
         let unrelated = self.count_problems(release, LONG);
         let is_accepted = |timeout: i64| self.count_problems(release, timeout) <= unrelated;
         if is_accepted(from.get()) {
             return Some(from);
         }
+        if !is_accepted(to.get()) {
+            return None;
+        }
+
         let mut rejected = from.get();
-        let mut accepted = Some(to.get()).filter(|to| is_accepted(*to))?;
+        let mut accepted = to.get();
         while accepted - rejected > 1 {
             let middle = rejected.midpoint(accepted);
-            *(if is_accepted(middle) { &mut accepted } else { &mut rejected }) = middle;
+            if is_accepted(middle) {
+                accepted = middle;
+            } else {
+                rejected = middle;
+            }
         }
         Some(Millis::new(accepted))
     }
@@ -321,24 +331,34 @@ pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
 }
 
 /// Returns the participant whose timeout setting takes precedence.
-pub(crate) fn timeout_owner(all: &[Participant]) -> Option<&Participant> {
+pub(crate) fn timeout_owner(participants: &[Participant]) -> Option<&Participant> {
     let roles = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker, Role::Producer];
-    let may_set = |role: &Role| *role != Role::Connector || !all.iter().any(Participant::forbids_override);
-    roles.into_iter().filter(may_set).find_map(|role| all.iter().find(|one| one.role == role))
+    let may_set =
+        |role: &Role| *role != Role::Connector || !participants.iter().any(Participant::forbids_override);
+    roles
+        .into_iter()
+        .filter(may_set)
+        .find_map(|role| participants.iter().find(|participant| participant.role == role))
 }
 
-fn transactional_producer(all: &[Participant]) -> Option<&Participant> {
-    all.iter().find(|one| one.role == Role::Producer && one.has_transactional_id())
+fn transactional_producer(participants: &[Participant]) -> Option<&Participant> {
+    participants
+        .iter()
+        .find(|participant| participant.role == Role::Producer && participant.has_transactional_id())
 }
 
 /// Returns the roles that take part in the transaction window: the broker, and either the plain clients or
 /// the frameworks.
-pub(crate) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
+pub(crate) fn roles_in_window(participants: &[Participant]) -> Vec<Role> {
     let present = |roles: &[Role]| -> Vec<Role> {
-        roles.iter().copied().filter(|role| all.iter().any(|one| one.role == *role)).collect()
+        roles
+            .iter()
+            .copied()
+            .filter(|role| participants.iter().any(|participant| participant.role == *role))
+            .collect()
     };
     let frameworks = present(&[Role::Streams, Role::ConnectWorker, Role::Connector]);
-    let is_plain = frameworks.is_empty() || transactional_producer(all).is_some();
+    let is_plain = frameworks.is_empty() || transactional_producer(participants).is_some();
     let clients = if is_plain { present(&[Role::Producer, Role::Consumer]) } else { frameworks };
     [clients, present(&[Role::Broker])].concat()
 }
@@ -346,34 +366,43 @@ pub(crate) fn roles_in_window(all: &[Participant]) -> Vec<Role> {
 /// Selects the participant for a role, preferring a transactional one and then the one closest to the
 /// transactional producer. Emits a note if there were several candidates.
 pub(crate) fn select_for_role(
-    all: &[Participant],
+    participants: &[Participant],
     role: Role,
     notices: &mut dyn Notices,
 ) -> Option<Participant> {
-    let producer = transactional_producer(all);
-    let candidates = all.iter().filter(|one| one.role == role);
-    let picked = candidates.clone().min_by_key(|one| {
-        let closeness = producer.map(|producer| Closeness::of(&producer.document, false, &one.document));
-        Reverse((one.has_transactional_id(), closeness))
+    let producer = transactional_producer(participants);
+    let candidates = participants.iter().filter(|participant| participant.role == role);
+    let picked = candidates.clone().min_by_key(|candidate| {
+        let closeness =
+            producer.map(|producer| Closeness::of(&producer.document, false, &candidate.document));
+        Reverse((candidate.has_transactional_id(), closeness))
     })?;
+    let with_loaders = picked.with_loaders(participants);
 
     // The consumers that load a file are not alternatives to it, and neither is the only writer if it keeps the timeout.
-    let with_loaders = picked.with_loaders(all);
-    let is_included = |one: &Participant| {
-        picked.document.is_loaded_by(&one.document)
-            && (role == Role::Consumer
-                || with_loaders.only_loader().is_some() && !sets_timeout_in_code(&one.document))
+    let is_included = |candidate: &Participant| {
+        let is_only_writer_and_keeps_timeout =
+            || with_loaders.only_loader().is_some() && !sets_timeout_in_code(&candidate.document);
+        picked.document.is_loaded_by(&candidate.document)
+            && (role == Role::Consumer || is_only_writer_and_keeps_timeout())
     };
-    let count = candidates.clone().filter(|one| !is_included(one)).count();
-    let uses_all =
-        picked.is_declared_writer() || role == Role::Consumer && picked.document.declared().is_some();
+    let count = candidates.clone().filter(|candidate| !is_included(candidate)).count();
+
+    let is_declared_consumer = role == Role::Consumer && picked.document.declared().is_some();
+    let uses_all = picked.is_declared_writer() || is_declared_consumer;
     if count > 1 && role != Role::Broker && !uses_all {
-        let path = picked.document.source().name();
-        let label = picked.document.label();
-        let has_profiles = candidates.clone().any(|one| one.document.profile(None).is_some());
-        let label = label.unwrap_or_else(|| if has_profiles { "no profile" } else { "the first" }.into());
-        let hint = if has_profiles { "; select another with --profile" } else { "" };
-        notices.note(&format!("{path}: using one of {count} {role} configurations ({label}){hint}"));
+        let has_profiles = candidates.clone().any(|candidate| candidate.document.profile(None).is_some());
+        notices.note(&describe_choice(picked, count, has_profiles));
     }
     Some(with_loaders)
+}
+
+/// Says that `picked` is used, of `count` configurations with its role.
+fn describe_choice(picked: &Participant, count: usize, has_profiles: bool) -> String {
+    let path = picked.document.source().name();
+    let role = picked.role;
+    let unlabelled = if has_profiles { "no profile" } else { "the first" };
+    let label = picked.document.label().unwrap_or_else(|| unlabelled.into());
+    let hint = if has_profiles { "; select another with --profile" } else { "" };
+    format!("{path}: using one of {count} {role} configurations ({label}){hint}")
 }

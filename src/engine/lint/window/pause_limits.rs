@@ -17,7 +17,7 @@ use crate::{
         document::{Document, Entry, Syntax},
         reader::is_source_code,
     },
-    kafka::{KeyId, Role, Value, event_hubs, key},
+    kafka::{Definition, KeyId, Role, Value, event_hubs, key},
     model::effective::is_placeholder,
     txn_window::{
         answer::Answer,
@@ -77,8 +77,13 @@ pub(super) fn check_pause(
 
     let searches = LimitSearch::for_each_client(clients, answer);
     let reached = searches.iter().filter_map(LimitSearch::reached_limits).reduce(PauseLimits::merge);
-    let unchecked_session = searches[0].unchecked_session().filter(|_| reached.is_none());
-    (reached, searches.iter().find_map(LimitSearch::unknown_limits).or(unchecked_session))
+
+    let mut note = searches.iter().find_map(LimitSearch::unknown_limits);
+    // The report of a reached limit has its own reminder of the session.
+    if note.is_none() && reached.is_none() {
+        note = searches[0].unchecked_session();
+    }
+    (reached, note)
 }
 
 /// Whether no limit was checked because the type of application is unknown, although the pause exceeds a default session.
@@ -116,20 +121,23 @@ struct LimitSearch<'a> {
 impl<'a> LimitSearch<'a> {
     /// Returns at least one search, and enough of them to cover every producer and consumer.
     fn for_each_client(clients: &'a PausedClients<'a>, answer: &'a Answer) -> Vec<Self> {
-        let of_role = |role| clients.participants.iter().find(|one| one.role == role);
+        let running = |participant: &'a Participant| participant.running_clients(clients.request.client);
+        let of_role = |role| clients.participants.iter().find(|participant| participant.role == role);
+
         let input = of_role(Role::Streams).or_else(|| of_role(Role::Consumer));
-        let running = |one: &'a Participant| one.running_clients(clients.request.client);
-        let of_streams = clients.writer_variants.iter().filter(|one| one.role == Role::Streams);
+        let of_streams = clients.writer_variants.iter().filter(|variant| variant.role == Role::Streams);
         let mut consumers =
             input.into_iter().chain(clients.other_consumers).chain(of_streams).flat_map(running);
         let mut producers =
             timeout_owner(clients.participants).into_iter().chain(clients.writer_variants).flat_map(running);
+
+        // Each further client is paired only with the first one of the other role.
         let first_producer = producers.next();
         let first_consumer = consumers.next();
-
-        let mut searches = vec![Self::new(clients, answer, first_producer, first_consumer)];
-        searches.extend(producers.map(|one| Self::new(clients, answer, Some(one), first_consumer)));
-        searches.extend(consumers.map(|one| Self::new(clients, answer, first_producer, Some(one))));
+        let search = |producer, consumer| Self::new(clients, answer, producer, consumer);
+        let mut searches = vec![search(first_producer, first_consumer)];
+        searches.extend(producers.map(|producer| search(Some(producer), first_consumer)));
+        searches.extend(consumers.map(|consumer| search(first_producer, Some(consumer))));
         searches
     }
 
@@ -139,13 +147,18 @@ impl<'a> LimitSearch<'a> {
         producer: Option<RunningClient<'a>>,
         consumer: Option<RunningClient<'a>>,
     ) -> Self {
-        let margin = |heartbeat| ReconnectMargin::new(clients.request.client.family(), heartbeat);
-        let search =
-            Self { clients, answer, producer, consumer, needed: Millis::ZERO, margin: margin(Millis::ZERO) };
-        let heartbeat =
-            search.has_session().then(|| search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS));
-        let margin = margin(heartbeat.flatten().map_or(Millis::ZERO, |interval| interval.current));
-        Self { needed: margin.shortest_limit_for(answer.inputs.restart), margin, ..search }
+        let family = clients.request.client.family();
+        let margin = ReconnectMargin::new(family, Millis::ZERO);
+        let mut search = Self { clients, answer, producer, consumer, needed: Millis::ZERO, margin };
+
+        // The margin depends on the heartbeat interval, which takes a search to read.
+        if search.has_session()
+            && let Some(heartbeat) = search.setting(Role::Consumer, key::HEARTBEAT_INTERVAL_MS)
+        {
+            search.margin = ReconnectMargin::new(family, heartbeat.current);
+        }
+        search.needed = search.margin.shortest_limit_for(answer.inputs.restart);
+        search
     }
 
     fn is_librdkafka(&self) -> bool {
@@ -153,32 +166,28 @@ impl<'a> LimitSearch<'a> {
     }
 
     fn reached_limits(&self) -> Option<PauseLimits> {
-        let is_reached = |limit: &PauseLimit| limit.current < self.needed;
-        let session = self.session().filter(|session| is_reached(&session.limit));
+        let session = self.session().filter(|session| self.is_reached(&session.limit));
         let caveats = session.iter().filter_map(|session| session.caveat.clone()).collect();
         let cost = session.as_ref().and_then(|session| session.cost);
-        let session = session.map(|session| session.limit);
-        // The loop's own work also lies between two polls.
-        let work = self.answer.poll.map_or(0, |gap| gap.taken.wide());
-        let spare = |poll: &PauseLimit| Millis::from_wide(poll.current.wide() - work);
-        let poll = self.poll_interval().filter(|poll| spare(poll) < self.needed);
+
+        let poll = self.poll_interval().filter(|poll| self.is_reached(poll));
         let idle = poll.as_ref().and_then(|poll| self.idle_timeout(poll.required?));
-        let of_producer = self.producer_keys().iter().filter_map(|key| self.setting(Role::Producer, *key));
-        // In librdkafka, the message timeout follows the transaction's unless it is written, and 0 disables it.
-        let of_producer = of_producer.filter(|limit| {
-            !self.is_librdkafka() || limit.line_number.is_some() && limit.current > Millis::ZERO
-        });
-        let mut limits: Vec<_> = of_producer.filter(is_reached).chain(session).chain(poll).collect();
+
+        let mut limits = self.reached_producer_limits();
+        limits.extend(session.map(|session| session.limit));
+        limits.extend(poll);
         for limit in &mut limits {
-            let available = if limit.id == key::MAX_POLL_INTERVAL_MS { spare(limit) } else { limit.current };
+            let available = self.time_for_pause(limit);
             limit.longest_pause = Some(self.margin.longest_pause_within(available));
         }
         let longest_pause = limits.iter().filter_map(|limit| limit.longest_pause).min()?;
 
+        // These settings only have to rise with the others, so they do not count for the longest pause.
         limits.extend(idle);
         if self.is_librdkafka() {
             self.keep_librdkafka_starting(&mut limits);
         }
+
         let of_type = match self.answer.driver {
             None => Some("A consumer's session may allow even less; give the application's type (--for)."),
             Some(Driver::Streams) => Some(STREAMS_RECOVERY),
@@ -188,6 +197,33 @@ impl<'a> LimitSearch<'a> {
         Some(PauseLimits { longest_pause, limits, caveats, remarks })
     }
 
+    fn reached_producer_limits(&self) -> Vec<PauseLimit> {
+        let mut limits: Vec<_> =
+            self.producer_keys().iter().filter_map(|key| self.setting(Role::Producer, *key)).collect();
+
+        // In librdkafka, the message timeout follows the transaction's unless it is written, and 0 disables it.
+        if self.is_librdkafka() {
+            limits.retain(|limit| limit.line_number.is_some() && limit.current > Millis::ZERO);
+        }
+        limits.retain(|limit| self.is_reached(limit));
+        limits
+    }
+
+    fn is_reached(&self, limit: &PauseLimit) -> bool {
+        self.time_for_pause(limit) < self.needed
+    }
+
+    /// Returns the part of a limit that is left for a pause and its margin.
+    fn time_for_pause(&self, limit: &PauseLimit) -> Millis {
+        if limit.id != key::MAX_POLL_INTERVAL_MS {
+            return limit.current;
+        }
+
+        // The loop's own work also lies between two polls.
+        let work = self.answer.poll.map_or(0, |gap| gap.taken.wide());
+        Millis::from_wide(limit.current.wide() - work)
+    }
+
     /// Adds the lines without which librdkafka would reject the others: a message timeout must not exceed the
     /// transaction's, and a session must not exceed the poll interval.
     fn keep_librdkafka_starting(&self, limits: &mut Vec<PauseLimit>) {
@@ -195,14 +231,17 @@ impl<'a> LimitSearch<'a> {
             let limit = self.setting(role, key).filter(|limit| Some(limit.current) < to)?;
             Some(PauseLimit { required: to, ..limit })
         };
+
         let longest = limits
             .iter()
             .filter(|limit| limit.client == Role::Consumer)
             .filter_map(|limit| limit.required)
             .max();
         let poll = raised(Role::Consumer, key::MAX_POLL_INTERVAL_MS, longest)
-            .filter(|poll| limits.iter().all(|own| own.key != poll.key));
+            .filter(|poll| limits.iter().all(|limit| limit.key != poll.key));
         limits.extend(poll);
+
+        // The message timeout is the only limit of librdkafka's producer, and comes before those of the consumer.
         let Some(message) = limits.first_mut().filter(|limit| limit.client == Role::Producer) else { return };
         let timeout = self.clients.advised_timeout.filter(|timeout| *timeout >= self.needed);
         message.required = message.required.min(timeout);
@@ -212,24 +251,20 @@ impl<'a> LimitSearch<'a> {
         limits.splice(..0, raised(Role::Producer, key::TRANSACTION_TIMEOUT_MS, timeout));
     }
 
+    /// Returns a note about the limits that apply to the clients, but whose values are unknown.
     fn unknown_limits(&self) -> Option<Note> {
         let mut keys: Vec<_> = self.producer_keys().iter().map(|key| (Role::Producer, *key)).collect();
         if self.has_session() {
-            keys.extend(self.session().is_none().then_some((Role::Consumer, key::SESSION_TIMEOUT_MS)));
-            keys.extend(
-                self.poll_interval().is_none().then_some((Role::Consumer, key::MAX_POLL_INTERVAL_MS)),
-            );
+            if self.session().is_none() {
+                keys.push((Role::Consumer, key::SESSION_TIMEOUT_MS));
+            }
+            if self.poll_interval().is_none() {
+                keys.push((Role::Consumer, key::MAX_POLL_INTERVAL_MS));
+            }
         }
-        let release = self.clients.request.client;
-        let is_unknown = |(role, key): &(Role, KeyId)| {
-            let exists = role
-                .client()
-                .zip(key.counterpart(release.family()))
-                .is_some_and(|(client, key)| key.definition(client, release).is_some());
-            exists && self.setting(*role, *key).is_none()
-        };
-        let names: Vec<_> =
-            keys.into_iter().filter(is_unknown).map(|(_, key)| key.name().to_owned()).collect();
+        keys.retain(|&(role, key)| self.definition(role, key).is_some() && self.setting(role, key).is_none());
+
+        let names: Vec<_> = keys.into_iter().map(|(_, key)| key.name().to_owned()).collect();
         let verb = match names.len() {
             0 => return None,
             1 => "is",
@@ -298,27 +333,12 @@ impl<'a> LimitSearch<'a> {
             return None;
         }
         if let Some(protocol) = self.broker_side_protocol() {
-            let key = format!("group.{protocol}.session.timeout.ms");
-            let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
-            let caveat = "No client setting changes it, and brokers allow up to 60 s by default.";
-            let template = format!("the broker's {key}");
-            let session = PauseLimit {
-                client: Role::Consumer,
-                id: key::SESSION_TIMEOUT_MS,
-                path: None,
-                line_number: None,
-                key,
-                current,
-                longest_pause: None,
-                required: None,
-                condition: None,
-                template,
-                suits_file: true,
-            };
-            return Some(Session { limit: session, caveat: Some(caveat.into()), cost: None });
+            return Some(self.broker_side_session(protocol));
         }
+
         let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
         session.condition = self.is_protocol_unknown().then_some("group.protocol is classic");
+
         let (maximum, name) = if self.is_on_event_hubs() {
             (Millis::new(event_hubs::MAX_SESSION_MS), "longest session of Event Hubs".to_owned())
         } else {
@@ -329,23 +349,49 @@ impl<'a> LimitSearch<'a> {
             let limit = PauseLimit { required: None, template, ..session };
             return Some(Session { limit, caveat: Some(format!("The {name} is {maximum}.")), cost: None });
         }
+
         // Rounding must not take the session beyond a poll interval that stays.
         let poll = self.poll_interval().map(|poll| poll.current).filter(|poll| *poll >= self.needed);
         session.required = session.required.into_iter().chain([maximum]).chain(poll).min();
-        let is_static = self
-            .owner_of(Role::Consumer, key::GROUP_INSTANCE_ID)
-            .and_then(|own| {
-                own.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
-                    client.entry(key::GROUP_INSTANCE_ID).map(drop)
-                })
-            })
-            .is_some();
-        if self.answer.driver == Some(Driver::Streams) && !is_static {
+
+        if self.answer.driver == Some(Driver::Streams) && !self.is_static_member() {
             return Some(Session { limit: session, caveat: None, cost: Some(STREAMS_SESSION_COST) });
         }
         let is_assumed = self.consumer.is_none() && timeout_owner(self.clients.participants).is_some();
         let caveat = is_assumed.then(|| "No consumer's file was read.".into());
         Some(Session { limit: session, caveat, cost: Some(SESSION_COST) })
+    }
+
+    /// Returns the session that the broker sets under a group `protocol`.
+    fn broker_side_session(&self, protocol: &str) -> Session {
+        let key = format!("group.{protocol}.session.timeout.ms");
+        let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
+        let template = format!("the broker's {key}");
+        let limit = PauseLimit {
+            client: Role::Consumer,
+            id: key::SESSION_TIMEOUT_MS,
+            path: None,
+            line_number: None,
+            key,
+            current,
+            longest_pause: None,
+            required: None,
+            condition: None,
+            template,
+            suits_file: true,
+        };
+
+        let caveat = "No client setting changes it, and brokers allow up to 60 s by default.";
+        Session { limit, caveat: Some(caveat.into()), cost: None }
+    }
+
+    /// Whether the consumer sets a `group.instance.id`.
+    fn is_static_member(&self) -> bool {
+        let Some(owner) = self.owner_of(Role::Consumer, key::GROUP_INSTANCE_ID) else { return false };
+        let has_id = owner.read_as_written(self.clients.request.client, Role::Consumer, |_, client| {
+            Some(client.entry(key::GROUP_INSTANCE_ID).is_some())
+        });
+        has_id == Some(true)
     }
 
     /// Returns the group protocol, if it lets the broker set the session.
@@ -396,25 +442,38 @@ impl<'a> LimitSearch<'a> {
         if gap.is_none() && self.answer.driver != Some(Driver::Streams) {
             return None;
         }
-        let given =
-            gap.map(|gap| gap.allowed).or(self.clients.request.sources.time(InputName::MaxPollInterval));
-        let own = self.setting(Role::Consumer, key);
+
+        let setting = self.setting(Role::Consumer, key);
+        let has_line = setting.as_ref().is_some_and(|setting| setting.line_number.is_some());
+        let given = self.given_poll_interval(has_line);
+        let written = setting.or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
+
+        // The new interval has to cover the loop's work and the session, and must not lower a line.
+        let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
+        let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
+        let required = written.required.max(with_work).max(session).max(has_line.then_some(written.current));
+
+        let current = given.unwrap_or(written.current);
+        let line_number = if current == written.current { written.line_number } else { None };
+        Some(PauseLimit { line_number, current, required, ..written })
+    }
+
+    /// Returns the poll interval among the window's inputs, if it describes this consumer. `has_line` says whether the
+    /// consumer sets one itself.
+    fn given_poll_interval(&self, has_line: bool) -> Option<Millis> {
         // Of several consumers, a flag describes only those without a line, and one file's value describes no other.
         let is_flag = self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
-        let has_line = own.as_ref().is_some_and(|own| own.line_number.is_some());
         let applies = if self.clients.other_consumers.is_empty() {
             is_flag || !self.consumer.is_some_and(RunningClient::has_loaders)
         } else {
             is_flag && !has_line
         };
-        let given = given.filter(|_| applies);
-        let written = own.or_else(|| Some(self.limit(Role::Consumer, key, given?)))?;
-        let with_work = gap.map(|gap| rounded(self.needed.wide() + gap.taken.wide()).max(gap.recommended));
-        let session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS).map(|session| session.current);
-        let required = written.required.max(with_work).max(session).max(has_line.then_some(written.current));
-        let current = given.unwrap_or(written.current);
-        let line_number = written.line_number.filter(|_| current == written.current);
-        Some(PauseLimit { line_number, current, required, ..written })
+        if !applies {
+            return None;
+        }
+
+        let allowed = self.answer.poll.map(|gap| gap.allowed);
+        allowed.or(self.clients.request.sources.time(InputName::MaxPollInterval))
     }
 
     /// Returns the idle timeout, if it has to rise with the poll interval.
@@ -425,6 +484,7 @@ impl<'a> LimitSearch<'a> {
         {
             return None;
         }
+
         let idle = self.setting(Role::Consumer, key::CONNECTIONS_MAX_IDLE_MS)?;
         let required = rounded(poll.wide() + 1);
         if self.is_on_event_hubs() && required.get() >= event_hubs::LOAD_BALANCER_TIMEOUT_MS {
@@ -444,39 +504,41 @@ impl<'a> LimitSearch<'a> {
     /// Returns a setting of the client of `role`, or the release's default if that client has no file.
     fn setting(&self, role: Role, key: KeyId) -> Option<PauseLimit> {
         let release = self.clients.request.client;
-        let Some(own) = self.owner_of(role, key) else {
-            let default = key
-                .counterpart(release.family())?
-                .definition(role.client()?, release)?
-                .default
-                .value()
-                .as_number()?;
+        let Some(owner) = self.owner_of(role, key) else {
+            let default = self.definition(role, key)?.default.value().as_number()?;
             return Some(self.limit(role, key, Millis::new(default)));
         };
-        own.read_as_written(release, role, |config, client| {
+
+        owner.read_as_written(release, role, |config, client| {
             let mut limit = self.limit(role, key, Millis::new(client.effective.value(key)?.as_number()?));
             let entry = client.entry(key);
-            let source = entry.map_or(own.document.source(), |entry| entry.source());
+            let source = entry.map_or(owner.document.source(), |entry| entry.source());
             limit.path = Some(source.name().into());
             limit.line_number = entry.map(|entry| entry.line);
             limit.key = match entry {
                 Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
                 Some(entry) => entry.raw_key().into(),
-                None => own.document.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
+                None => owner.document.name_of(&(config.prefix(client.inner, &[release]) + &limit.key)),
             };
 
-            if let Some(template) = line_template(&own.document, entry, &limit.key) {
+            if let Some(template) = line_template(&owner.document, entry, &limit.key) {
                 limit.template = template;
                 return Some(limit);
             }
 
             limit.template = Syntax::Properties.format_line(&limit.key, PauseLimit::VALUE);
-            match &own.file_for_new_lines {
+            match &owner.file_for_new_lines {
                 Some(file) if entry.is_none() => limit.path = Some(file.name().into()),
                 _ => limit.suits_file = false,
             }
             Some(limit)
         })
+    }
+
+    /// Returns the definition of `key`, if the release has it for the client of `role`.
+    fn definition(&self, role: Role, key: KeyId) -> Option<&'static Definition> {
+        let release = self.clients.request.client;
+        key.counterpart(release.family())?.definition(role.client()?, release)
     }
 
     fn limit(&self, client: Role, id: KeyId, current: Millis) -> PauseLimit {
@@ -515,16 +577,22 @@ fn line_template(client: &Document, entry: Option<Entry<'_>>, key: &str) -> Opti
         let written = entry.and_then(|entry| Some(entry.setting()?.location()?.entry()));
         let syntax = written.map_or(client, |entry| entry.document()).syntax();
         // A nested key has only the end of its path on its line.
-        let nested =
-            written.filter(|_| syntax == Syntax::Yaml).map(|entry| entry.source().text(entry.key_span));
-        return Some(syntax.format_line(nested.as_deref().unwrap_or(key), PauseLimit::VALUE));
+        let name = match written {
+            Some(entry) if syntax == Syntax::Yaml => entry.source().text(entry.key_span),
+            _ => key.into(),
+        };
+        return Some(syntax.format_line(&name, PauseLimit::VALUE));
     }
+
     // The copied line has a string for its value, which only the Java client is known to parse.
     let can_copy = client.family() == Family::Java && (entry.is_some() || client.name_of(key) == key);
+    if !can_copy {
+        return None;
+    }
     let mut models = entry
         .into_iter()
         .chain(client.entries().rev())
-        .filter(|model| can_copy && model.source().name() == source.name());
+        .filter(|model| model.source().name() == source.name());
     let (_, change) = models.find_map(|model| insert_similar_line(model, key, PauseLimit::VALUE))?;
     Some(change.text.trim().into())
 }

@@ -109,28 +109,33 @@ impl LocatedPipeline {
         if let (None, [only]) = (&self.pipeline.consumer, self.pipeline.consumers.as_slice()) {
             self.pipeline.consumer = Some(only.clone());
         }
+
         let writers: Vec<(Role, &Path)> = self.pipeline.writers().collect();
-        let Some(&(first, _)) = writers.first() else { return vec![self] };
-        let presumed = writers.iter().filter(|(role, _)| *role == first).count();
+        // Frameworks come first, so a writer of another role may only feed one.
+        let Some(&(main_role, _)) = writers.first() else { return vec![self] };
+        let main_writers = writers.iter().filter(|(role, _)| *role == main_role).count();
+
         let for_writer = |&(role, path): &(Role, &Path)| {
-            let only_as = |wanted: Role| (role == wanted).then(|| path.to_owned());
-            let is_connect = matches!(role, Role::Connector | Role::ConnectWorker);
-            let is_only = role == first && presumed == 1;
-            let pipeline = Pipeline {
-                name: if is_only {
-                    self.name.clone()
-                } else {
-                    format!("{} ({})", self.name, slash_path(path))
-                },
-                producer: only_as(Role::Producer),
-                producers: Vec::new(),
-                streams: only_as(Role::Streams),
-                connector: only_as(Role::Connector),
-                worker: self.pipeline.worker.clone().filter(|_| is_connect),
-                ..self.pipeline.clone()
-            };
-            Self { pipeline, may_only_feed: role != first, ..self.clone() }
+            let mut pipeline = self.with_only_writer(role, path);
+            let keeps_name = role == main_role && main_writers == 1;
+            pipeline.name =
+                if keeps_name { self.name.clone() } else { format!("{} ({})", self.name, slash_path(path)) };
+            Self { pipeline, may_only_feed: role != main_role, ..self.clone() }
         };
         writers.iter().map(for_writer).collect()
+    }
+
+    /// Returns the pipeline with `path` as its only writer. A connector keeps its worker.
+    fn with_only_writer(&self, role: Role, path: &Path) -> Pipeline {
+        let only_as = |wanted: Role| (role == wanted).then(|| path.to_owned());
+        let is_connect = matches!(role, Role::Connector | Role::ConnectWorker);
+        Pipeline {
+            producer: only_as(Role::Producer),
+            producers: Vec::new(),
+            streams: only_as(Role::Streams),
+            connector: only_as(Role::Connector),
+            worker: if is_connect { self.pipeline.worker.clone() } else { None },
+            ..self.pipeline.clone()
+        }
     }
 }

@@ -10,7 +10,7 @@ use std::{
 };
 
 use super::{
-    edit::{TimeoutWriter, TriedEdit},
+    edit::{Attempt, TimeoutWriter, TriedEdit},
     error::SizingError,
     obstacles::Obstacle,
     participant::{Participant, ParticipantKey},
@@ -28,7 +28,7 @@ use crate::{
         fix::{apply_edits, spans_conflict},
     },
     base::{sort::sorted_unique, source::Source, text::join_and},
-    input::client::Override,
+    input::{client::Override, document::Change},
     txn_window::millis::Millis,
 };
 
@@ -55,20 +55,11 @@ impl EditPlan {
     fn write(&mut self, window: &CheckedWindow<'_>, planned: &PlannedEdit) {
         let TriedEdit { ref source, ref change, timeout, .. } = planned.edit;
         let file = source.name().to_owned();
-        let first_line = source.line_at(change.span.start);
-        let line_breaks = |text: &str| text.matches('\n').count();
 
-        let removed = line_breaks(&source.text(change.span));
-        // An edit that appends to a line, as at the end of a file without a final line break, does not move that line.
-        let starts_line = source.whole_line(change.span.start).start == change.span.start;
-        let first_moved = first_line + usize::from(!starts_line);
-        for later in self.written.iter_mut().filter(|one| one.file == file && one.line >= first_moved) {
-            later.line = later.line + line_breaks(&change.text) - removed;
-        }
+        self.renumber_later_lines(source, change);
         self.written.push(WrittenSetting {
             file: file.clone(),
-            line: first_line
-                + line_breaks(change.text.split(&timeout.get().to_string()).next().unwrap_or_default()),
+            line: line_of_timeout(&planned.edit),
             timeout,
             assignment: assignment(window, timeout),
             risks: planned.risks.clone(),
@@ -79,13 +70,46 @@ impl EditPlan {
         *text = Source::new(source.name(), bytes.expect("the edit was tried on the same bytes"));
     }
 
+    /// Corrects the line numbers of the written settings that `change` moves.
+    fn renumber_later_lines(&mut self, source: &Source, change: &Change) {
+        let start = change.span.start;
+        let added = count_line_breaks(&change.text);
+        let removed = count_line_breaks(&source.text(change.span));
+
+        // An edit that appends to a line, as at the end of a file without a final line break, does not move that line.
+        let starts_line = source.whole_line(start).start == start;
+        let first_moved = source.line_at(start) + usize::from(!starts_line);
+        for setting in &mut self.written {
+            if setting.file == source.name() && setting.line >= first_moved {
+                setting.line = setting.line + added - removed;
+            }
+        }
+    }
+
     /// Withdraws the edits of one file.
     pub(crate) fn refuse_file(&mut self, name: &str, reason: &str) {
         self.files.remove(name);
-        for WrittenSetting { line, assignment, .. } in self.written.extract_if(.., |one| one.file == name) {
+        let withdrawn = self.written.extract_if(.., |setting| setting.file == name);
+        for WrittenSetting { line, assignment, .. } in withdrawn {
             self.refusals.push(format!("{name}:{line}: {assignment} was not written: {reason}"));
         }
     }
+}
+
+/// Returns the line on which an edit puts its timeout.
+///
+/// A [`Change`] does not say where its value is. That may be below its first line, because the text can start with a line
+/// break, or with the `name:` line of a container's variable. The search for the digits works because every syntax writes
+/// them unescaped, and because the edit adds no comment and no other value before them.
+fn line_of_timeout(edit: &TriedEdit) -> usize {
+    let digits = edit.timeout.get().to_string();
+    let before_timeout = edit.change.text.split(&digits).next().unwrap_or_default();
+
+    edit.source.line_at(edit.change.span.start) + count_line_breaks(before_timeout)
+}
+
+fn count_line_breaks(text: &str) -> usize {
+    text.matches('\n').count()
 }
 
 /// A setting that an edit wrote.
@@ -111,15 +135,28 @@ impl PlannedEdit {
     /// Whether this edit has to be tried again on top of an `earlier` one, because they share a place or a client.
     /// A needless second try only costs time.
     fn interferes_with(&self, earlier: &Self) -> bool {
-        let [own, other] = [&self.edit, &earlier.edit];
-        let is_same_file = own.source.name() == other.source.name();
+        let is_same_file = self.edit.source.name() == earlier.edit.source.name();
+        let shares_place = is_same_file && spans_conflict(self.edit.change.span, earlier.edit.change.span);
 
-        is_same_file && spans_conflict(own.change.span, other.change.span) || own.reach.overlaps(&other.reach)
+        shares_place || self.edit.reach.overlaps(&earlier.edit.reach)
     }
 }
 
-/// A window's edit, or `None` if it needs none.
-pub(super) type FoundEdit = Result<Option<Rc<PlannedEdit>>, Refusal>;
+/// The outcome of the search for a window's edit.
+pub(super) enum FoundEdit {
+    Planned(Rc<PlannedEdit>),
+    /// The window has no new timeout, or its client already has that timeout.
+    NotNeeded,
+    Refused(Refusal),
+}
+
+/// The outcome of trying one place for a window's edit.
+enum Placement {
+    Usable(PlannedEdit),
+    Refused(Refusal),
+    /// The client would not get the timeout from this place.
+    NoEffect,
+}
 
 /// The reason why a window gets no edit.
 pub(super) enum Refusal {
@@ -199,14 +236,13 @@ impl<'a> Planner<'a> {
 
         let failing: Vec<_> =
             to_fix.iter().copied().filter(|window| window.new_timeout().is_some()).collect();
+        let failing_writers = failing.iter().flat_map(|window| window.newest().sized_writers());
+        let to_change = failing_writers.map(Participant::key).collect();
+
         Self {
             sizer,
             windows,
-            to_change: failing
-                .iter()
-                .flat_map(|window| window.newest().sized_writers())
-                .map(Participant::key)
-                .collect(),
+            to_change,
             overrides: HashMap::new(),
             round: Round::new(sizer, failing, &EditedFiles::new()),
             plan: EditPlan::default(),
@@ -243,18 +279,20 @@ impl<'a> Planner<'a> {
             let mut accepted = Vec::new();
             let mut left = Vec::new();
             for (index, window) in pending {
-                if !self.add(index, window, accepts_risk, &mut accepted)? {
+                if !self.add_to_round(index, window, accepts_risk, &mut accepted)? {
                     left.push((index, window));
                 }
             }
 
             // Stopping when none is left saves a reload.
             let is_done = left.is_empty() || accepted.is_empty();
+
             // From the end of a file to its start, so that no edit moves the span of the next.
             accepted.sort_by_key(|(_, planned)| std::cmp::Reverse(planned.edit.change.span));
             for (window, planned) in &accepted {
                 self.plan.write(window, planned);
             }
+
             if is_done {
                 self.plan.written.sort_by_key(|setting| setting.line);
                 return Ok(self.plan);
@@ -274,7 +312,7 @@ impl<'a> Planner<'a> {
     }
 
     /// Adds a window's edit to the `accepted` ones of this round. Returns whether the window then needs no other.
-    fn add(
+    fn add_to_round(
         &mut self,
         index: usize,
         window: &'a CheckedWindow<'a>,
@@ -285,31 +323,31 @@ impl<'a> Planner<'a> {
             return Ok(true);
         }
 
-        let found = self.edit_for(window)?;
-        let risks = risks_of(window, &found);
+        let outcome = self.edit_for(window)?;
+        let risks = risks_of(window, &outcome);
         if !accepts_risk && !risks.is_empty() {
             self.plan.withheld.insert(index, risks);
             return Ok(false);
         }
 
-        match found {
-            Ok(Some(planned)) if accepted.iter().any(|(_, earlier)| planned.interferes_with(earlier)) => {
-                Ok(false)
-            }
-            Ok(Some(planned)) => {
-                self.record(&planned);
+        match outcome {
+            FoundEdit::Planned(planned) => {
+                if accepted.iter().any(|(_, earlier)| planned.interferes_with(earlier)) {
+                    return Ok(false);
+                }
+                self.record_served_clients(&planned);
                 accepted.push((window, planned));
                 Ok(true)
             }
-            Ok(None) => Ok(true),
-            Err(refusal) => {
+            FoundEdit::NotNeeded => Ok(true),
+            FoundEdit::Refused(refusal) => {
                 self.plan.refusals.push(describe_refusal(window, &refusal));
                 Ok(false)
             }
         }
     }
 
-    fn record(&self, planned: &Rc<PlannedEdit>) {
+    fn record_served_clients(&self, planned: &Rc<PlannedEdit>) {
         let reached = planned.edit.reach.changed.iter();
         self.served
             .borrow_mut()
@@ -326,48 +364,65 @@ impl<'a> Planner<'a> {
     /// Returns a window's edit of the unchanged files, for `check` to offer as a fix.
     pub(super) fn fix_for(&self, window: &CheckedWindow<'_>) -> Result<FoundEdit, SizingError> {
         if let Some(planned) = self.serving_edit(window) {
-            return Ok(Ok(Some(planned)));
+            return Ok(FoundEdit::Planned(planned));
         }
 
-        let found = self.edit_for(window)?;
-        if let Ok(Some(planned)) = &found
+        let outcome = self.edit_for(window)?;
+        if let FoundEdit::Planned(planned) = &outcome
             && planned.risks.is_empty()
         {
-            self.record(planned);
+            self.record_served_clients(planned);
         }
-        Ok(found)
+        Ok(outcome)
     }
 
-    /// Returns the first safe edit that suits all windows, or else the first unsafe one.
+    /// Finds a window's edit, unless it needs none or an obstacle rules out every place.
     fn edit_for(&self, window: &CheckedWindow<'_>) -> Result<FoundEdit, SizingError> {
-        let Some(((query, solution), advised)) = window.deciding().zip(window.new_timeout()) else {
-            return Ok(Ok(None));
-        };
+        let Some((query, solution)) = window.deciding() else { return Ok(FoundEdit::NotNeeded) };
+        let Some(advised) = window.new_timeout() else { return Ok(FoundEdit::NotNeeded) };
+
         let Some(owner) = query.owner() else {
-            return Ok(Err(Refusal::Other("there is no client file to write the timeout to".into())));
+            let reason = "there is no client file to write the timeout to";
+            return Ok(FoundEdit::Refused(Refusal::Other(reason.into())));
         };
         if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key()), self.sizer) {
-            return Ok(Err(Refusal::Obstacle(obstacle)));
+            return Ok(FoundEdit::Refused(Refusal::Obstacle(obstacle)));
         }
 
         let writer = self.writer_for(owner, query);
         // An earlier round may have written the value. A default does not count, because the driver may have another.
         let release = query.request.client;
         if writer.owner.timeout_entry(release).is_some() && writer.owner.timeout(release) == Some(advised) {
-            return Ok(Ok(None));
+            return Ok(FoundEdit::NotNeeded);
         }
 
-        let mut result = Err(Refusal::Other(NO_EDIT.into()));
+        self.choose_place(&writer, query, advised)
+    }
+
+    /// Returns the edit at the first usable place, but a last resort only if there is no other. If no place is usable,
+    /// returns the last refusal.
+    fn choose_place(
+        &self,
+        writer: &TimeoutWriter<'_>,
+        query: &Query,
+        advised: Millis,
+    ) -> Result<FoundEdit, SizingError> {
+        let mut last_resort = None;
+        let mut last_refusal = Refusal::Other(NO_EDIT.into());
         for place in 0..writer.possible_edits(advised).len() {
             self.try_pending_together(place)?;
-            match self.edit_at(&writer, query, place, advised)? {
-                Ok(edit) if !edit.is_last_resort => return Ok(Ok(Some(Rc::new(edit)))),
-                Ok(edit) if result.is_err() => result = Ok(Some(Rc::new(edit))),
-                Err(Some(refusal)) if result.is_err() => result = Err(refusal),
-                _ => {}
+            match self.edit_at(writer, query, place, advised)? {
+                Placement::Usable(edit) if edit.is_last_resort => last_resort = last_resort.or(Some(edit)),
+                Placement::Usable(edit) => return Ok(FoundEdit::Planned(Rc::new(edit))),
+                Placement::Refused(refusal) => last_refusal = refusal,
+                Placement::NoEffect => {}
             }
         }
-        Ok(result)
+
+        Ok(match last_resort {
+            Some(edit) => FoundEdit::Planned(Rc::new(edit)),
+            None => FoundEdit::Refused(last_refusal),
+        })
     }
 
     /// Returns the writer for a client as it is after the earlier rounds.
@@ -391,7 +446,8 @@ impl<'a> Planner<'a> {
         let mut owners = Vec::new();
         let mut edits = Vec::new();
         for window in &self.round.pending {
-            let Some(((query, _), advised)) = window.deciding().zip(window.new_timeout()) else { continue };
+            let Some((query, _)) = window.deciding() else { continue };
+            let Some(advised) = window.new_timeout() else { continue };
             let Some(owner) = query.owner() else { continue };
 
             owners.push(owner);
@@ -400,33 +456,49 @@ impl<'a> Planner<'a> {
         self.round.trials.try_together(&owners, edits)
     }
 
-    /// Tries one of the writer's possible edits with the longest advised value that suits all users of its line. The inner
-    /// error is `None` if the edit has no effect.
+    /// Tries one of the writer's possible edits with the longest advised value that suits all users of its line.
     fn edit_at(
         &self,
         writer: &TimeoutWriter<'_>,
         query: &Query,
         place: usize,
         advised: Millis,
-    ) -> Result<Result<PlannedEdit, Option<Refusal>>, SizingError> {
+    ) -> Result<Placement, SizingError> {
         let mut edit = match writer.try_edit(place, advised)? {
-            Ok(edit) => edit,
-            Err(reason) => return Ok(Err(reason.map(Refusal::Other))),
+            Attempt::Works(edit) => edit,
+            Attempt::Harmful(reason) => return Ok(Placement::Refused(Refusal::Other(reason))),
+            Attempt::NoEffect => return Ok(Placement::NoEffect),
         };
 
+        // Only the trial shows which windows use the line, so the value is chosen after it.
         let users: Vec<_> =
-            edit.reach.changed.iter().flat_map(|client| self.windows_of(&client.before)).collect();
+            edit.reach.changed.iter().flat_map(|client| self.windows_of(&client.before)).copied().collect();
         let values = sorted_unique(users.iter().filter_map(|user| user.new_timeout()).chain([advised]));
         let Some(timeout) = values.into_iter().rfind(|value| users.iter().all(|user| user.accepts(*value)))
         else {
             let names = users.iter().filter_map(|user| Some(user.newest().pipeline.as_ref()?.name.clone()));
-            return Ok(Err(Some(Refusal::Conflict(sorted_unique(names)))));
+            return Ok(Placement::Refused(Refusal::Conflict(sorted_unique(names))));
         };
         if timeout != advised {
-            let Ok(other) = writer.try_edit(place, timeout)? else { return Ok(Err(None)) };
-            edit = other;
+            let Attempt::Works(retried) = writer.try_edit(place, timeout)? else {
+                return Ok(Placement::NoEffect);
+            };
+            edit = retried;
         }
 
+        Ok(self.weigh_side_effects(edit, &users, writer, query))
+    }
+
+    /// Refuses an edit that would shorten the timeout of a client that the user did not size. Otherwise adds its risks.
+    /// `users` are the windows that use the edit's line.
+    fn weigh_side_effects(
+        &self,
+        edit: TriedEdit,
+        users: &[&CheckedWindow<'_>],
+        writer: &TimeoutWriter<'_>,
+        query: &Query,
+    ) -> Placement {
+        let timeout = edit.timeout;
         let mut risks = sorted_unique(users.iter().flat_map(|user| Risk::of(user, timeout)));
         let is_covered = |client: &Participant| self.is_covered(client, query);
         let is_lowered = |client: &Participant| client.timeout(query.request.client) > Some(timeout);
@@ -443,8 +515,9 @@ impl<'a> Planner<'a> {
         if !shortened.is_empty() {
             let reason =
                 format!("the edit would also shorten the timeout of {}", describe_clients(&shortened));
-            return Ok(Err(Some(Refusal::Other(reason))));
+            return Placement::Refused(Refusal::Other(reason));
         }
+
         if !others.is_empty() {
             risks.push(Risk::ChangesOtherClients(describe_clients(&others)));
         } else if edit.reach.misses_connectors(query) {
@@ -454,9 +527,10 @@ impl<'a> Planner<'a> {
         // A line in code changes no other client, not even one whose saved window would accept the value.
         let is_to_change =
             |client: &Participant| self.to_change.contains(&client.key()) || is_covered(client);
-        let is_last_resort = !others.is_empty()
+        let is_code_better =
             || writer.adds_to_loaded_file(&edit) && !edit.reach.other_clients(is_to_change).is_empty();
-        Ok(Ok(PlannedEdit { edit, risks, is_last_resort }))
+        let is_last_resort = !others.is_empty() || is_code_better();
+        Placement::Usable(PlannedEdit { edit, risks, is_last_resort })
     }
 
     /// Whether a client counts as sized with the writer of `query`. An `id` that `--save` has just written counts too.
@@ -471,12 +545,14 @@ impl<'a> Planner<'a> {
 }
 
 /// Returns the risks of a window's edit. Without an edit, they are those of following the advice by hand.
-pub(super) fn risks_of(window: &CheckedWindow<'_>, found: &FoundEdit) -> Vec<Risk> {
-    match found {
-        Ok(Some(edit)) => edit.risks.clone(),
+pub(super) fn risks_of(window: &CheckedWindow<'_>, outcome: &FoundEdit) -> Vec<Risk> {
+    match outcome {
+        FoundEdit::Planned(edit) => edit.risks.clone(),
         // `--unsafe-fixes` would not make these edits either.
-        Err(Refusal::Conflict(_) | Refusal::Obstacle(_)) => Vec::new(),
-        _ => window.new_timeout().map(|timeout| Risk::of(window, timeout)).unwrap_or_default(),
+        FoundEdit::Refused(Refusal::Conflict(_) | Refusal::Obstacle(_)) => Vec::new(),
+        FoundEdit::NotNeeded | FoundEdit::Refused(Refusal::Other(_)) => {
+            window.new_timeout().map(|timeout| Risk::of(window, timeout)).unwrap_or_default()
+        }
     }
 }
 
@@ -487,7 +563,8 @@ fn assignment(window: &CheckedWindow<'_>, timeout: Millis) -> String {
 
 fn describe_refusal(window: &CheckedWindow<'_>, refusal: &Refusal) -> String {
     let query = window.newest();
-    let Some((owner, timeout)) = query.owner().zip(window.new_timeout()) else { return refusal.reason() };
+    let Some(owner) = query.owner() else { return refusal.reason() };
+    let Some(timeout) = window.new_timeout() else { return refusal.reason() };
 
     let release = query.request.client;
     let place = match owner.timeout_entry(release) {

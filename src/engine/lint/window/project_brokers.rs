@@ -34,7 +34,9 @@ impl BrokerLimits {
         let Some((first, others)) = brokers.split_first() else { return Self::default() };
         let mut settings = first.settings.clone();
         settings.retain(|key, fact| {
-            others.iter().all(|other| other.settings.get(key).is_some_and(|own| own.value == fact.value))
+            others
+                .iter()
+                .all(|other| other.settings.get(key).is_some_and(|theirs| theirs.value == fact.value))
         });
 
         let number = |broker: &BrokerFacts, key| {
@@ -51,9 +53,11 @@ impl BrokerLimits {
         let mut differing_maxima = Vec::new();
         if !settings.contains_key(BROKER_MAX_KEY) {
             for broker in brokers {
-                let written = broker.settings.get(BROKER_MAX_KEY).zip(number(broker, BROKER_MAX_KEY));
-                differing_maxima
-                    .extend(written.map(|(fact, maximum)| (fact.origin.clone(), Millis::new(maximum))));
+                if let Some(fact) = broker.settings.get(BROKER_MAX_KEY)
+                    && let Some(maximum) = number(broker, BROKER_MAX_KEY)
+                {
+                    differing_maxima.push((fact.origin.clone(), Millis::new(maximum)));
+                }
             }
         }
         Self { settings, differing_maxima }
@@ -71,8 +75,12 @@ impl ProjectBrokers {
     ) -> Option<&BrokerLimits> {
         let is_specified = facts.whole_file
             || facts.settings.contains_key(BROKER_MAX_KEY)
-            || participants.iter().any(|one| one.role == Role::Broker);
-        let client = participants.first().filter(|_| !is_specified)?;
+            || participants.iter().any(|participant| participant.role == Role::Broker);
+        if is_specified {
+            return None;
+        }
+
+        let client = participants.first()?;
         let broker = self
             .0
             .entry(search_roots(client, located, lookup))
@@ -89,14 +97,18 @@ impl ProjectBrokers {
 /// Returns the paths to search for a broker: the client's repository, or else the directory of its `ackward.toml`, or else
 /// the requested directories.
 fn search_roots(client: &Participant, located: &LocatedPipeline, lookup: &Lookup) -> Vec<PathBuf> {
-    let top = &client.applied.project.top;
-    let nearest = client.applied.project.layers.first().map(|layer| &layer.folder);
-    let configured = located.config_path.as_ref().map(|_| &located.directory).or(nearest);
-    let top = configured.filter(|_| top.parent().is_none()).unwrap_or(top);
+    let mut top = &client.applied.project.top;
+    // Outside a repository, the top is the root of the file system.
+    if top.parent().is_none() {
+        let nearest = client.applied.project.layers.first().map(|layer| &layer.folder);
+        top = if located.config_path.is_some() { &located.directory } else { nearest.unwrap_or(top) };
+    }
+
     if lookup.isolated || top.parent().is_none() {
         let is_directory = |path: &&PathBuf| lookup.file_system.kind(path) == Some(FileKind::Directory);
         return lookup.roots.iter().filter(is_directory).cloned().collect();
     }
+
     vec![match lookup.here.strip_prefix(top) {
         Ok(relative) => std::iter::once(".").chain(relative.iter().map(|_| "..")).collect(),
         Err(_) => top.clone(),

@@ -61,18 +61,19 @@ impl TimeoutBounds {
     pub(super) fn of(query: &Query) -> Self {
         let mut request = query.raised_request();
         let is_maximum_unread = request.unread.iter().any(|(input, _)| *input == InputName::BrokerMax);
-        let broker_max = request.sources.time(InputName::BrokerMax).filter(|_| !is_maximum_unread);
+        // The maximum is read before the defaults are filled in, because an assumed one proves nothing.
+        let broker_max = if is_maximum_unread { None } else { request.sources.time(InputName::BrokerMax) };
 
         request.sources.fill_defaults();
-        let known = |input| request.sources.time(input);
-        let work = [InputName::CommitInterval, InputName::CommitLatency].into_iter().filter_map(known);
+        let time_of = |input| request.sources.time(input);
+        let work = [InputName::CommitInterval, InputName::CommitLatency].into_iter().filter_map(time_of);
         let least_restart = query.lower_bound(InputName::Restart).map(|(value, _)| value);
         Self {
-            current: known(InputName::Timeout),
+            current: time_of(InputName::Timeout),
             work: work.map(Millis::wide).sum(),
-            shortest_restart: known(InputName::Restart).or(least_restart).unwrap_or_default(),
-            sweep: known(InputName::Sweep).unwrap_or(DEFAULT_SWEEP),
-            visibility: known(InputName::Visibility),
+            shortest_restart: time_of(InputName::Restart).or(least_restart).unwrap_or_default(),
+            sweep: time_of(InputName::Sweep).unwrap_or(DEFAULT_SWEEP),
+            visibility: time_of(InputName::Visibility),
             broker_max,
         }
     }

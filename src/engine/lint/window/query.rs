@@ -84,8 +84,8 @@ pub fn answer(request: Request) -> Result<Answer, SolveError> {
 fn answer_for(request: Request, owner: Option<&Participant>) -> Result<Answer, SolveError> {
     let entry = owner.and_then(|owner| owner.timeout_entry(request.client));
     let mut answer = Answer::of(request)?;
-    let found = findings::check_values(&answer, entry.map_or(answer.timeout_key, |entry| entry.key));
-    answer.add_notes(found);
+    let notes = findings::check_values(&answer, entry.map_or(answer.timeout_key, |entry| entry.key));
+    answer.add_notes(notes);
     Ok(answer)
 }
 
@@ -97,7 +97,10 @@ impl Query {
 
     /// Returns the client or framework that writes in transactions. Its worker may own the timeout.
     pub(crate) fn writer(&self) -> Option<&Participant> {
-        self.participants.iter().find(|one| one.role == Role::Connector).or_else(|| self.owner())
+        self.participants
+            .iter()
+            .find(|participant| participant.role == Role::Connector)
+            .or_else(|| self.owner())
     }
 
     /// Returns the writer if it is a connector whose worker has to set the timeout.
@@ -108,7 +111,7 @@ impl Query {
 
     /// Whether `other` is about the same writer, although its files may have been edited.
     pub(crate) fn has_same_writer(&self, other: &Self) -> bool {
-        self.writer().is_some_and(|own| other.writer().map(Participant::key) == Some(own.key()))
+        self.writer().is_some_and(|writer| other.writer().map(Participant::key) == Some(writer.key()))
     }
 
     pub(crate) fn owner_key(&self) -> Option<ParticipantKey> {
@@ -147,7 +150,10 @@ impl Query {
 
     /// Returns the consumers whose offsets the transactions may commit.
     pub(super) fn consumers(&self) -> impl Iterator<Item = &Participant> {
-        self.participants.iter().chain(&self.other_consumers).filter(|one| one.role == Role::Consumer)
+        self.participants
+            .iter()
+            .chain(&self.other_consumers)
+            .filter(|participant| participant.role == Role::Consumer)
     }
 
     /// Returns the writer's file if it was sized with the inputs of a pipeline that is for other files.
@@ -221,12 +227,22 @@ impl Query {
         Ok(Solution::new(answer(requested)?, raised.map(answer).transpose()?))
     }
 
+    /// Solves the window, and adapts the advice to the project and to the clients.
     pub(crate) fn solve(&self) -> Result<Solution, SolveError> {
         let mut solution = self.solve_window()?;
         if let Some(owner) = self.owner() {
+            // The second step searches within the range that the first one allows.
             requirements::constrain_advice(&mut solution, owner);
             keep_client_running(&mut solution, owner, self.request.client);
         }
+
+        // The limits and the notes depend on the final advice.
+        self.add_pause_limits(&mut solution);
+        self.add_notes_on_advice(&mut solution);
+        Ok(solution)
+    }
+
+    fn add_pause_limits(&self, solution: &mut Solution) {
         let Self { request, participants, other_consumers, writer_variants, brokers, .. } = self;
         let clients = PausedClients {
             request,
@@ -236,27 +252,31 @@ impl Query {
             brokers,
             advised_timeout: solution.advice.timeout(),
         };
+
         let (reached, unknown_limits) = check_pause(&clients, solution.answer());
         solution.needs_type_for_limits = reached.is_none() && needs_type(&clients, solution.answer());
         solution.set_pause_limits(reached);
-        solution.unknown_limits.clone_from(&unknown_limits);
+        solution.unknown_limits = unknown_limits;
+    }
+
+    fn add_notes_on_advice(&self, solution: &mut Solution) {
+        let answer = solution.answer();
         let rejection = solution.advice.timeout().and_then(|timeout| self.rejection_by_brokers(timeout));
         let notes = [
             rejection.map(|message| Note {
                 help: Some("the project's brokers differ; name this client's with --broker".into()),
                 ..Note::warning(message)
             }),
-            self.lowering_warning(&solution),
-            job_limits::raised_timeout_warning(&solution),
-            job_limits::uncovered_backoff_warning(&solution, self.owner()),
-            solution
-                .pause_limits
-                .as_ref()
-                .map(|limits| limits.note(solution.answer().inputs.restart, solution.answer().driver)),
-            unknown_limits,
+            self.lowering_warning(solution),
+            job_limits::raised_timeout_warning(solution),
+            job_limits::uncovered_backoff_warning(solution, self.owner()),
+            solution.pause_limits.as_ref().map(|limits| limits.note(answer.inputs.restart, answer.driver)),
+            solution.unknown_limits.clone(),
         ];
-        notes.iter().flatten().for_each(|note| solution.add_note(note));
-        Ok(solution)
+
+        for note in notes.iter().flatten() {
+            solution.add_note(note);
+        }
     }
 
     /// Returns the highest lower bound recorded for `input`, with its origin.
@@ -283,15 +303,14 @@ impl Query {
     fn request_with_lower_bounds(&self) -> Option<Request> {
         let mut raised = None;
         for input in InputName::FLOOR {
-            let supplied = self.request.sources.get(input).zip(self.request.sources.time(input));
+            let Some(supplied) = self.request.sources.get(input) else { continue };
+            let Quantity::Time(value) = supplied.value else { continue };
+
             let job_bound = job_limits::lower_bound(input, &self.request, self.owner());
             let bounds =
-                job_bound.iter().map(|(value, origin)| (*value, origin)).chain(self.lower_bound(input));
-            let Some(((supplied, value), (bound, origin))) =
-                supplied.zip(bounds.max_by_key(|(value, _)| *value))
-            else {
-                continue;
-            };
+                job_bound.iter().map(|(bound, origin)| (*bound, origin)).chain(self.lower_bound(input));
+            let Some((bound, origin)) = bounds.max_by_key(|(bound, _)| *bound) else { continue };
+
             if value < bound {
                 let request: &mut Request = raised.get_or_insert_with(|| self.request.clone());
                 request.sources.replace(input, Quantity::Time(bound), origin.clone());
@@ -309,20 +328,22 @@ impl Query {
 /// Limits the advice to the timeouts with which the client still starts.
 fn keep_client_running(solution: &mut Solution, owner: &Participant, release: Version) {
     let Some(advised) = solution.advice.timeout() else { return };
+
     if owner.uses_two_phase_commit(release) {
-        if matches!(solution.advice, Advice::Keep(_))
-            && advised == solution.answer().default_timeout
-            && owner.timeout_entry(release).is_none()
-        {
+        let keeps_default =
+            matches!(solution.advice, Advice::Keep(_)) && advised == solution.answer().default_timeout;
+        if keeps_default && owner.timeout_entry(release).is_none() {
             solution.allowed = [advised; 2];
         } else {
             solution.withhold_advice("first remove transaction.two.phase.commit.enable, because the producer fails to start if it also has a timeout");
         }
         return;
     }
+
     let window = &solution.answer().window;
     let [min, max] = solution.allowed;
-    let (from, to) = (window.required.max(min).min(advised), window.ceiling.min(max));
+    let from = window.required.max(min).min(advised);
+    let to = window.ceiling.min(max);
     let Some(lowest) = owner.lowest_accepted_timeout(release, from, to) else {
         return solution.withhold_advice("the client's other settings reject every timeout that fits");
     };

@@ -70,10 +70,10 @@ impl<'a> Reloader<'a> {
         let inputs = inputs_for(self.sizer, clients, files);
         let names: Vec<_> = inputs.iter().map(|input| input.shown.clone()).collect();
         // A client whose role comes from a flag is only among the readers that were loaded for it.
-        if let Some(known) = self.unedited.borrow().get(&names)
-            && clients.iter().all(|client| known.contains_key(&client.key()))
+        if let Some(cached) = self.unedited.borrow().get(&names)
+            && clients.iter().all(|client| cached.contains_key(&client.key()))
         {
-            return Ok(Rc::clone(known));
+            return Ok(Rc::clone(cached));
         }
 
         let readers = Rc::new(reload(self.sizer, clients, &inputs, &Vec::from_iter(&self.edited))?);
@@ -99,22 +99,7 @@ impl<'a> Reloader<'a> {
         let expected: Vec<_> = clients.iter().copied().chain(before.values().flatten()).collect();
         let after = reload(self.sizer, &expected, &inputs_for(self.sizer, clients, changed), &texts)?;
 
-        let mut changed = Vec::new();
-        for (key, branches) in &*before {
-            for (branch, old) in branches.iter().enumerate() {
-                let new = after.get(key).and_then(|branches| branches.get(branch));
-                let change = new.map_or(ValueChange::Used, |new| ValueChange::between(old, new));
-                if change != ValueChange::None {
-                    changed.push(ChangedClient {
-                        before: old.clone(),
-                        after: new.cloned(),
-                        key: key.clone(),
-                        branch,
-                        change,
-                    });
-                }
-            }
-        }
+        let changed = changed_clients(&before, &after);
         Ok((Reach { before, changed }, after))
     }
 
@@ -142,6 +127,27 @@ impl<'a> Reloader<'a> {
     }
 }
 
+/// Returns the branches of clients that have other effective values `after` an edit, or that no longer exist.
+fn changed_clients(before: &Readers, after: &Readers) -> Vec<ChangedClient> {
+    let mut changed = Vec::new();
+    for (key, branches) in before {
+        for (branch, old) in branches.iter().enumerate() {
+            let new = after.get(key).and_then(|branches| branches.get(branch));
+            let change = new.map_or(ValueChange::Used, |new| ValueChange::between(old, new));
+            if change != ValueChange::None {
+                changed.push(ChangedClient {
+                    before: old.clone(),
+                    after: new.cloned(),
+                    key: key.clone(),
+                    branch,
+                    change,
+                });
+            }
+        }
+    }
+    changed
+}
+
 impl Reach {
     /// Returns the reach of a part of the edit, which changes only these clients.
     pub(super) fn with_only(&self, changed: Vec<ChangedClient>) -> Self {
@@ -150,8 +156,8 @@ impl Reach {
 
     /// Whether both edits change the same client.
     pub(super) fn overlaps(&self, other: &Self) -> bool {
-        self.changed.iter().any(|own| {
-            other.changed.iter().any(|client| client.key == own.key && client.branch == own.branch)
+        self.changed.iter().any(|left| {
+            other.changed.iter().any(|right| left.key == right.key && left.branch == right.branch)
         })
     }
 
@@ -209,8 +215,9 @@ impl ValueChange {
     /// Compares the written settings. A source that was not read may replace a new value, but it may also keep it.
     fn between(before: &Participant, after: &Participant) -> Self {
         let Some(release) = before.applied.clients.newest() else { return Self::None };
-        let [old, new] = [before, after]
-            .map(|one| ClientConfig::all(&one.document, &classify_as(&one.document, one.role, ""), false));
+        let [old, new] = [before, after].map(|client| {
+            ClientConfig::all(&client.document, &classify_as(&client.document, client.role, ""), false)
+        });
         let [old, new] = [&old, &new]
             .map(|configs| configs.iter().flat_map(|config| config.resolve_known_settings(None, release)));
 
@@ -220,9 +227,13 @@ impl ValueChange {
                 if was.value == is.value {
                     continue;
                 }
-                let is_used = was.definition.key.java_or_self() != key::TRANSACTION_TIMEOUT_MS
-                    || old.effective.role == Role::Producer
-                        && TransactionUse::of_settings(before, Some(release)).is_possible();
+
+                let is_timeout = was.definition.key.java_or_self() == key::TRANSACTION_TIMEOUT_MS;
+                let uses_timeout = || {
+                    old.effective.role == Role::Producer
+                        && TransactionUse::of_settings(before, Some(release)).is_possible()
+                };
+                let is_used = !is_timeout || uses_timeout();
                 change = change.max(if is_used { Self::Used } else { Self::Unused });
             }
         }

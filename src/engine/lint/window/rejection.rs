@@ -6,7 +6,7 @@ use super::{
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
     obstacles::Obstacle,
     pipeline::LocatedPipeline,
-    plan::{Planner, Refusal, risks_of},
+    plan::{FoundEdit, Planner, Refusal, risks_of},
     proved::{ProvedProblem, TimeoutBounds},
     query::Query,
     risk::Risk,
@@ -28,6 +28,7 @@ use crate::{
     engine::lint::load::{inventory::Inventory, loaded::ClientId},
     input::{client::ExactlyOnceSink, document::Entry},
     kafka::{DeliveryGuarantee, Role, key},
+    txn_window::{advice::Solution, answer::Answer},
 };
 
 const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;
@@ -55,13 +56,40 @@ impl SavedClient<'_> {
     pub(super) fn rejection(&self, planner: &Planner<'_>, inventory: &Inventory) -> Option<WindowViolation> {
         let rejected = self.window.solved().filter(|(_, solution)| !solution.passes());
         let (query, solution) = rejected.clone().next_back()?;
-        let answer = solution.answer();
 
-        let found = planner.fix_for(&self.window).ok();
-        let edit = found.iter().flatten().flatten().map(|planned| &planned.edit).next();
+        // The finding is reported even if the search for its edit fails.
+        let outcome = planner.fix_for(&self.window).ok();
+        let details = self.rejection_details(solution, outcome.as_ref(), inventory);
+        let releases = rejected.clone().map(|(query, _)| query.request.client).collect();
+        let mut result = self.violation(DOES_NOT_FIT, query, releases, &details, inventory);
+
+        let problems = rejected.flat_map(|(_, solution)| Misfit::all(solution));
+        result.problems = problems.map(|misfit| misfit.name.to_owned()).collect();
+        if result.problems.iter().all(|name| name == Misfit::WILL_NOT_WORK) {
+            result.only_cause = first_error(solution.answer(), inventory);
+        }
+
+        self.add_caveats(&mut result.violation, solution.answer(), outcome.as_ref());
+        Some(result)
+    }
+
+    /// Returns the arguments of a rejection's message, with the edit if one was planned.
+    fn rejection_details(
+        &self,
+        solution: &Solution,
+        outcome: Option<&FoundEdit>,
+        inventory: &Inventory,
+    ) -> Details {
+        let answer = solution.answer();
+        let edit = match outcome {
+            Some(FoundEdit::Planned(planned)) => Some(&planned.edit),
+            _ => None,
+        };
+
+        // An edit of a shared line may have the value that another window advises.
         let advised = edit.map(|edit| edit.timeout).or(self.window.new_timeout());
-        let remedy = match &found {
-            Some(Err(conflict @ Refusal::Conflict(_))) => {
+        let remedy = match outcome {
+            Some(FoundEdit::Refused(conflict @ Refusal::Conflict(_))) => {
                 format!(
                     "change the saved inputs, or give each client its own timeout, because {}",
                     conflict.reason()
@@ -79,33 +107,30 @@ impl SavedClient<'_> {
             details.edits.extend(file.map(|file| Edit::of(FileId(file), edit.change.clone())));
             details.arguments.push((Argument::Meant, edit.timeout.format_assignment(answer.timeout_key)));
         }
+        details
+    }
 
-        let releases = rejected.clone().map(|(query, _)| query.request.client).collect();
-        let mut result = self.violation(DOES_NOT_FIT, query, releases, &details, inventory);
-        let problems = rejected.flat_map(|(_, solution)| Misfit::all(solution));
-        result.problems = problems.map(|misfit| misfit.name.to_owned()).collect();
-        if result.problems.iter().all(|name| name == Misfit::WILL_NOT_WORK) {
-            let error = answer.notes.iter().find(|note| note.severity == Severity::Error);
-            result.only_cause = error
-                .and_then(|note| Some((note.rule?, FileId(inventory.index_named(&note.place.as_ref()?.0)?))));
-        }
-
+    /// Adds what the new timeout does not solve, and what it risks. A risk makes the fix unsafe.
+    fn add_caveats(&self, violation: &mut Violation, answer: &Answer, outcome: Option<&FoundEdit>) {
         // If no timeout fits, the fix only writes the best available one.
-        let violation = &mut result.violation;
         if let Some(remedy) = answer.mends.first() {
             let change = remedy.change(&answer.inputs, answer.driver);
             let step = Clause::Note(format!("{change}, because {}", answer.describe_shortage()));
             violation.advice.add_after_edit(step, &mut violation.finding);
         }
-        if let Some(Err(Refusal::Obstacle(Obstacle::Replaced(reason)))) = &found {
+
+        let Some(outcome) = outcome else { return };
+        if let FoundEdit::Refused(Refusal::Obstacle(Obstacle::Replaced(reason))) = outcome {
             violation.advise(Clause::Note(reason.clone()));
         }
-        let risks = found.map(|found| risks_of(&self.window, &found)).unwrap_or_default();
+
+        let risks = risks_of(&self.window, outcome);
         if !risks.is_empty() {
-            violation.finding.fix.iter_mut().for_each(|fix| fix.safe = false);
+            if let Some(fix) = &mut violation.finding.fix {
+                fix.safe = false;
+            }
             violation.advise(Clause::Caution(format!("but {}", Risk::describe(&risks))));
         }
-        Some(result)
     }
 
     /// Reports a problem that the known inputs already prove. `missing` names the other inputs.
@@ -116,19 +141,20 @@ impl SavedClient<'_> {
         inventory: &Inventory,
     ) -> WindowViolation {
         let query = self.window.newest();
-        let timeout = TimeoutBounds::of(query).current;
+        let timeout = match TimeoutBounds::of(query).current {
+            Some(current) => format!("the timeout of {current}"),
+            None => "the timeout".into(),
+        };
         let remedy = format!("add {missing} to [pipeline.transaction] to get the value to set");
 
         let mut details = self.details(problem.label().into(), remedy);
         details.arguments.extend([
-            (
-                Argument::Value,
-                timeout.map_or_else(|| "the timeout".into(), |own| format!("the timeout of {own}")),
-            ),
+            (Argument::Value, timeout),
             (Argument::Accepted, "even without its missing inputs".into()),
         ]);
-        let found = self.violation(DOES_NOT_FIT, query, self.client.listed.releases, &details, inventory);
-        WindowViolation { problems: [problem.baseline_name().into()].into(), ..found }
+
+        let result = self.violation(DOES_NOT_FIT, query, self.client.listed.releases, &details, inventory);
+        WindowViolation { problems: [problem.baseline_name().into()].into(), ..result }
     }
 
     /// Reports a saved pause that reaches the client's own limits, as they are on the newest such release.
@@ -142,11 +168,11 @@ impl SavedClient<'_> {
             self.details(limits.describe(solution.answer().inputs.restart), limits.remedy_with_price());
 
         let releases = reached.map(|(query, ..)| query.request.client).collect();
-        let mut found =
+        let mut result =
             self.violation(FileRule::PauseReachesClientLimit, query, releases, &details, inventory);
-        found.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
-        found.violation.finding.keys = found.problems.iter().cloned().collect();
-        Some(found)
+        result.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
+        result.violation.finding.keys = result.problems.iter().cloned().collect();
+        Some(result)
     }
 
     fn details(&self, fault: String, remedy: String) -> Details {
@@ -163,8 +189,11 @@ impl SavedClient<'_> {
         inventory: &Inventory,
     ) -> WindowViolation {
         let Self { client, id, .. } = *self;
-        let (file, span) = place(client, query, inventory)
-            .map_or((id.file, client.listed.span), |(file, span)| (file, Some(span)));
+        let (file, span) = match place(client, query, inventory) {
+            Some((file, span)) => (file, Some(span)),
+            None => (id.file, client.listed.span),
+        };
+
         let finding = Finding {
             keys: vec![query.request.timeout_key.unwrap_or(key::TRANSACTION_TIMEOUT_MS.name()).into()],
             roles: query.owner().map(|owner| owner.role).into_iter().collect(),
@@ -172,6 +201,7 @@ impl SavedClient<'_> {
             ..engine_finding(rule, FileId(file), span, details)
         };
         let violation = Violation { client: id.part, ..Violation::new(finding, client.listed.evidence) };
+
         WindowViolation {
             clients: [vec![id], client.merged.clone()].concat(),
             violation,
@@ -181,16 +211,25 @@ impl SavedClient<'_> {
     }
 }
 
+/// Returns the rule and the file of an answer's first error, if it has both.
+fn first_error(answer: &Answer, inventory: &Inventory) -> Option<(&'static str, FileId)> {
+    let error = answer.notes.iter().find(|note| note.severity == Severity::Error)?;
+    let (path, _) = error.place.as_ref()?;
+    Some((error.rule?, FileId(inventory.index_named(path)?)))
+}
+
 /// Returns the line that sets the timeout, or else the one that makes the client transactional.
 fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(usize, Span)> {
     let owner = query.owner()?;
     let release = query.request.client;
     let entry_place = |entry: Entry<'_>| {
         let (source, span) = entry.document().locate(entry.span());
-        Some((inventory.index_of(source)?, span)).filter(|_| !span.is_empty())
+        if span.is_empty() { None } else { Some((inventory.index_of(source)?, span)) }
     };
-    let worker = query.participants.iter().filter(|one| one.role == Role::ConnectWorker);
-    let mut timeouts = [owner].into_iter().chain(worker).filter_map(|one| one.timeout_entry(release));
+
+    let worker = query.participants.iter().filter(|participant| participant.role == Role::ConnectWorker);
+    let mut timeouts =
+        [owner].into_iter().chain(worker).filter_map(|participant| participant.timeout_entry(release));
     let mut switches = TRANSACTION_SWITCHES.iter().filter_map(|key| owner.document.last(key));
     let sink = || {
         let at = &ExactlyOnceSink::of(&owner.document)?.guarantee;
@@ -198,10 +237,11 @@ fn place(client: &SizedClient, query: &Query, inventory: &Inventory) -> Option<(
     };
     let deciding = || {
         let mut guarantees = client.listed.guarantees.iter();
-        let (path, span, _) =
-            guarantees.find(|one| one.guarantee == DeliveryGuarantee::Transactional)?.location.as_ref()?;
-        Some((inventory.index_named(path)?, *span)).filter(|_| !span.is_empty())
+        let transactional = guarantees.find(|status| status.guarantee == DeliveryGuarantee::Transactional)?;
+        let (path, span, _) = transactional.location.as_ref()?;
+        if span.is_empty() { None } else { Some((inventory.index_named(path)?, *span)) }
     };
+
     timeouts.find_map(entry_place).or_else(sink).or_else(|| switches.find_map(entry_place)).or_else(deciding)
 }
 

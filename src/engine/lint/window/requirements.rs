@@ -11,26 +11,18 @@ use crate::{
 
 /// Adjusts the advised timeout to the nearest value in the window that `[[require]]` allows.
 pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) {
-    let Window { floor, ceiling, .. } = solution.answer().window;
-    let requirements = owner.applied.project.requirements(owner.document.source().name().as_ref());
-    let mut ranges = vec![(i64::MIN, i64::MAX)];
-    let mut demands = Vec::new();
-    for requirement in requirements.iter().filter(|requirement| applies_to(requirement, owner)) {
-        for (_, allowed) in
-            requirement.settings.iter().filter(|(key, _)| key.java_or_self() == key::TRANSACTION_TIMEOUT_MS)
-        {
-            ranges =
-                allowed_ranges(allowed).into_iter().flat_map(|range| intersect(&ranges, range)).collect();
-            demands.push(format!("{} requires transaction.timeout.ms to be {allowed}", requirement.origin));
-        }
-    }
+    let AllowedTimeouts { ranges, demands } = AllowedTimeouts::of(owner);
     solution.breaks_requirement = solution
         .current_timeout()
         .is_some_and(|present| intersect(&ranges, (present.get(), present.get())).is_empty());
-    let Some(advised) = solution.advice.timeout().map(Millis::get).filter(|_| !demands.is_empty()) else {
+
+    if demands.is_empty() {
         return;
-    };
+    }
     let demands = join_and(&demands);
+    let Some(advised) = solution.advice.timeout().map(Millis::get) else { return };
+
+    let Window { floor, ceiling, .. } = solution.answer().window;
     let fitting = intersect(&ranges, (floor.get(), ceiling.get()));
     // Prefer a longer timeout, which keeps the headroom.
     let nearest = fitting
@@ -41,13 +33,41 @@ pub(super) fn constrain_advice(solution: &mut Solution, owner: &Participant) {
         return;
     };
     solution.recommend_timeout(Millis::new(advised).clamp(min, max));
-    let message = format!("{demands}, so the advice is between {min} and {max}");
-    solution.add_note(&if solution.breaks_requirement {
-        Note::warning(message)
-    } else {
-        Note::info(message)
-    });
     solution.allowed = [min, max];
+
+    let message = format!("{demands}, so the advice is between {min} and {max}");
+    let note = if solution.breaks_requirement { Note::warning(message) } else { Note::info(message) };
+    solution.add_note(&note);
+}
+
+/// The timeouts that meet all requirements of a client.
+struct AllowedTimeouts {
+    /// Inclusive ranges, in milliseconds.
+    ranges: Vec<(i64, i64)>,
+    /// A description of each requirement on the timeout.
+    demands: Vec<String>,
+}
+
+impl AllowedTimeouts {
+    fn of(owner: &Participant) -> Self {
+        let requirements = owner.applied.project.requirements(owner.document.source().name().as_ref());
+
+        let mut ranges = vec![(i64::MIN, i64::MAX)];
+        let mut demands = Vec::new();
+        for requirement in requirements.iter().filter(|requirement| applies_to(requirement, owner)) {
+            let on_timeout = requirement
+                .settings
+                .iter()
+                .filter(|(key, _)| key.java_or_self() == key::TRANSACTION_TIMEOUT_MS);
+            for (_, allowed) in on_timeout {
+                ranges =
+                    allowed_ranges(allowed).into_iter().flat_map(|range| intersect(&ranges, range)).collect();
+                demands
+                    .push(format!("{} requires transaction.timeout.ms to be {allowed}", requirement.origin));
+            }
+        }
+        Self { ranges, demands }
+    }
 }
 
 /// Whether a requirement applies to the owner's profile. A timeout set outside any profile always counts,

@@ -35,45 +35,18 @@ impl SavedWindows {
     /// saved inputs.
     pub(in crate::engine::lint) fn of(request: &FileRequest, selected: Option<&str>) -> Self {
         let lookup = &request.lookup;
-        let projects = request.inputs.iter().map(|input| lookup.project_of(input));
-        // A directory without any candidate file may still have an `ackward.toml`.
-        let roots = lookup
-            .roots
-            .iter()
-            .filter(|_| request.inputs.is_empty())
-            .chain([&lookup.here])
-            .map(|root| lookup.project(root));
-        let mut seen = HashSet::new();
-        let mut declared = BTreeMap::new();
-        for project in projects.chain(roots).flatten().filter(|project| seen.insert(Arc::as_ptr(project))) {
-            for (_, layer) in project.enclosing_layers() {
-                declared
-                    .entry(Arc::clone(&layer.shown))
-                    .or_insert_with(|| LocatedPipeline::all_in(layer).collect::<Vec<_>>());
-            }
-        }
-        let names_broker = std::cell::LazyCell::new(|| {
-            request.inputs.iter().any(|input| input.named && defines_brokers(input, lookup))
-        });
         let is_wanted = |located: &LocatedPipeline| {
             located.pipeline.transaction.is_some() || selected == Some(&located.name)
         };
-        let saved = declared.into_values().flatten().filter(is_wanted);
+        let saved = declared_pipelines(request).filter(is_wanted);
+
+        // This reads the named files, so it waits until a window needs the answer.
+        let names_broker = std::cell::LazyCell::new(|| {
+            request.inputs.iter().any(|input| input.named && defines_brokers(input, lookup))
+        });
         let windows = saved.flat_map(LocatedPipeline::split_by_writer).filter_map(|located| {
-            let pipeline = &located.pipeline;
-            let latencies = pipeline.transaction.as_ref().and_then(|saved| saved.latencies.as_deref());
-            let files = pipeline.files().map(|(_, path)| path).chain(latencies);
-            // After a rename, a hook names only the new path.
-            let missing = MissingFile::all(pipeline, &located.directory, lookup).into_iter();
-            let moved = missing
-                .filter(|file| file.are_similar || lookup.gate.has_base)
-                .flat_map(|file| file.candidates);
-            let is_requested = files
-                .map(|path| located.absolute(path))
-                .chain(located.config_file())
-                .chain(moved)
-                .any(|path| request.covers(&path))
-                || pipeline.broker.is_none() && *names_broker;
+            let may_use_named_broker = || located.pipeline.broker.is_none() && *names_broker;
+            let is_requested = has_requested_file(&located, request) || may_use_named_broker();
             SavedWindow::new(located, is_requested, lookup)
         });
         Self(windows.collect())
@@ -129,6 +102,44 @@ impl SavedWindows {
         let requested = self.0.iter().filter(|window| window.is_requested && window.left_out.is_none());
         sorted_unique(requested.map(|window| window.writer.clone()))
     }
+}
+
+/// Returns the pipelines of a request's projects and of the enclosing ones, ordered by the path of their `ackward.toml`.
+fn declared_pipelines(request: &FileRequest) -> impl Iterator<Item = LocatedPipeline> {
+    let lookup = &request.lookup;
+    let of_inputs = request.inputs.iter().map(|input| lookup.project_of(input));
+    // A directory without any candidate file may still have an `ackward.toml`.
+    let roots: &[PathBuf] = if request.inputs.is_empty() { &lookup.roots } else { &[] };
+    let of_directories = roots.iter().chain([&lookup.here]).map(|root| lookup.project(root));
+
+    let mut seen = HashSet::new();
+    let mut declared = BTreeMap::new();
+    for project in
+        of_inputs.chain(of_directories).flatten().filter(|project| seen.insert(Arc::as_ptr(project)))
+    {
+        for (_, layer) in project.enclosing_layers() {
+            declared
+                .entry(Arc::clone(&layer.shown))
+                .or_insert_with(|| LocatedPipeline::all_in(layer).collect::<Vec<_>>());
+        }
+    }
+    declared.into_values().flatten()
+}
+
+/// Whether the request covers the pipeline's `ackward.toml`, or a file that the pipeline takes an input from.
+fn has_requested_file(located: &LocatedPipeline, request: &FileRequest) -> bool {
+    let lookup = &request.lookup;
+    let pipeline = &located.pipeline;
+    let latencies = pipeline.transaction.as_ref().and_then(|saved| saved.latencies.as_deref());
+    let files = pipeline.files().map(|(_, path)| path).chain(latencies);
+
+    // After a rename, a hook names only the new path.
+    let missing = MissingFile::all(pipeline, &located.directory, lookup).into_iter();
+    let moved =
+        missing.filter(|file| file.are_similar || lookup.gate.has_base).flat_map(|file| file.candidates);
+
+    let mut paths = files.map(|path| located.absolute(path)).chain(located.config_file()).chain(moved);
+    paths.any(|path| request.covers(&path))
 }
 
 impl SavedWindow {

@@ -134,18 +134,21 @@ impl Selected {
                 covered.extend(window.readers(producers).map(|client| client.id));
             }
         }
+
         // As with a linked worker, the tasks of a pipeline's worker are listed under its connector.
         let in_pipelines = self.saved_clients().flat_map(|client| &client.newest().participants);
         let workers: HashSet<_> = in_pipelines
-            .filter(|one| one.role == Role::ConnectWorker)
-            .map(|one| one.input.shown.clone())
+            .filter(|participant| participant.role == Role::ConnectWorker)
+            .map(|worker| worker.input.shown.clone())
             .collect();
 
         let no_pipeline = Arc::new(LocatedPipeline::empty(&sizer.lookup.here));
         for client in &producers.all {
             let listed = &client.listed;
-            let is_covered = listed.role.is_some() && covered.contains(&client.id)
-                || client.roles.contains(&Role::ConnectWorker) && workers.contains(&listed.path);
+            let has_window = listed.role.is_some() && covered.contains(&client.id);
+            let is_pipeline_worker =
+                client.roles.contains(&Role::ConnectWorker) && workers.contains(&listed.path);
+            let is_covered = has_window || is_pipeline_worker;
             if is_covered || !client.is_affected || listed.evidence == EvidenceLevel::Test {
                 continue;
             }
@@ -182,11 +185,11 @@ impl SelectedWindow {
 impl SavedWindow {
     /// Whether the run includes a file that this window takes a value of `client` from.
     fn is_concerned(&self, client: &DeployedClient) -> bool {
-        self.is_requested
-            || client.is_affected
-            || client.has_affected_consumer && self.located.must_find_consumer()
+        let has_affected_input = client.has_affected_consumer && self.located.must_find_consumer();
+        self.is_requested || client.is_affected || has_affected_input
     }
 
+    /// Sizes the clients that this window covers and that the run concerns.
     fn size(
         &self,
         sizer: &mut Sizer<'_>,
@@ -196,6 +199,7 @@ impl SavedWindow {
         let Self { located, writer, .. } = self;
         let invalid = |cause: &str| Error::from(located.error(cause));
         let shown = display_path_in(&*sizer.lookup.file_system, writer, &sizer.lookup.here);
+
         if let Some(cause) =
             MissingFile::error(&located.pipeline, &located.name, &located.directory, &sizer.lookup)
         {
@@ -209,16 +213,10 @@ impl SavedWindow {
         let mut clients = covered_clients(located, producers);
         if let Some(id) = &located.client_id {
             let candidates = candidates(located, producers);
-            let known = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
             // `--profile` leaves out the clients of other profiles.
-            if !candidates.into_iter().any(|client| has_id(client, id)) && sizer.lookup.profiles.is_none() {
-                let others = known
-                    .first()
-                    .map(|first| {
-                        format!("; it has {}, so write `id = {first:?}` or remove `id`", join_and(&known))
-                    })
-                    .unwrap_or_default();
-                return Err(invalid(&format!("{shown} has no producer with the id {id}{others}")).into());
+            if !candidates.iter().any(|client| has_id(client, id)) && sizer.lookup.profiles.is_none() {
+                let hint = suggest_id(&candidates);
+                return Err(invalid(&format!("{shown} has no producer with the id {id}{hint}")).into());
             }
         } else if clients.is_empty() && !located.may_only_feed {
             return Ok(Vec::from_iter(self.size_client(sizer, None, producers, paths)?));
@@ -240,8 +238,9 @@ impl SavedWindow {
     ) -> Result<Option<SizedClient>, SizingError> {
         let participants = sizer.participants(&self.located, paths, client, Some(loaded), &mut NoNotices)?;
         let Some(owner) = timeout_owner(&participants) else { return Ok(None) };
-        let listed = client.map_or_else(
-            || ListedClient {
+        let listed = match client {
+            Some(client) => client.listed.clone(),
+            None => ListedClient {
                 releases: owner.applied.clients,
                 ..ListedClient::unresolved(
                     &owner.document,
@@ -250,8 +249,7 @@ impl SavedWindow {
                     EvidenceLevel::Observed,
                 )
             },
-            |client| client.listed.clone(),
-        );
+        };
 
         let mut queries = sizer.queries(&self.located, participants, listed.releases, client)?;
         for query in &mut queries {
@@ -260,4 +258,11 @@ impl SavedWindow {
 
         Ok((!queries.is_empty()).then(|| SizedClient::new(listed, client, queries)))
     }
+}
+
+/// Returns the end of the error about an unknown `id`, which lists the ids of the `candidates`.
+fn suggest_id(candidates: &[&DeployedClient]) -> String {
+    let ids = sorted_unique(candidates.iter().map(|client| stable_id(&client.listed)));
+    let Some(first) = ids.first() else { return String::new() };
+    format!("; it has {}, so write `id = {first:?}` or remove `id`", join_and(&ids))
 }

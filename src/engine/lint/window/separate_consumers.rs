@@ -21,18 +21,19 @@ impl Query {
         }
 
         let mut separate = Vec::new();
-        for (file, consumers) in group_by_key(self.consumers().map(|one| (own_file(one), one))) {
-            let is_certain = |one: &&Participant| {
-                one.is_known_input()
-                    || one.loaders.iter().any(Participant::is_known_input)
-                    || is_named(&one.input.shown)
+        for (file, consumers) in group_by_key(self.consumers().map(|consumer| (own_file(consumer), consumer)))
+        {
+            let is_certain = |consumer: &&Participant| {
+                consumer.is_known_input()
+                    || consumer.loaders.iter().any(Participant::is_known_input)
+                    || is_named(&consumer.input.shown)
             };
             if self.reads(file) || is_named(file) || consumers.iter().any(is_certain) {
                 continue;
             }
 
             let commits_automatically =
-                consumers.iter().all(|one| commits_automatically(one, self.request.client));
+                consumers.iter().all(|consumer| commits_automatically(consumer, self.request.client));
             separate.push(SeparateConsumer { file: file.into(), commits_automatically });
         }
         separate
@@ -40,32 +41,35 @@ impl Query {
 
     /// Removes a [`SeparateConsumer`] with its figures and its notes.
     pub(crate) fn drop_consumer(&mut self, file: &str) {
-        let is_dropped = |one: &Participant| one.role == Role::Consumer && own_file(one) == file;
+        let is_dropped = |client: &Participant| client.role == Role::Consumer && own_file(client) == file;
         if !self.consumers().any(is_dropped) {
             return;
         }
 
+        // The old note is found by its contents, so it has to be built while the consumer is still there.
         let offset_note = offset_reset::warn_of_default(self);
-        self.participants.retain(|one| !is_dropped(one));
-        self.other_consumers.retain(|one| !is_dropped(one));
-        if self.participants.iter().all(|one| one.role != Role::Consumer) && !self.other_consumers.is_empty()
-        {
+
+        self.participants.retain(|client| !is_dropped(client));
+        self.other_consumers.retain(|client| !is_dropped(client));
+        let has_consumer = self.participants.iter().any(|client| client.role == Role::Consumer);
+        if !has_consumer && !self.other_consumers.is_empty() {
             self.participants.push(self.other_consumers.remove(0));
         }
         let next = self.consumers().next().cloned();
 
+        // Only a poll interval that the user gave outlasts the consumer.
         let input = InputName::MaxPollInterval;
         let request = &mut self.request;
-        match request.sources.get(input).filter(|own| own.origin.is_override()).cloned() {
+        match request.sources.get(input).filter(|winner| winner.origin.is_override()).cloned() {
             Some(given) => request.sources.replace(input, given.value, given.origin),
             None => request.sources.withdraw(input),
         }
-        self.supplied.retain(|(own, _)| *own != input);
+        self.supplied.retain(|(name, _)| *name != input);
 
         let is_in_file = |note: &Note| note.place.as_ref().is_some_and(|(path, _)| path == file);
         request.notes.retain(|note| Some(note) != offset_note.as_ref() && !is_in_file(note));
         if next.is_none() {
-            request.unread.retain(|(own, _)| *own != input);
+            request.unread.retain(|(name, _)| *name != input);
             request.notes.retain(|note| note.about != Some(input) || note.is_unit_warning());
         }
 

@@ -48,8 +48,10 @@ impl Query {
         }
 
         self.consumers().any(|input| {
-            input.key() == client.key()
-                || input.document.is_loaded_by(&client.document) && self.is_input_among_loaders(input, client)
+            let is_its_loader = || {
+                input.document.is_loaded_by(&client.document) && self.is_input_among_loaders(input, client)
+            };
+            input.key() == client.key() || is_its_loader()
         })
     }
 
@@ -58,9 +60,10 @@ impl Query {
     fn is_input_among_loaders(&self, file: &Participant, loader: &Participant) -> bool {
         let Some(first) = file.loaders.first() else { return false };
         if !first.is_known_input() {
-            let [own, other] =
-                [first, loader].map(|one| one.document.last("group.id").map(|entry| entry.value));
-            return own == other;
+            // No code is seen to send the offsets, so the consumer group decides.
+            let [first_group, loader_group] =
+                [first, loader].map(|client| client.document.last("group.id").map(|entry| entry.value));
+            return first_group == loader_group;
         }
 
         let mut writers = self.owner().into_iter().flat_map(|owner| owner.loaders.iter().chain([owner]));

@@ -83,12 +83,11 @@ impl<'a> Sizer<'a> {
 
 /// Returns the input for a path, treating `-` as standard input.
 pub(crate) fn input_for(path: &Path, working_dir: &Path, stdin: Option<&Source>) -> Input {
-    stdin.filter(|_| path.as_os_str() == "-").map_or_else(
-        || files::named_input(path, working_dir),
-        |stdin| Input {
-            place: InputSource::Given(stdin.bytes().into()),
-            shown: stdin.name().to_owned(),
-            named: true,
-        },
-    )
+    if let Some(stdin) = stdin
+        && path.as_os_str() == "-"
+    {
+        let place = InputSource::Given(stdin.bytes().into());
+        return Input { place, shown: stdin.name().to_owned(), named: true };
+    }
+    files::named_input(path, working_dir)
 }

@@ -20,11 +20,13 @@ pub(super) fn apply(query: &mut Query, facts: &BrokerFacts) {
     if !query.owner().is_some_and(is_strict) {
         return;
     }
+
     let request = &mut query.request;
     for (input, supplied) in &query.supplied {
         let saved =
             request.sources.get(*input).filter(|winner| matches!(winner.origin, Origin::Project { .. }));
         let Some(saved) = saved.map(|saved| saved.value) else { continue };
+
         let is_ignored = takes_precedence(*input, supplied.value, saved);
         if is_ignored {
             request.notes.push(Note::warning(format!(
@@ -34,8 +36,11 @@ pub(super) fn apply(query: &mut Query, facts: &BrokerFacts) {
                 supplied.origin
             )));
         }
+
         // An equal value stays only to confirm one that unread settings may override.
-        if is_ignored || saved == supplied.value && request.unread.iter().all(|(unread, _)| unread != input) {
+        let is_redundant =
+            saved == supplied.value && request.unread.iter().all(|(unread, _)| unread != input);
+        if is_ignored || is_redundant {
             request.sources.replace(*input, supplied.value, supplied.origin.clone());
         }
     }
@@ -50,7 +55,7 @@ pub(crate) fn takes_precedence(input: InputName, supplied: Quantity, saved: Quan
 
 /// Returns the values that the files set or measure, and the defaults of the keys that they do not set.
 fn supplied_values(query: &Query, facts: &BrokerFacts) -> Vec<(InputName, Candidate)> {
-    let has = |role| query.participants.iter().any(|one| one.role == role);
+    let has = |role| query.participants.iter().any(|participant| participant.role == role);
     // A worker that is not in view may replace its connector's defaults.
     let has_all_files = !has(Role::Connector) || has(Role::ConnectWorker);
     let is_supplied = |(input, candidate): &(InputName, &Candidate)| match candidate.origin {
@@ -59,9 +64,12 @@ fn supplied_values(query: &Query, facts: &BrokerFacts) -> Vec<(InputName, Candid
         Origin::Release(_) => has_all_files && !matches!(input, InputName::BrokerMax | InputName::Sweep),
         _ => false,
     };
-    let all = query.request.sources.candidates().filter(is_supplied);
-    let mut supplied: Vec<_> = all.map(|(input, candidate)| (input, candidate.clone())).collect();
+
+    let candidates = query.request.sources.candidates().filter(is_supplied);
+    let mut supplied: Vec<_> = candidates.map(|(input, candidate)| (input, candidate.clone())).collect();
+    // An input's candidates are in order of precedence, so this keeps the one that counts.
     supplied.dedup_by_key(|(input, _)| *input);
+
     if facts.whole_file && !facts.settings.contains_key(BROKER_MAX_KEY) {
         let origin = Origin::Release("the default, as the broker's file does not set it".into());
         supplied

@@ -13,12 +13,12 @@ use crate::{
 
 /// Returns a client's participants: the producer or its framework and, for a connector, its worker.
 pub(crate) fn participants(client: &DeployedClient) -> Vec<Participant> {
-    let mut all = participants_of(&client.roles, &client.config, client.worker.as_ref());
+    let mut participants = participants_of(&client.roles, &client.config, client.worker.as_ref());
 
     let loaders: Vec<_> =
         client.loaders.iter().flat_map(|loader| Participant::all_of(loader, &loader.task.input)).collect();
-    all[0] = all[0].with_loaders(&loaders);
-    all
+    participants[0] = participants[0].with_loaders(&loaders);
+    participants
 }
 
 /// Returns the writer of each of [`DeployedClient::variants`].
@@ -34,8 +34,9 @@ pub(crate) fn participants_of(
 ) -> Vec<Participant> {
     let frameworks = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker];
     let role = frameworks.into_iter().find(|role| roles.contains(role)).unwrap_or(Role::Producer);
-    let all = std::iter::once((role, config)).chain(worker.map(|worker| (Role::ConnectWorker, worker)));
-    all.map(|(role, (task, document))| Participant::new(role, task, &task.input, Arc::clone(document)))
+    let configs = std::iter::once((role, config)).chain(worker.map(|worker| (Role::ConnectWorker, worker)));
+    configs
+        .map(|(role, (task, document))| Participant::new(role, task, &task.input, Arc::clone(document)))
         .collect()
 }
 
@@ -63,7 +64,7 @@ impl TransactionUse {
         }
 
         let Some(release) = release else { return Self::Possible };
-        match client.resolve(release, |_, own| own.effective.guarantees.transactional).flatten() {
+        match client.resolve(release, |_, resolved| resolved.effective.guarantees.transactional).flatten() {
             Some(true) => Self::Configured,
             Some(false) => Self::RuledOut,
             None => Self::Possible,
@@ -129,39 +130,47 @@ fn mentions_transactional_id(listed: &ListedClient, document: &Document) -> bool
 
 /// Returns `None` if the settings that are known do not decide it.
 fn is_configured_for_transactions(listed: &ListedClient, participants: &[Participant]) -> Option<bool> {
-    let primary = &participants[0];
-    let release = listed.releases.newest().filter(|_| listed.unread.is_none())?;
+    if listed.unread.is_some() {
+        return None;
+    }
+    let release = listed.releases.newest()?;
+
     // A client that fails to start has no guarantees, but its settings show the intent.
-    let intends = |one: &Participant| {
-        one.resolve(release, |_, client| {
+    let intends = |participant: &Participant| {
+        participant.resolve(release, |_, client| {
             let id = client.effective.setting(key::TRANSACTIONAL_ID);
             let has_id = id.is_some_and(|id| id.by.is_some() && id.value != Value::Null);
-            has_id.then_some(true).or(client.effective.guarantees.transactional)
+            if has_id { Some(true) } else { client.effective.guarantees.transactional }
         })?
     };
-    match (primary.role, participants.get(1)) {
-        (Role::Connector, Some(worker)) => intends(worker),
-        (Role::Connector, None) => {
-            let support = primary.document.last("exactly.once.support");
-            let is_required =
-                support.is_some_and(|entry| entry.value.trim().eq_ignore_ascii_case("required"));
-            Some(
-                is_required
-                    || primary.document.last("transaction.boundary").is_some()
-                    || primary.timeout_entry(release).is_some(),
-            )
-        }
-        // The job may choose its delivery guarantee at run time.
-        _ if primary.is_flink()
-            && primary
-                .document
-                .client()
-                .is_some_and(|client| client.sink.is_none() && !client.gaps.is_empty()) =>
-        {
-            None
-        }
-        _ => intends(primary)
-            .filter(|is_intended| *is_intended)
-            .or(listed.has_guarantee(DeliveryGuarantee::Transactional)),
+
+    let primary = &participants[0];
+    if primary.role == Role::Connector {
+        return match participants.get(1) {
+            Some(worker) => intends(worker),
+            None => Some(connector_expects_transactions(primary, release)),
+        };
     }
+
+    // The job may choose its delivery guarantee at run time.
+    let is_open_flink_job = primary.is_flink()
+        && primary.document.client().is_some_and(|client| client.sink.is_none() && !client.gaps.is_empty());
+    if is_open_flink_job {
+        return None;
+    }
+
+    if intends(primary) == Some(true) {
+        return Some(true);
+    }
+    listed.has_guarantee(DeliveryGuarantee::Transactional)
+}
+
+/// Whether a connector requires exactly-once, or has a setting that only matters with transactions.
+fn connector_expects_transactions(connector: &Participant, release: Version) -> bool {
+    let support = connector.document.last("exactly.once.support");
+    let is_required = support.is_some_and(|entry| entry.value.trim().eq_ignore_ascii_case("required"));
+
+    is_required
+        || connector.document.last("transaction.boundary").is_some()
+        || connector.timeout_entry(release).is_some()
 }

@@ -55,12 +55,12 @@ impl PossibleEdit {
 /// The trials on one state of the files.
 pub(super) struct Trials<'a> {
     pub(super) reloader: Reloader<'a>,
-    known: RefCell<BTreeMap<EditKey, Rc<Reach>>>,
+    reaches: RefCell<BTreeMap<EditKey, Rc<Reach>>>,
 }
 
 impl<'a> Trials<'a> {
     pub(super) fn new(sizer: &'a Sizer<'a>, edited: &EditedFiles) -> Self {
-        Self { reloader: Reloader::new(sizer, edited), known: RefCell::default() }
+        Self { reloader: Reloader::new(sizer, edited), reaches: RefCell::default() }
     }
 
     /// Returns the reach of an edit for `owner`. `changed` is its file after the edit.
@@ -70,14 +70,14 @@ impl<'a> Trials<'a> {
         edit: &PossibleEdit,
         changed: &Source,
     ) -> Result<Rc<Reach>, SizingError> {
-        if let Some(known) = self.known.borrow().get(&edit.key())
-            && known.has_reader(owner)
+        if let Some(cached) = self.reaches.borrow().get(&edit.key())
+            && cached.has_reader(owner)
         {
-            return Ok(Rc::clone(known));
+            return Ok(Rc::clone(cached));
         }
 
         let reach = Rc::new(self.reloader.reach(&[owner], &[changed])?);
-        self.known.borrow_mut().insert(edit.key(), Rc::clone(&reach));
+        self.reaches.borrow_mut().insert(edit.key(), Rc::clone(&reach));
         Ok(reach)
     }
 
@@ -89,6 +89,7 @@ impl<'a> Trials<'a> {
     ) -> Result<(), SizingError> {
         let distinct: BTreeMap<_, _> = edits.into_iter().map(|edit| (edit.key(), edit)).collect();
         let mut edits: Vec<_> = distinct.into_values().collect();
+        // A batch cannot have conflicting edits. Those that are left out are tried alone, when they are needed.
         edits.dedup_by(|later, earlier| {
             later.source.name() == earlier.source.name()
                 && spans_conflict(earlier.change.span, later.change.span)
@@ -97,16 +98,19 @@ impl<'a> Trials<'a> {
         while edits.len() > 1 {
             let batch = Batch::new(&edits);
             let (reach, after) = self.reloader.reach_and_readers(owners, &Vec::from_iter(&batch.changed))?;
-            let own_reaches = batch.split(&reach, &after);
+            let reaches = batch.split(&reach, &after);
 
             let count = edits.len();
             let mut entangled = Vec::new();
-            for (edit, own) in edits.into_iter().zip(own_reaches) {
-                match own {
-                    Some(own) => drop(self.known.borrow_mut().insert(edit.key(), Rc::new(own))),
-                    None => entangled.push(edit),
+            for (edit, reach) in edits.into_iter().zip(reaches) {
+                if let Some(reach) = reach {
+                    self.reaches.borrow_mut().insert(edit.key(), Rc::new(reach));
+                } else {
+                    entangled.push(edit);
                 }
             }
+
+            // The same batch would give the same result.
             if entangled.len() == count {
                 break;
             }
@@ -130,11 +134,11 @@ impl<'a> Batch<'a> {
         let mut batch = Self { edits, changed: Vec::new(), places: HashMap::new() };
         for (name, indices) in group_by_key(edits.iter().map(|edit| edit.source.name()).zip(0..)) {
             let source = &edits[indices[0]].source;
-            let own: Vec<_> = indices.iter().map(|index: &usize| edits[*index].to_edit()).collect();
+            let file_edits: Vec<_> = indices.iter().map(|index: &usize| edits[*index].to_edit()).collect();
 
             let mut added = 0;
             let mut removed = 0;
-            for (index, edit) in indices.into_iter().zip(&own) {
+            for (index, edit) in indices.into_iter().zip(&file_edits) {
                 let start = edit.span.start + added - removed;
                 let length = encode_edit_text(edit, source).len();
                 batch.places.entry(name).or_default().push((index, start..start + length));
@@ -142,7 +146,7 @@ impl<'a> Batch<'a> {
                 removed += edit.span.end - edit.span.start;
             }
 
-            let bytes = apply_edits(source, &own).unwrap_or_else(|| source.bytes().to_vec());
+            let bytes = apply_edits(source, &file_edits).unwrap_or_else(|| source.bytes().to_vec());
             batch.changed.push(Source::new(name, bytes));
         }
         batch
@@ -178,8 +182,10 @@ impl<'a> Batch<'a> {
             entangled.extend(suspects);
         }
 
-        let own = changed.into_iter().enumerate();
-        own.map(|(index, changed)| (!entangled.contains(&index)).then(|| reach.with_only(changed))).collect()
+        let by_edit = changed.into_iter().enumerate();
+        by_edit
+            .map(|(index, changed)| (!entangled.contains(&index)).then(|| reach.with_only(changed)))
+            .collect()
     }
 
     /// Returns the edit that wrote the one line in which a client differs.
@@ -188,7 +194,7 @@ impl<'a> Batch<'a> {
 
         let differing = after.document.entries().filter(|entry| {
             let [old, new] =
-                [before, after].map(|client| client.document.last(entry.key).map(|own| own.value));
+                [before, after].map(|client| client.document.last(entry.key).map(|last| last.value));
             old != new
         });
         (differing.count() == 1).then_some(index)

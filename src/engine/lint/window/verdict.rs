@@ -50,10 +50,12 @@ impl<'a> CheckedWindow<'a> {
         };
 
         let unread = solutions.iter().find_map(|solution| solution.answer().unread.first());
-        let status = match unread {
-            _ if !solutions.iter().all(Solution::passes) => WindowStatus::Rejected,
-            Some((_, note)) => WindowStatus::Uncertain(note.clone()),
-            None => WindowStatus::Fits,
+        let status = if !solutions.iter().all(Solution::passes) {
+            WindowStatus::Rejected
+        } else if let Some((_, note)) = unread {
+            WindowStatus::Uncertain(note.clone())
+        } else {
+            WindowStatus::Fits
         };
         Self { queries, solutions, status }
     }
