@@ -8,17 +8,17 @@
 //! (files)   (clients)           (findings)             (report)  (fixes)  (what is new)
 //! ```
 //!
-//! `check` has the entry points of the command of that name, and `gate_run` runs its steps in order. `queries` runs the
+//! `check` has the entry points of the command of that name, and `driver` runs its steps in order. `queries` runs the
 //! steps for the other commands.
 
 mod boundary;
 mod check;
 #[cfg(feature = "system")]
 mod compare;
+#[cfg(feature = "system")]
+mod driver;
 mod edit;
 mod error;
-#[cfg(feature = "system")]
-mod gate_run;
 mod load;
 mod notices;
 mod parallel;
@@ -79,4 +79,4 @@ pub(crate) use {
     request::lookup::{GateOptions, Purpose},
 };
 #[cfg(feature = "system")]
-pub(crate) use {gate_run::GateResult, queries::audit::Audit, request::applied::ReleaseProblem};
+pub(crate) use {driver::GateResult, queries::audit::Audit, request::applied::ReleaseProblem};
