@@ -23,11 +23,11 @@ use crate::{
 /// Checks a file against the releases in `clients` and returns its findings. The file's classification is
 /// trusted as if the user had specified the role.
 pub fn check(file: &File<'_>, clients: VersionSet, options: &Options) -> Vec<Finding> {
-    deduplicate(check_file(&CheckTarget::new(file, clients), options), file.document)
+    deduplicate(check_each_client(&CheckTarget::new(file, clients), options), file.document)
 }
 
 /// Checks each client of a file. A mistake that several clients share produces one violation per client.
-pub(crate) fn check_file(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
+pub(crate) fn check_each_client(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
     let document = target.file.document;
     if document.parts().is_empty() {
         return check_client(target, options);

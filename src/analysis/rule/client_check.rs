@@ -195,7 +195,7 @@ fn run_client_rules(check: &mut FileContext<'_>) {
                     report_refusal(refusal, &cx, options, check.findings);
                 }
             } else {
-                check.with_releases(release, |check| family_checks::check_client(&cx, check));
+                check.with_releases(release, |check| family_checks::check_non_java_client(&cx, check));
             }
         }
     }

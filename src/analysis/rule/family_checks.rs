@@ -36,7 +36,7 @@ pub(super) fn shared_rules() -> RuleSet {
     rules
 }
 
-pub(super) fn check_client(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
+pub(super) fn check_non_java_client(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
     for problem in &cx.own.effective.problems {
         report_problem(problem, cx, check);
     }

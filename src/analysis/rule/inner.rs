@@ -34,7 +34,7 @@ pub(super) fn check_inner_clients(
         for version in clients.iter().rev() {
             let Some(resolved) = framework.instantiate(version, options.complete) else { continue };
             for client in &resolved.clients {
-                check_client(file, &resolved, client, facts, options, findings);
+                check_inner_client(file, &resolved, client, facts, options, findings);
             }
         }
     }
@@ -73,7 +73,7 @@ pub(super) fn check_with_worker(
         let is_created =
             |client: &&FrameworkClient<'_>| alone.clients.iter().any(|own| own.name == client.name);
         for client in resolved.clients.iter().filter(is_created) {
-            check_client(connector, &resolved, client, &options.facts, options, &mut findings);
+            check_inner_client(connector, &resolved, client, &options.facts, options, &mut findings);
         }
     }
     check_inner_clients(connector, clients, options, &mut known);
@@ -88,7 +88,7 @@ pub(super) fn check_with_worker(
     findings
 }
 
-fn check_client(
+fn check_inner_client(
     file: &RuleInput<'_>,
     resolved: &FrameworkInstance<'_>,
     client: &FrameworkClient<'_>,

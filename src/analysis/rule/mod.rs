@@ -55,7 +55,7 @@ mod vocabulary;
 pub(crate) use advice::{Advice, AdviceTable, Clause};
 pub use check::check;
 pub(crate) use check::check_against_broker;
-pub(crate) use check::{check_file, deduplicate, with_profile_suffix};
+pub(crate) use check::{check_each_client, deduplicate, with_profile_suffix};
 pub use comment_check::{CommentCheck, suggest_rule};
 pub use definition::{Rule, RuleSet, rule, rules};
 pub(crate) use edition::Edition;

@@ -56,7 +56,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
     let check = build_check(args, &files, overrides)?;
     verify_pushed_commit(&check, terminal)?;
 
-    let (mut run, mut result) = check.run_with_gate_options(gate_options(args, &targets), terminal)?;
+    let (mut run, mut result) = check.run_with_options(gate_options(args, &targets), terminal)?;
 
     withhold_piped_log(&mut run, terminal);
     // Report the fixes before the cap, so that their counts include every finding. Statistics need them all too.

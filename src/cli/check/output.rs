@@ -17,7 +17,7 @@ use crate::{
     base::version::VersionSet,
     cli::{CliError, Terminal, terminal::write_to_file},
     engine::lint::files::InputSource,
-    engine::lint::{GateResult, Notices, Run},
+    engine::lint::{Notices, Run, RunDetails},
     input::client::EvidenceLevel,
     render::{
         TextStyle,
@@ -39,7 +39,7 @@ pub(super) fn write(
     args: &CheckArgs,
     targets: &[FormatSpec],
     run: &mut Run,
-    result: &GateResult,
+    result: &RunDetails,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     if let Some(piped) = &run.piped {
@@ -88,7 +88,7 @@ fn emit_summary_notes(
     args: &CheckArgs,
     targets: &[FormatSpec],
     run: &Run,
-    result: &GateResult,
+    result: &RunDetails,
     terminal: &mut Terminal,
 ) {
     let verdict = verdict(args, run, result, &run.report);
@@ -108,7 +108,7 @@ fn write_target(
     args: &CheckArgs,
     target: &FormatSpec,
     run: &Run,
-    result: &GateResult,
+    result: &RunDetails,
     terminal: &mut Terminal,
 ) -> Result<usize, CliError> {
     let style = terminal.look;
@@ -134,7 +134,7 @@ fn write_target(
 fn write_assumption(
     args: &CheckArgs,
     run: &Run,
-    result: &GateResult,
+    result: &RunDetails,
     terminal: &mut Terminal,
 ) -> io::Result<()> {
     let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
@@ -162,7 +162,7 @@ fn write_format(
     args: &CheckArgs,
     target: &FormatSpec,
     run: &Run,
-    result: &GateResult,
+    result: &RunDetails,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<usize> {
@@ -209,7 +209,7 @@ fn failing_releases_by_file(clients: &[ListedClient]) -> HashMap<&str, VersionSe
 }
 
 /// Collects what the summary depends on. `report` is that of `run`, possibly with merged findings.
-fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a GateResult, report: &'a Report) -> RunVerdict<'a> {
+fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a Report) -> RunVerdict<'a> {
     let failing = failing_releases_by_file(&result.clients);
     let stops_client = |finding: &Finding| {
         let releases = failing.get(report.file(finding.file).source().name());

@@ -68,7 +68,7 @@ impl Inquiry<'_> {
             return Ok(Status::Clean);
         }
         let check = self.build_check(args, terminal)?;
-        let (mut run, _) = check.run_with_gate_options(
+        let (mut run, _) = check.run_with_options(
             GateOptions {
                 lists_clients: true,
                 names_assumed_release: !self.subjects.is_empty(),

@@ -36,7 +36,7 @@ use crate::{
 };
 
 /// The clients found in a run, and what a reviewer needs to know about it.
-pub(crate) struct GateResult {
+pub(crate) struct RunDetails {
     /// The clients with their guarantees. Empty unless the options or `diff_base` require them.
     pub(crate) clients: Vec<ListedClient>,
     /// The number of those clients that meet a requirement only as written.
@@ -58,11 +58,11 @@ pub(crate) struct GateResult {
 impl Check {
     /// Checks files on disk, with additional options that cannot be added to `Check` without a breaking
     /// change.
-    pub(crate) fn run_with_gate_options(
+    pub(crate) fn run_with_options(
         &self,
         gate: GateOptions,
         notices: &mut dyn Notices,
-    ) -> Result<(Run, GateResult), Error> {
+    ) -> Result<(Run, RunDetails), Error> {
         let request = self.find_files(gate, notices)?;
         self.run_all_steps(request, notices)
     }
@@ -76,7 +76,7 @@ impl Check {
         &self,
         mut request: FileRequest,
         notices: &mut dyn Notices,
-    ) -> Result<(Run, GateResult), Error> {
+    ) -> Result<(Run, RunDetails), Error> {
         // A comparison pairs the clients of two revisions, so the pass must list them.
         request.lookup.gate.has_base = self.diff_base.is_some();
         request.lookup.gate.lists_clients |= self.diff_base.is_some();
@@ -212,7 +212,7 @@ impl Check {
         comparison: Comparison,
         request: &FileRequest,
         notices: &mut dyn Notices,
-    ) -> (Run, GateResult) {
+    ) -> (Run, RunDetails) {
         let stale_baseline = comparison.uncovered.stale_baseline(&self.baselines, &request.lookup, &pass.run);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
@@ -222,7 +222,7 @@ impl Check {
         let readers_at_risk = pass.readers_at_risk.take();
 
         let (run, clients) = self.finish(pass, request, notices);
-        let result = GateResult {
+        let result = RunDetails {
             clients,
             met_as_written,
             unapplied,

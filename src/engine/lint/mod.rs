@@ -79,4 +79,4 @@ pub(crate) use {
     request::lookup::{GateOptions, Purpose},
 };
 #[cfg(feature = "system")]
-pub(crate) use {driver::GateResult, queries::audit::Audit, request::applied::ReleaseProblem};
+pub(crate) use {driver::RunDetails, queries::audit::Audit, request::applied::ReleaseProblem};

@@ -70,7 +70,7 @@ impl Sizing {
     ) -> Result<Vec<Query>, SizingError> {
         let without_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
         let releases = self.requested_or_newest_releases(&without_pipeline, notices)?;
-        sizer.queries(&without_pipeline, Vec::new(), releases, None)
+        sizer.queries_by_release(&without_pipeline, Vec::new(), releases, None)
     }
 
     /// Sizes the saved windows of the named files, or else the pipelines, or else the named files without a pipeline.
@@ -131,7 +131,7 @@ impl Sizing {
         }
 
         let without_pipeline = LocatedPipeline::empty(&self.here);
-        let named = sizer.participants(&without_pipeline, &self.paths, None, None, &mut NoNotices)?;
+        let named = sizer.load_participants(&without_pipeline, &self.paths, None, None, &mut NoNotices)?;
         Ok(named.iter().any(|participant| !matches!(participant.role, Role::Consumer | Role::Broker)))
     }
 
@@ -173,7 +173,7 @@ impl Sizing {
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let mut participants = sizer.participants(located, &self.paths, None, None, notices)?;
+        let mut participants = sizer.load_participants(located, &self.paths, None, None, notices)?;
         if let Some(writer) = participants.iter().find(|participant| participant.is_declared_writer()) {
             let windows = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
             if !windows.is_empty() {
@@ -189,7 +189,7 @@ impl Sizing {
             participant.role == Role::Producer && matches!(participant.input.place, InputSource::Disk(_))
         };
         let Some(producer) = participants.iter().find(is_producer_on_disk).cloned() else {
-            return Ok(vec![sizer.queries(located, participants, releases, None)?]);
+            return Ok(vec![sizer.queries_by_release(located, participants, releases, None)?]);
         };
 
         // The listed client supplies the broker and the consumer that were not named.
@@ -204,7 +204,7 @@ impl Sizing {
         if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
             participants.retain(|other| other.role != Role::Consumer || other.input != producer.input);
         }
-        Ok(vec![sizer.queries(located, participants, releases, client)?])
+        Ok(vec![sizer.queries_by_release(located, participants, releases, client)?])
     }
 
     /// Sizes each declared client that loads `file`. If none is known to be transactional, code may add the id to any.
@@ -224,8 +224,9 @@ impl Sizing {
         let mut windows = Vec::new();
         for &client in &clients {
             let participants =
-                sizer.participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
-            let mut queries = sizer.queries(located, participants, client.listed.releases, Some(client))?;
+                sizer.load_participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
+            let mut queries =
+                sizer.queries_by_release(located, participants, client.listed.releases, Some(client))?;
             if clients.len() > 1 {
                 for query in &mut queries {
                     query.request.pipeline = client.listed.title_with_environments();

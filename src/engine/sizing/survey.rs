@@ -44,7 +44,7 @@ impl Sizing {
     pub(crate) fn has_measured_inputs(&self) -> Result<bool, SizingError> {
         let pipeline = Arc::new(LocatedPipeline::empty(&self.here));
         let releases = VersionSet::one(Version::NEWEST);
-        let queries = self.sizer(&[])?.queries(&pipeline, Vec::new(), releases, None)?;
+        let queries = self.sizer(&[])?.queries_by_release(&pipeline, Vec::new(), releases, None)?;
         Ok(queries.iter().flat_map(Query::missing_inputs).all(|input| input == InputName::CommitInterval))
     }
 

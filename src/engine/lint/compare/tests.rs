@@ -63,7 +63,7 @@ fn successions(scope: Scope) -> Vec<String> {
 fn run_hook(scope: Scope) -> String {
     let check = Check { scope, diff_base: Some("HEAD".into()), ..Check::default() };
     let gate = GateOptions { tracked_only: true, finds_deciding_lines: true, ..GateOptions::default() };
-    let (run, result) = check.run_with_gate_options(gate, &mut NoNotices).unwrap();
+    let (run, result) = check.run_with_options(gate, &mut NoNotices).unwrap();
     let rules = run.report.findings.iter().filter(|one| one.severity > Severity::Info).map(|one| one.rule);
     let names = sorted_unique(rules.chain(result.review.notices.iter().map(|notice| notice.kind)));
     format!("exit {} {}", u8::from(run.fails()), names.join(", ")).trim_end().into()

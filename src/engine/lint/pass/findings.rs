@@ -97,7 +97,7 @@ fn check_each_file(
     let has_requirements = has_requirements(inventory, lookup);
 
     let results = parallel::map((0..files.len()).collect(), |index| {
-        let mut violations = if runs_rules { run_client_rules(index, files, context) } else { Vec::new() };
+        let mut violations = if runs_rules { violations_of_file(index, files, context) } else { Vec::new() };
         correct_by_surroundings(&mut violations, &files[index], inventory, assumptions, &in_containers);
 
         let mut evaluation = Evaluation::default();
@@ -112,12 +112,12 @@ fn check_each_file(
 }
 
 /// Runs the rules on the clients that are listed under one file.
-fn run_client_rules(index: usize, files: &[LoadedFile], context: &Context) -> Vec<ClientViolation> {
+fn violations_of_file(index: usize, files: &[LoadedFile], context: &Context) -> Vec<ClientViolation> {
     let file = &files[index];
     if !file.is_checked() {
         return Vec::new();
     }
-    let violations = context.check_clients(&file.task, &file.rule_input(index), file.task.applied.clients);
+    let violations = context.violations(&file.task, &file.rule_input(index), file.task.applied.clients);
     attribute_to_clients(violations, index, files)
 }
 

@@ -6,7 +6,8 @@ use super::guessed_release;
 use crate::{
     analysis::finding::{FileId, Finding, Related},
     analysis::rule::{
-        BrokerFacts, CheckTarget, ClientPart, Edition, File, Options, Violation, check_file, deduplicate,
+        BrokerFacts, CheckTarget, ClientPart, Edition, File, Options, Violation, check_each_client,
+        deduplicate,
     },
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
@@ -112,7 +113,7 @@ impl Context {
         clients: VersionSet,
     ) -> (Vec<Finding>, Vec<Suppressed>) {
         let options = self.options(task);
-        let violations = self.check_clients(task, file, clients);
+        let violations = self.violations(task, file, clients);
 
         let mut selected = deduplicate(violations, file.document);
         selected.retain(|finding| task.applied.selection.is_selected(finding));
@@ -135,7 +136,7 @@ impl Context {
         releases: VersionSet,
     ) -> ClientFindings {
         let mut by_part = vec![Vec::new(); file.document.parts().len().max(1)];
-        for violation in self.check_clients(task, file, releases) {
+        for violation in self.violations(task, file, releases) {
             let client = violation.client;
             let mut finding = violation.into_finding(ClientPart {
                 part: &file.document.parts_or_self()[client],
@@ -157,10 +158,10 @@ impl Context {
     }
 
     /// Runs the rules on each client of a file and returns the violations.
-    pub(crate) fn check_clients(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
+    pub(crate) fn violations(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
         let target = self.target(task, file, releases);
         let options = self.options(task);
-        let mut violations = check_file(&target, &options);
+        let mut violations = check_each_client(&target, &options);
 
         let origin = task.applied.client_from;
         let is_newer = matches!(origin, ReleaseOrigin::Settings | ReleaseOrigin::Unclear)

@@ -8,7 +8,7 @@ use std::{
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     analysis::rule::{
-        CheckTarget, DowngradeReason, Options, Violation, check_file, definition::PolicyFlag, rule,
+        CheckTarget, DowngradeReason, Options, Violation, check_each_client, definition::PolicyFlag, rule,
     },
     base::source::Span,
     base::version::{Version, VersionSet, release},
@@ -38,7 +38,8 @@ pub(super) fn downgrade_for_guessed_release(
     let likely: VersionSet =
         LIKELY_RELEASES.into_iter().chain(is_scala.then_some(LAST_WITH_SCALA_CLIENTS)).collect();
     let compared = likely.union(VersionSet::one(LEGACY_RELEASE));
-    let problems = LazyCell::new(|| OtherProblems::new(check_file(&target.with_releases(compared), options)));
+    let problems =
+        LazyCell::new(|| OtherProblems::new(check_each_client(&target.with_releases(compared), options)));
     let reported = LazyCell::new(|| {
         violations.iter().map(|one| (one.client, one.finding.rule, one.finding.span)).collect::<HashSet<_>>()
     });

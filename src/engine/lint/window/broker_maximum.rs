@@ -10,7 +10,7 @@ use super::{
     pipeline::LocatedPipeline, rejection::WindowViolation, sizer::Sizer, transactional::participants,
 };
 use crate::{
-    analysis::rule::{Clause, DowngradeReason, Options, Violation, check_file, rule},
+    analysis::rule::{Clause, DowngradeReason, Options, Violation, check_each_client, rule},
     base::rule_id,
     engine::lint::{
         Context,
@@ -64,7 +64,7 @@ pub(super) fn check(
         let file = &inventory.files[client.id.file];
         let rules = rule(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM).into_iter().collect();
         let target = context.target(&file.task, &file.client(client.id), client.listed.releases);
-        let violations = check_file(&target, &Options { facts, rules, ..context.options(&file.task) });
+        let violations = check_each_client(&target, &Options { facts, rules, ..context.options(&file.task) });
         // Older presets do not have this finding, so for them the maximum stays unknown.
         if !violations.is_empty() && !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
             continue;

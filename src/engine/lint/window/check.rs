@@ -148,7 +148,7 @@ impl SavedWindows {
             .dedup_by(|(id, gap), (other_id, other_gap)| id.file == other_id.file && gap == other_gap);
 
         // Rejections come last, because the fix for one window must not break another.
-        checked.sort_by_cached_key(|saved| Planner::order_of(&saved.window));
+        checked.sort_by_cached_key(|saved| Planner::edit_order(&saved.window));
         let windows: Vec<_> = checked.iter().map(|saved| &saved.window).collect();
         let planner = Planner::new(sizer, &windows, &[]);
         results.violations.extend(checked.iter().filter_map(|saved| saved.rejection(&planner, inventory)));

@@ -44,7 +44,7 @@ impl Sizer<'_> {
     /// Loads the participants from the files of the flags and `paths`, and from the pipeline's files for the
     /// remaining roles. `client` supplies the writer, if it is known already. `loaded` may have the other files, whose
     /// loading would search the project again for each window.
-    pub(crate) fn participants(
+    pub(crate) fn load_participants(
         &self,
         located: &LocatedPipeline,
         paths: &[PathBuf],

@@ -46,7 +46,7 @@ struct LatencyFile {
 
 impl Sizer<'_> {
     /// Builds one query for each release of a pipeline. `client` supplies the broker and the consumer that were not named.
-    pub(crate) fn queries(
+    pub(crate) fn queries_by_release(
         &mut self,
         located: &Arc<LocatedPipeline>,
         mut participants: Vec<Participant>,

@@ -256,7 +256,7 @@ impl<'a> Planner<'a> {
 
     /// Returns the key that orders windows for their edits. Those without a new timeout come first, so no edit serves them.
     /// A base file comes before its profiles, which then need no line of their own.
-    pub(super) fn order_of(window: &CheckedWindow<'_>) -> (Option<Millis>, Option<usize>) {
+    pub(super) fn edit_order(window: &CheckedWindow<'_>) -> (Option<Millis>, Option<usize>) {
         let files =
             window.newest().owner().map(|owner| sorted_unique(owner.sources().map(Source::name)).len());
         (window.new_timeout(), files)
@@ -269,7 +269,7 @@ impl<'a> Planner<'a> {
         accepts_risk: bool,
     ) -> Result<EditPlan, SizingError> {
         let mut pending: Vec<_> = to_fix.iter().enumerate().collect();
-        pending.sort_by_cached_key(|(_, window)| Self::order_of(window));
+        pending.sort_by_cached_key(|(_, window)| Self::edit_order(window));
 
         // An edit may serve a window that got none, or take another client off its line, so those are tried again.
         loop {

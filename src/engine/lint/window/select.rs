@@ -155,7 +155,8 @@ impl Selected {
 
             let mut size = || {
                 let releases = listed.releases.newest().into_iter().collect();
-                let queries = sizer.queries(&no_pipeline, participants(client), releases, Some(client));
+                let queries =
+                    sizer.queries_by_release(&no_pipeline, participants(client), releases, Some(client));
                 queries.map(|queries| SizedClient::new(listed.clone(), Some(client), queries))
             };
             match TransactionUse::of(client) {
@@ -236,7 +237,8 @@ impl SavedWindow {
         loaded: &DeployedClients,
         paths: &[PathBuf],
     ) -> Result<Option<SizedClient>, SizingError> {
-        let participants = sizer.participants(&self.located, paths, client, Some(loaded), &mut NoNotices)?;
+        let participants =
+            sizer.load_participants(&self.located, paths, client, Some(loaded), &mut NoNotices)?;
         let Some(owner) = timeout_owner(&participants) else { return Ok(None) };
         let listed = match client {
             Some(client) => client.listed.clone(),
@@ -251,7 +253,7 @@ impl SavedWindow {
             },
         };
 
-        let mut queries = sizer.queries(&self.located, participants, listed.releases, client)?;
+        let mut queries = sizer.queries_by_release(&self.located, participants, listed.releases, client)?;
         for query in &mut queries {
             query.is_covered = true;
         }

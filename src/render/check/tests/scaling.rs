@@ -48,7 +48,7 @@ fn listing_clients_does_not_copy_a_value_for_each_of_its_findings() {
         let check = Check { scope: Scope { given, isolated: true, ..Scope::default() }, ..Check::default() };
         // The text output lists the clients for its verdict.
         let gate = GateOptions { lists_clients: true, ..GateOptions::default() };
-        let (run, _) = check.run_with_gate_options(gate, &mut NoNotices).unwrap();
+        let (run, _) = check.run_with_options(gate, &mut NoNotices).unwrap();
         Format::Text.write(&run.report, TextStyle::default(), &mut io::sink()).unwrap();
     };
     let [_, once, twice] = [10, 2000, 4000]
