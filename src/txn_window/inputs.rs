@@ -1,4 +1,4 @@
-//! Defines and validates the inputs from which the window is computed.
+//! The inputs of a window, their validation, and the formulas for the floor, the ceiling and the required timeout.
 
 use schemars::JsonSchema;
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! Computes the floor, the ceiling, the required and recommended timeouts, and the verdict.
+//! Derives the verdict and the recommended timeout from the floor, the ceiling and the required timeout of `Inputs`.
 
 use schemars::JsonSchema;
 use serde::Serialize;

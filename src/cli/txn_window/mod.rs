@@ -62,7 +62,7 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     }
 }
 
-/// Chooses the source of the windows: the paths, the project, or the flags. Flags need no search for clients.
+/// Chooses the source of the windows: the paths, the project, or the flags.
 fn size_request(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
     if !sizing.paths.is_empty() {
         return size_paths(args, sizing, terminal);

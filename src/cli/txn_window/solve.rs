@@ -1,4 +1,4 @@
-//! Solves the queries of one client on each of its releases.
+//! Prepares the queries of one client for the solver, and merges the answers for its releases.
 
 use super::args::{WindowArgs, WindowFormat};
 use crate::{

@@ -1,4 +1,4 @@
-//! The entry points of `check`, and the steps that every build has. `driver.rs` adds those that need the `system`
+//! The library's entry points for `check`, and the steps that every build has. `driver.rs` adds those that need the `system`
 //! feature, and runs them all in order.
 
 use std::{io, sync::Arc};

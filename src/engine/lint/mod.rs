@@ -1,15 +1,15 @@
 //! The lint engine, which turns files and settings into a report. It prints nothing: messages that are not
 //! part of the report go to [`Notices`].
 //!
-//! Each directory is one step of a run, and imports only the steps before it:
+//! Each directory is one step of a run, and imports only those to its left. Windows use rules, but a pass checks the windows first.
 //!
 //! ```text
 //! request ──► load ──► rules ──► window ──► boundary ──► pass ──► edit ──► compare
 //! (files)   (clients)           (findings)             (report)  (fixes)  (what is new)
 //! ```
 //!
-//! `check` has the entry points of the command of that name, and `driver` runs its steps in order. `queries` runs the
-//! steps for the other commands.
+//! `check` has the library's entry points. The command of that name enters at `driver`, which runs the steps in order.
+//! `queries` runs the steps for the other commands.
 
 mod boundary;
 mod check;

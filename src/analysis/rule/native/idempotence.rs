@@ -27,6 +27,7 @@ use crate::{
 
 /// Reports `acks=0` or `acks=1` as disabling idempotence. The rule's file has the conditions, and a label and a help
 /// for each variant.
+/// `resolve_default_idempotence` in `model/effective` has already decided that idempotence is off.
 pub(super) fn check_acks(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let acks = cx.string(ACKS)?;
     let variant = if acks == "0" {

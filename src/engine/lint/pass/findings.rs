@@ -68,7 +68,7 @@ pub(crate) fn collect(
         parallel::map(groups.iter().collect(), |group| check_group(group, files, context, &assumptions));
     violations.extend(from_groups.into_iter().flatten());
 
-    // Pipelines and windows follow the other rules, because they replace some of their findings.
+    // The results of pipelines and windows are added last, because they replace some findings of the other rules.
     let mut boundary = if runs_rules {
         compare_pipelines(inventory, context, lookup, &assumptions)
     } else {

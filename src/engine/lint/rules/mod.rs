@@ -1,4 +1,4 @@
-//! Step 3: checks clients and groups of clients against the rules and the requirements.
+//! Step 4: checks clients and groups of clients against the rules and the requirements.
 
 pub(super) mod assumptions;
 pub(super) mod code_signs;

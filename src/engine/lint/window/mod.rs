@@ -1,6 +1,7 @@
-//! Step 4: derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
+//! Step 3: derives the inputs of a client's transaction window from flags, `ackward.toml` and its files, and solves it.
 //!
-//! Start with `select`, which chooses the clients. `verdict` judges their windows, and `plan` finds the edits.
+//! `select` chooses the clients, if there are files. `inputs` builds the queries, and `query` calls the solver.
+//! `verdict` judges their windows, and `plan` finds the edits.
 
 mod broker_maximum;
 pub(crate) mod brokers;

@@ -154,7 +154,7 @@ pub(super) enum FoundEdit {
 enum Placement {
     Usable(PlannedEdit),
     Refused(Refusal),
-    /// The client would not get the timeout from this place.
+    /// The client would not get the timeout from this place, or the retry with another window's value failed.
     NoEffect,
 }
 

@@ -98,7 +98,7 @@ impl ProjectBrokers {
 /// the requested directories.
 fn search_roots(client: &Participant, located: &LocatedPipeline, lookup: &Lookup) -> Vec<PathBuf> {
     let mut top = &client.applied.project.top;
-    // Outside a repository, the top is the root of the file system.
+    // Without a repository or a configured root, the top is the root of the file system.
     if top.parent().is_none() {
         let nearest = client.applied.project.layers.first().map(|layer| &layer.folder);
         top = if located.config_path.is_some() { &located.directory } else { nearest.unwrap_or(top) };
