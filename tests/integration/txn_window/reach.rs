@@ -420,3 +420,14 @@ fn a_file_with_only_an_address_gets_the_timeout_of_its_named_role() {
     run_in(&project, &format!("--producer kafka.properties {FITTING} --fix")).assert_status(0);
     assert_eq!(project.read("kafka.properties"), "bootstrap.servers=k:9092\ntransaction.timeout.ms=450000\n");
 }
+
+#[test]
+fn a_librdkafka_consumer_is_not_changed_by_the_timeout_in_its_file() {
+    let settings = "bootstrap.servers=k:9092\ntransactional.id=a\nqueue.buffering.max.ms=5\n\
+                    group.id=g\nauto.offset.reset=earliest\n";
+    let project = Project::repository(&[("kafka.properties", settings)]);
+
+    let flags = format!("--producer kafka.properties --client librdkafka-2.6.1 {FITTING} --fix");
+    run_in(&project, &flags).assert_status(0);
+    assert_eq!(project.read("kafka.properties"), format!("{settings}transaction.timeout.ms=450000\n"));
+}

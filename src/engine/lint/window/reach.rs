@@ -223,12 +223,22 @@ impl ValueChange {
 
         let mut change = Self::None;
         for (old, new) in old.zip(new) {
-            for (was, is) in old.effective.settings.iter().zip(&new.effective.settings) {
-                if was.value == is.value {
+            // A librdkafka file resolves to both of its roles, and each role is a reader of its own.
+            let roles = (before.role, old.effective.role);
+            if matches!(roles, (Role::Consumer, Role::Producer) | (Role::Producer, Role::Consumer)) {
+                continue;
+            }
+
+            // A client of librdkafka lists some keys only if they are set, so the two lists may differ in length.
+            for setting in old.effective.settings.iter().chain(&new.effective.settings) {
+                let key = setting.definition.key;
+                let was = old.effective.setting(key).map(|setting| &setting.value);
+                let is = new.effective.setting(key).map(|setting| &setting.value);
+                if was == is {
                     continue;
                 }
 
-                let is_timeout = was.definition.key.java_or_self() == key::TRANSACTION_TIMEOUT_MS;
+                let is_timeout = key.java_or_self() == key::TRANSACTION_TIMEOUT_MS;
                 let uses_timeout = || {
                     old.effective.role == Role::Producer
                         && TransactionUse::of_settings(before, Some(release)).is_possible()
