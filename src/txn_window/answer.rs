@@ -116,7 +116,7 @@ impl Answer {
             for (input, _) in driver.inputs() {
                 let is_unread = unread.iter().any(|(unread, _)| unread == input);
                 let has_default = !without_default.contains(input) && !is_unread;
-                if let Some((value, from)) = driver.default_of(*input, client).filter(|_| has_default) {
+                if has_default && let Some((value, from)) = driver.default_of(*input, client) {
                     sources.offer_time(*input, value, Origin::Default(from));
                 }
             }

@@ -157,15 +157,7 @@ impl Check {
     /// With a base revision, keeps only the findings that block the change, lost guarantees included.
     fn findings_to_accept(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
         let Some(revision) = &self.diff_base else { return Ok(pass) };
-        diff_base::apply(
-            revision,
-            &self.scope,
-            &self.brokers,
-            &self.baselines,
-            request,
-            &mut pass,
-            &mut NoNotices,
-        )?;
+        self.compare_with_base(revision, &mut pass, request, &mut NoNotices)?;
 
         let findings = std::mem::take(&mut pass.run.report.findings);
         pass.run.report.findings =
@@ -183,15 +175,7 @@ impl Check {
         let comparison = match &self.diff_base {
             Some(revision) => {
                 self.baselines.record_as_inputs(&request.lookup, &pass.run);
-                diff_base::apply(
-                    revision,
-                    &self.scope,
-                    &self.brokers,
-                    &self.baselines,
-                    request,
-                    pass,
-                    notices,
-                )?
+                self.compare_with_base(revision, pass, request, notices)?
             }
             None => Comparison::default(),
         };
@@ -203,6 +187,16 @@ impl Check {
         };
         pass.apply_baselines(&self.baselines, coverage, request, notices)?;
         Ok(comparison)
+    }
+
+    fn compare_with_base(
+        &self,
+        revision: &str,
+        pass: &mut Pass,
+        request: &FileRequest,
+        notices: &mut dyn Notices,
+    ) -> Result<Comparison, Error> {
+        diff_base::apply(revision, &self.scope, &self.brokers, &self.baselines, request, pass, notices)
     }
 
     /// Builds the result from the last pass: the report, and the facts for its summary and its review.

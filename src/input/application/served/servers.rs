@@ -119,7 +119,7 @@ fn native_server(
 /// Returns the properties that a server sends to every application, under any of its profiles.
 fn overrides(environments: &[Environment]) -> Vec<ServerOverride> {
     let prefix = format!("{SERVER}.overrides");
-    let definitions = environments.iter().flat_map(|one| one.definitions_under(&prefix));
+    let definitions = environments.iter().flat_map(|environment| environment.definitions_under(&prefix));
     definitions
         .map(|PropertyDefinition { property, .. }| ServerOverride {
             name: property.name_after(&prefix).to_owned(),
@@ -189,7 +189,7 @@ impl Servers {
                 project.modules(directory, files).iter().map(|one| one.join(MAIN_RESOURCES)).collect();
             let uses: Vec<_> = modules.iter().map(|one| ConfigUse::of(one, files)).collect();
             let mut all: Vec<_> = uses.iter().filter_map(|one| one.server.clone()).collect();
-            let overrides = uses.iter().flat_map(|one| &one.overrides).cloned().collect();
+            let overrides = uses.iter().flat_map(|module| &module.overrides).cloned().collect();
 
             let clients = modules.into_iter().filter(|one| !ConfigUse::of(one, files).names.is_empty());
             let clients: Vec<_> = clients

@@ -123,7 +123,8 @@ impl FileGaps {
         for members in groups.into_values().flat_map(split_constructions) {
             let file = |at: usize| &files[unaccounted[at].0];
             // Streams has both a producer and a consumer.
-            let mut roles = members.iter().map(|(_, one)| one.role.filter(|_| !one.is_topology()));
+            let mut roles =
+                members.iter().map(|(_, evidence)| if evidence.is_topology() { None } else { evidence.role });
             let role = roles.next().flatten().filter(|first| roles.all(|other| other == Some(*first)));
             let mut places = Vec::new();
             for (at, one) in &members {
