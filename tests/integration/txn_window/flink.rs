@@ -217,14 +217,15 @@ fn a_job_that_its_broker_rejects_survives_no_outage_today() {
 }
 
 #[test]
-fn advice_that_equals_the_default_of_a_producer_is_written() {
+fn advice_that_equals_the_default_of_a_producer_is_an_unsafe_fix() {
     let settings = "bootstrap.servers=k:9092\ntransactional.id=a\n";
     let project = Project::repository(&[("sink.properties", settings)]);
     let inputs = "--commit-interval 10s --commit-latency 5s --restart 10s --visibility 70s";
+    let command = format!("txn-window --producer sink.properties --for flink {inputs} --fix");
 
-    let run = project.run_line(&format!(
-        "txn-window --producer sink.properties --for flink {inputs} --fix --unsafe-fixes"
-    ));
-    run.assert_status(0);
+    project.run_line(&command).assert_status(1);
+    assert_eq!(project.read("sink.properties"), settings);
+
+    project.run_line(&format!("{command} --unsafe-fixes")).assert_status(0);
     assert_eq!(project.read("sink.properties"), format!("{settings}transaction.timeout.ms=60000\n"));
 }

@@ -470,9 +470,11 @@ impl<'a> Planner<'a> {
             Attempt::NoEffect => return Ok(Placement::NoEffect),
         };
 
-        // Only the trial shows which windows use the line, so the value is chosen after it.
+        // Only the trial shows which windows use the line, so the value is chosen after it. The owner counts even if the
+        // value equals its client's default, because its driver may have another.
+        let changed = edit.reach.changed.iter().map(|client| &client.before);
         let users: Vec<_> =
-            edit.reach.changed.iter().flat_map(|client| self.windows_of(&client.before)).copied().collect();
+            changed.chain(query.owner()).flat_map(|client| self.windows_of(client)).copied().collect();
         let values = sorted_unique(users.iter().filter_map(|user| user.new_timeout()).chain([advised]));
         let Some(timeout) = values.into_iter().rfind(|value| users.iter().all(|user| user.accepts(*value)))
         else {
