@@ -8,7 +8,7 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{NoNotices, Notices},
-        sizing::{Query, SizedClient, Sizing, Survey, WindowStatus},
+        sizing::{CheckedWindow, Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
     txn_window::driver::Driver,
@@ -159,19 +159,30 @@ pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], term
     terminal.note(&format!("{count} not fully read, and may be transactional: {}", escaped(&places)));
 }
 
-/// Returns the exit status for the verdicts. Only `--check` fails on one.
-pub(super) fn exit_status(args: &WindowArgs, verdicts: &[&WindowStatus]) -> Result<Status, CliError> {
+/// Returns the exit status for the windows. Only `--check` fails on a verdict.
+pub(super) fn exit_status(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+) -> Result<Status, CliError> {
     if !args.check {
         return Ok(Status::Clean);
     }
-    if verdicts.iter().any(|verdict| verdict.fails()) {
+    if windows.iter().any(|window| window.status.fails()) {
         return Ok(Status::Findings);
     }
 
-    for verdict in verdicts {
-        if let WindowStatus::Uncertain(note) = verdict {
+    for window in windows {
+        if let WindowStatus::Uncertain(note) = &window.status {
             return Err(CliError::Unread(note.line()));
         }
+    }
+
+    let sized: Vec<_> = windows.iter().flat_map(CheckedWindow::solved).collect();
+    if let Some(doubt) = sizing.describe_timeout_override(&sized, &args.files.profile)? {
+        return Err(CliError::Unread(format!(
+            "{doubt}; change that line, or confirm the timeout with --timeout"
+        )));
     }
     Ok(Status::Clean)
 }

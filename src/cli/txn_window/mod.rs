@@ -185,7 +185,8 @@ fn solve_discovered_clients(
         require_no_errors(errors, terminal)?;
         status
     } else {
-        output::list_clients(args, &clients, &undecided, reports, terminal)?
+        output::list_clients(args, &clients, &undecided, reports, terminal)?;
+        gate::exit_status(args, sizing, &clients.iter().map(SizedClient::judge).collect::<Vec<_>>())?
     };
     if clients.is_empty() && sizing.has_measured_inputs()? {
         terminal.note("to size a timeout from the flags alone, leave out the path");
@@ -278,7 +279,7 @@ fn solve_all(
     if args.edits_files() {
         return write_files(args, sizing, &windows, &distinct, terminal);
     }
-    gate::exit_status(args, &windows.iter().map(|window| &window.status).collect::<Vec<_>>())
+    gate::exit_status(args, sizing, &windows)
 }
 
 /// Prints the partial answer of an incomplete window, if it has one, and starts the dialogue.

@@ -4,7 +4,6 @@ use std::io::{self, Write};
 
 use super::{
     args::{WindowArgs, WindowFormat},
-    gate,
     reports::{Reports, without_repeats},
     solve::{merge_releases, query_error},
 };
@@ -108,23 +107,20 @@ pub(super) fn list_clients(
     undecided: &[ListedClient],
     reports: Reports,
     terminal: &mut Terminal,
-) -> Result<Status, CliError> {
+) -> Result<(), CliError> {
     let mut overviews = Vec::new();
     for client in clients {
         overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
     }
-    let status =
-        gate::exit_status(args, &overviews.iter().map(|overview| &overview.status).collect::<Vec<_>>());
 
     let overviews = clients.iter().map(SizedClient::newest).zip(overviews).collect();
     let overviews = without_repeats(overviews, |overview| &overview.status);
     match &reports.select(overviews, |overview| &overview.status)[..] {
         [Overview { solution: Some(solution), .. }] if reports == Reports::Worst => {
-            print_solutions(args, std::slice::from_ref(solution), &[], terminal)?;
+            print_solutions(args, std::slice::from_ref(solution), &[], terminal)
         }
-        overviews => print_overviews(args, overviews, undecided, terminal)?,
+        overviews => print_overviews(args, overviews, undecided, terminal),
     }
-    status
 }
 
 fn print_overviews(

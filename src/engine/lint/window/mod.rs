@@ -66,6 +66,7 @@ pub(crate) use {
     sizer::{Sizer, input_for},
 };
 pub(crate) use {
+    fit::override_fits,
     overview::{Acceptance, Overview},
     participant::{Participant, ParticipantKey},
     plan::{EditPlan, Planner},
