@@ -64,6 +64,8 @@ pub(crate) struct DeployedClient {
     pub(crate) path: PathBuf,
     /// The absolute paths of the files that configure the client.
     files: Vec<PathBuf>,
+    /// Those of the `files` that the run requested.
+    pub(crate) requested_files: Vec<PathBuf>,
     worker_files: Vec<PathBuf>,
 }
 
@@ -122,6 +124,8 @@ impl DeployedClients {
             let sources = document(id).client().into_iter().flat_map(LayeredClient::sources);
             sorted_unique(sources.chain([document(id).source()]).map(|source| cache.path(source)))
         };
+        let requested = files.iter().filter(|file| file.interest == Interest::Requested);
+        let requested: HashSet<_> = requested.map(|file| cache.path(file.document.source())).collect();
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
         let broker = with_role(files, named, Role::Broker).first().map(|id| document(*id));
@@ -188,6 +192,7 @@ impl DeployedClients {
                         && sends_in_transactions(document(id), cache),
                     path: cache.path(document(id).source()),
                     files: paths(id),
+                    requested_files: paths(id).into_iter().filter(|path| requested.contains(path)).collect(),
                     worker_files: worker.map(paths).unwrap_or_default(),
                 });
             }

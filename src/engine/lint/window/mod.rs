@@ -36,6 +36,7 @@ mod project_brokers;
 mod proved;
 mod query;
 mod reach;
+mod referrers;
 mod rejection;
 mod reload;
 mod requirements;

@@ -140,6 +140,11 @@ impl Participant {
         self.applied = Arc::new(FileSettings { clients, role, ..FileSettings::clone(&self.applied) });
     }
 
+    /// Returns the [`Self::sources`] for which a pipeline covers this writer, even if they have a writer of their own.
+    pub(crate) fn configuring_sources(&self) -> impl Iterator<Item = &Source> {
+        self.sources().filter(|source| !only_refers_to(&self.document, source))
+    }
+
     /// Returns the files that configure the participant, some of them more than once.
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
         self.document.client().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])
@@ -330,6 +335,15 @@ pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
     entry.is_some_and(|entry| is_source_code(entry.source().file_name()))
 }
 
+/// Whether `file` is source code that neither constructs a client nor has a line that configures it.
+pub(super) fn only_refers_to(client: &Document, file: &Source) -> bool {
+    let is_elsewhere = |source: &Source| source.name() != file.name();
+
+    is_source_code(file.file_name())
+        && is_elsewhere(client.source())
+        && client.entries().all(|entry| is_elsewhere(entry.source()))
+}
+
 /// Returns the participant whose timeout setting takes precedence.
 pub(crate) fn timeout_owner(participants: &[Participant]) -> Option<&Participant> {
     let roles = [Role::Streams, Role::Connector, Role::ConnectWorker, Role::MirrorMaker, Role::Producer];
@@ -386,7 +400,10 @@ pub(crate) fn select_for_role(
         picked.document.is_loaded_by(&candidate.document)
             && (role == Role::Consumer || is_only_writer_and_keeps_timeout())
     };
-    let count = candidates.clone().filter(|candidate| !is_included(candidate)).count();
+    let is_alternative = |candidate: &&Participant| {
+        !is_included(candidate) && !only_refers_to(&candidate.document, picked.document.source())
+    };
+    let count = candidates.clone().filter(is_alternative).count();
 
     let is_declared_consumer = role == Role::Consumer && picked.document.declared().is_some();
     let uses_all = picked.is_declared_writer() || is_declared_consumer;

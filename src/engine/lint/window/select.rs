@@ -8,6 +8,7 @@ use super::{
     participant::timeout_owner,
     pipeline::LocatedPipeline,
     query::Query,
+    referrers::{is_selected_by, is_selected_by_request},
     saved::{SavedWindow, SavedWindows},
     sizer::Sizer,
     transactional::{TransactionUse, participants},
@@ -117,7 +118,7 @@ impl Selection<'_> {
         }
 
         let mut clients = producers.reading(writer).chain(covered_clients(located, producers));
-        clients.any(|client| self.writers_files.iter().any(|path| client.reads(path)))
+        clients.any(|client| self.writers_files.iter().any(|path| is_selected_by(client, path, producers)))
     }
 }
 
@@ -149,7 +150,8 @@ impl Selected {
             let is_pipeline_worker =
                 client.roles.contains(&Role::ConnectWorker) && workers.contains(&listed.path);
             let is_covered = has_window || is_pipeline_worker;
-            if is_covered || !client.is_affected || listed.evidence == EvidenceLevel::Test {
+            let is_selected = client.is_affected && is_selected_by_request(client, producers);
+            if is_covered || !is_selected || listed.evidence == EvidenceLevel::Test {
                 continue;
             }
 

@@ -1,0 +1,34 @@
+//! Keeps a source file that has a writer of its own from selecting the clients that only refer to it.
+//!
+//! Such a client is affected by the file, for example through a constant. But it is not the writer that the user named.
+
+use std::path::Path;
+
+use super::{participant::only_refers_to, transactional::writes};
+use crate::{
+    base::source::file_name,
+    engine::lint::rules::deployed::{DeployedClient, DeployedClients},
+    input::reader::is_source_code,
+};
+
+/// Whether naming the file at an absolute path selects a client.
+pub(super) fn is_selected_by(client: &DeployedClient, path: &Path, producers: &DeployedClients) -> bool {
+    client.reads(path) && !is_referrer(client, path, producers)
+}
+
+/// Whether the requested files select a client that they affect.
+pub(super) fn is_selected_by_request(client: &DeployedClient, producers: &DeployedClients) -> bool {
+    // Without a requested file of its own, the client is affected through its build file, worker or consumer.
+    let requested = &client.requested_files;
+    requested.is_empty() || requested.iter().any(|path| !is_referrer(client, path, producers))
+}
+
+/// Whether a client only refers to the source file at an absolute path, and that file has a writer of its own.
+pub(super) fn is_referrer(client: &DeployedClient, path: &Path, producers: &DeployedClients) -> bool {
+    if !is_source_code(file_name(path)) {
+        return false;
+    }
+
+    let own_writer = producers.reading(path).find(|other| other.path == path && writes(other));
+    own_writer.is_some_and(|own| only_refers_to(&client.config.1, own.config.1.source()))
+}

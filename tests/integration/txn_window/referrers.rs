@@ -1,0 +1,96 @@
+//! A source file with a writer of its own does not stand for a writer that only refers to it.
+
+use super::{FITTING, all_text, reach::saved_window, run_in};
+use crate::{poms::pom, project::Project};
+
+const TILL: &str = "src/main/java/till/Till.java";
+const AUDIT: &str = "src/main/java/audit/Audit.java";
+const IMPORTS: &str = "import java.util.Properties;\nimport org.apache.kafka.clients.producer.*;\n";
+const OWN_SETTINGS: &str =
+    "var settings = new Properties();\nsettings.put(\"bootstrap.servers\", Till.SERVERS);\n";
+const SETTINGS_OF_TILL: &str = "var settings = Till.settings();\n";
+
+fn construction(id: &str, timeout: u32) -> String {
+    format!(
+        "settings.put(\"transactional.id\", \"{id}\");\nsettings.put(\"transaction.timeout.ms\", \"{timeout}\");\n\
+         var out = new KafkaProducer<>(settings, keys, values);\n"
+    )
+}
+
+/// Creates two classes. `Audit` has a timeout that is too long, and starts from `settings`.
+fn project(till_writes: bool, settings: &str) -> Project {
+    let own_writer = if till_writes {
+        format!("var settings = settings();\n{}", construction("till", 60_000))
+    } else {
+        String::new()
+    };
+    let till = format!(
+        "package till;\n{IMPORTS}public class Till {{\npublic static final String SERVERS = \"k:9092\";\n\
+         public static Properties settings() {{\nvar shared = new Properties();\n\
+         shared.put(\"bootstrap.servers\", SERVERS);\nreturn shared; }}\nvoid run() {{\n{own_writer}}} }}\n"
+    );
+    let audit = format!(
+        "package audit;\n{IMPORTS}import till.Till;\nclass Audit {{ void run() {{\n{settings}{}}} }}\n",
+        construction("audit", 900_000)
+    );
+    Project::repository(&[("pom.xml", &pom("kafka-clients")), (TILL, &till), (AUDIT, &audit)])
+}
+
+#[test]
+fn a_fix_for_one_class_leaves_a_class_alone_that_only_refers_to_it() {
+    for target in [TILL, "src/main/java/till"] {
+        for flags in ["--fix", "--fix --save"] {
+            let project = project(true, OWN_SETTINGS);
+
+            let run = run_in(&project, &format!("{target} {FITTING} {flags}"));
+            assert!(project.read(TILL).contains("450000"), "{target} {flags}: {}", all_text(&run));
+            assert!(project.read(AUDIT).contains("900000"), "{target} {flags}: {}", all_text(&run));
+            assert!(!run.err.contains("using one of"), "{}", run.err);
+            project.run_line("check --select transaction-timeout-does-not-fit").assert_status(0);
+        }
+    }
+}
+
+#[test]
+fn a_class_stands_for_a_writer_that_it_configures_or_if_it_has_none() {
+    for (till_writes, settings) in [(true, SETTINGS_OF_TILL), (false, OWN_SETTINGS)] {
+        let project = project(till_writes, settings);
+
+        run_in(&project, &format!("{TILL} {FITTING} --fix")).assert_status(0);
+        assert!(project.read(AUDIT).contains("470000"), "{settings}");
+    }
+}
+
+#[test]
+fn the_saved_window_of_a_referring_class_does_not_take_the_flags_for_another() {
+    let project = project(true, OWN_SETTINGS);
+    project.write("ackward.toml", saved_window("audit", AUDIT));
+
+    run_in(&project, &format!("{TILL} {FITTING} --fix"));
+    assert!(project.read(TILL).contains("450000"));
+    assert!(project.read(AUDIT).contains("900000"));
+}
+
+#[test]
+fn saving_a_directory_gives_a_referring_class_a_window_of_its_own() {
+    let project = project(true, OWN_SETTINGS);
+
+    run_in(&project, &format!("src {FITTING} --save")).assert_status(0);
+    let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
+    assert!(report.contains("Till.java") && report.contains("Audit.java"), "{report}");
+}
+
+#[test]
+fn an_id_can_still_name_a_referring_class() {
+    let project = project(true, OWN_SETTINGS);
+    let clients = project.run_line("guarantees --format json").json();
+    let mut ids = clients["clients"].as_array().unwrap().iter().map(|client| client["id"].as_str().unwrap());
+    let id = ids.find(|id| id.contains("Audit")).unwrap();
+    project.write(
+        "ackward.toml",
+        saved_window("audit", TILL).replace("producer =", &format!("id = '{id}'\nproducer =")),
+    );
+
+    let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
+    assert!(report.contains("Audit.java") && !report.contains("Till.java"), "{report}");
+}
