@@ -33,6 +33,7 @@ pub(super) fn how_to_accept(
         return Vec::new();
     }
 
+    let typed = &with_compared_base(args, typed);
     if let Some(stale) = stale {
         let lead = format!("To accept these old findings again, run this and stage {}:", slash_path(stale));
         return vec![lead, write_baseline_command(typed, stale)];
@@ -56,6 +57,19 @@ pub(super) fn how_to_accept(
 
     let command = command_with(typed, &FIXING_FLAGS, &[], "--add-suppressions=\"REASON\"");
     vec![format!("{condition}, run this and stage its comments:"), command]
+}
+
+/// Puts the revision that was compared into the `typed` arguments, because pre-commit's base is unknown in a shell.
+fn with_compared_base(args: &CheckArgs, typed: &[String]) -> Vec<String> {
+    let mut words = typed.to_vec();
+    let Some(base) = args.known.compared_base() else { return words };
+
+    if let Some(flag) = words.iter().position(|word| word == "--diff-base") {
+        words[flag + 1] = base;
+    } else if let Some(word) = words.iter_mut().find(|word| word.starts_with("--diff-base=")) {
+        *word = format!("--diff-base={base}");
+    }
+    words
 }
 
 /// Returns the command that adds the blocking findings to a baseline. It keeps `--diff-base` and `--tracked`, without

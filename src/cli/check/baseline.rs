@@ -34,6 +34,16 @@ pub struct BaselineArgs {
 }
 
 impl BaselineArgs {
+    /// Returns the revision to compare with. The base of `pre-commit run --from-ref` replaces `HEAD`, because its changes are
+    /// committed, so `HEAD` has them.
+    pub(super) fn compared_base(&self) -> Option<String> {
+        let revision = self.diff_base.clone()?;
+        match std::env::var("PRE_COMMIT_FROM_REF") {
+            Ok(from) if revision == "HEAD" && !from.is_empty() => Some(from),
+            _ => Some(revision),
+        }
+    }
+
     /// Returns the value of `--write-baseline` if it is really a path to check: a directory, or a file
     /// without a `.json` extension.
     pub fn misparsed_input_path(&self) -> Option<&Path> {

@@ -102,17 +102,9 @@ fn build_check(args: &CheckArgs, files: &ReadingArgs, overrides: Overrides) -> R
         brokers,
         mending: (&args.mend).into(),
         add_suppressions: args.mend.add_suppressions.clone(),
-        diff_base: args.known.diff_base.clone().map(base_of_pre_commit),
+        diff_base: args.known.compared_base(),
         baselines: (&args.known).into(),
     })
-}
-
-/// Replaces the base `HEAD` with that of `pre-commit run --from-ref`. Its changes are committed, so `HEAD` has them.
-fn base_of_pre_commit(revision: String) -> String {
-    match std::env::var("PRE_COMMIT_FROM_REF") {
-        Ok(from) if revision == "HEAD" && !from.is_empty() => from,
-        _ => revision,
-    }
 }
 
 /// Refuses to pass a push on files other than those of the pushed commit.

@@ -188,6 +188,25 @@ fn under_pre_commit_the_base_of_its_range_replaces_head() {
 }
 
 #[test]
+fn under_pre_commit_the_printed_command_accepts_the_committed_change() {
+    for base in ["--diff-base HEAD", "--diff-base=HEAD"] {
+        let project = service(STRONG, &[]);
+        project.write(PROPERTIES, STRONG.replace("all", "1"));
+        project.commit();
+        let push = || {
+            let mut command =
+                project.command(&format!("check {base} --quiet").split(' ').collect::<Vec<_>>());
+            Run::of(command.env("PRE_COMMIT_FROM_REF", "HEAD~1"), b"")
+        };
+
+        let blocked = push().out;
+        let command = blocked.lines().find_map(|line| line.strip_prefix("  ackward ")).unwrap();
+        project.run_line(&command.replace(['"', '\''], ""));
+        assert_eq!(push().status, 0, "{blocked}");
+    }
+}
+
+#[test]
 fn the_comment_in_the_help_names_every_rule_that_reports_the_line() {
     let (project, weak) = (service(STRONG, &[]), STRONG.replace("all", "1"));
     project.write(PROPERTIES, &weak);
