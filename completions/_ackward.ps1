@@ -363,7 +363,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('--fail-on-unchecked', '--fail-on-unchecked', [CompletionResultType]::ParameterName, 'With --check, exit with 2 if the window of a client could not be checked')
             [CompletionResult]::new('--fix', '--fix', [CompletionResultType]::ParameterName, 'Write the recommended timeout to the client''s configuration')
             [CompletionResult]::new('--save', '--save', [CompletionResultType]::ParameterName, 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits')
-            [CompletionResult]::new('--unsafe-fixes', '--unsafe-fixes', [CompletionResultType]::ParameterName, 'Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file''s maximum')
+            [CompletionResult]::new('--unsafe-fixes', '--unsafe-fixes', [CompletionResultType]::ParameterName, 'Let --fix and --diff make risky edits, such as lowering a Flink timeout or raising that of another client')
             [CompletionResult]::new('--diff', '--diff', [CompletionResultType]::ParameterName, 'Print the changes of --fix as a diff without writing them')
             [CompletionResult]::new('-v', '-v', [CompletionResultType]::ParameterName, 'Also print the floor, the ceiling and the source of each input; Markdown has the whole derivation')
             [CompletionResult]::new('--verbose', '--verbose', [CompletionResultType]::ParameterName, 'Also print the floor, the ceiling and the source of each input; Markdown has the whole derivation')

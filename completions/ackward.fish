@@ -3508,7 +3508,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fail-on-unchecked -d 'With --check, exit with 2 if the window of a client could not be checked'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fix -d 'Write the recommended timeout to the client\'s configuration'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l unsafe-fixes -d 'Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file\'s maximum'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l unsafe-fixes -d 'Let --fix and --diff make risky edits, such as lowering a Flink timeout or raising that of another client'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l diff -d 'Print the changes of --fix as a diff without writing them'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s v -l verbose -d 'Also print the floor, the ceiling and the source of each input; Markdown has the whole derivation'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s q -l quiet -d 'Hide notes'

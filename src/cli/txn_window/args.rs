@@ -38,7 +38,8 @@ use crate::{
      A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override everything else. The \
      timeout in a client's files counts before a saved one; of other inputs, the stricter counts.\n\nExit status: 0 for any \
      answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
-     invalid or lacks the requested headroom, or if the inputs leave no such timeout. While inputs are missing, it is 1 only if the files prove a problem.\n\n  ackward txn-window .\n  ackward txn-window \
+     invalid or lacks the requested headroom, or if the inputs leave no such timeout. While inputs are missing, it is 1 only if the files prove a problem. \
+     With --fix, 1 if a needed edit is not made.\n\n  ackward txn-window .\n  ackward txn-window \
      --commit-interval 30s --commit-latency 12s \\\n    --pause 180s --visibility 480s\n  ackward txn-window \
      producer.properties --commit-interval 30s \\\n    --commit-latency 12s --pause 3m --save\n  ackward txn-window \
      --for streams --streams app.properties \\\n    --commit-latency 2s --pause 5s --check")]
@@ -73,7 +74,7 @@ pub struct WindowArgs {
     #[arg(long, conflicts_with_all = ["check", "diff", "vary", "isolated"], help_heading = "Answer")]
     pub save: bool,
 
-    /// Let --fix and --diff lower a Flink timeout, which can lose records, or raise it to a broker file's maximum
+    /// Let --fix and --diff make risky edits, such as lowering a Flink timeout or raising that of another client
     #[arg(long, help_heading = "Answer")]
     pub unsafe_fixes: bool,
 
