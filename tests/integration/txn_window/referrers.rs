@@ -52,9 +52,14 @@ fn a_fix_for_one_class_leaves_a_class_alone_that_only_refers_to_it() {
 }
 
 #[test]
-fn a_class_stands_for_a_writer_that_it_configures_or_if_it_has_none() {
+fn a_class_stands_for_the_writers_that_it_configures_or_for_all_if_it_has_none() {
     for (till_writes, settings) in [(true, SETTINGS_OF_TILL), (false, OWN_SETTINGS)] {
         let project = project(till_writes, settings);
+        project.write("src/main/java/audit/Books.java", project.read(AUDIT).replace("Audit", "Books"));
+        project.write("ackward.toml", saved_window("till", TILL));
+
+        let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
+        assert!(report.contains("Audit.java") && report.contains("Books.java"), "{settings}: {report}");
 
         run_in(&project, &format!("{TILL} {FITTING} --fix")).assert_status(0);
         assert!(project.read(AUDIT).contains("470000"), "{settings}");
