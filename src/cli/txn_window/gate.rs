@@ -164,6 +164,7 @@ pub(super) fn exit_status(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
+    terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     if !args.check {
         return Ok(Status::Clean);
@@ -179,10 +180,16 @@ pub(super) fn exit_status(
     }
 
     let sized: Vec<_> = windows.iter().flat_map(CheckedWindow::solved).collect();
-    if let Some(doubt) = sizing.describe_timeout_override(&sized, &args.files.profile)? {
-        return Err(CliError::Unread(format!(
-            "{doubt}; change that line, or confirm the timeout with --timeout"
-        )));
+    match sizing.describe_timeout_override(&sized, &args.files.profile) {
+        Ok(None) => Ok(Status::Clean),
+        Ok(Some(doubt)) => {
+            Err(CliError::Unread(format!("{doubt}; change that line, or confirm the timeout with --timeout")))
+        }
+        // The search covers the whole project, so the error is in a file that the user did not ask about.
+        Err(error) => {
+            terminal.flush()?;
+            terminal.warning(&escaped(&format!("overrides of the timeout were not checked: {error}")));
+            Ok(Status::Clean)
+        }
     }
-    Ok(Status::Clean)
 }

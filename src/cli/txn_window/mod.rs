@@ -186,7 +186,8 @@ fn solve_discovered_clients(
         status
     } else {
         output::list_clients(args, &clients, &undecided, reports, terminal)?;
-        gate::exit_status(args, sizing, &clients.iter().map(SizedClient::judge).collect::<Vec<_>>())?
+        let windows: Vec<_> = clients.iter().map(SizedClient::judge).collect();
+        gate::exit_status(args, sizing, &windows, terminal)?
     };
     if clients.is_empty() && sizing.has_measured_inputs()? {
         terminal.note("to size a timeout from the flags alone, leave out the path");
@@ -279,7 +280,7 @@ fn solve_all(
     if args.edits_files() {
         return write_files(args, sizing, &windows, &distinct, terminal);
     }
-    gate::exit_status(args, sizing, &windows)
+    gate::exit_status(args, sizing, &windows, terminal)
 }
 
 /// Prints the partial answer of an incomplete window, if it has one, and starts the dialogue.

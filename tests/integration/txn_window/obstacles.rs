@@ -267,3 +267,14 @@ fn a_given_timeout_confirms_the_value_below_an_override() {
     run_in(&project, &format!("{APPLICATION} {FITTING} --check")).assert_status(2);
     run_in(&project, &format!("{APPLICATION} {FITTING} --check --timeout 450s")).assert_status(0);
 }
+
+#[test]
+fn an_invalid_project_elsewhere_only_warns_that_overrides_were_not_checked() {
+    let project = service(450_000, "");
+    project.write("other/ackward.toml", "unknown-key = 1\n");
+    project.write("other/producer.properties", "acks=all\n");
+
+    let run = run_in(&project, &format!("{APPLICATION} {FITTING} --check"));
+    run.assert_status(0);
+    assert!(all_text(&run).contains("overrides of the timeout were not checked"), "{}", run.err);
+}
