@@ -195,7 +195,7 @@ fn describe_doubt(
     }
 
     let sized: Vec<_> = windows.iter().filter_map(|(_, window)| window.deciding()).collect();
-    let doubt = answers.sizing.describe_timeout_override(&sized, &[])?;
+    let doubt = answers.sizing.describe_timeout_override(&sized)?;
     Ok(doubt.map(|doubt| format!("The window is not confirmed: {doubt}.")))
 }
 

@@ -179,17 +179,24 @@ pub(super) fn exit_status(
         }
     }
 
-    let sized: Vec<_> = windows.iter().flat_map(CheckedWindow::solved).collect();
-    match sizing.describe_timeout_override(&sized, &args.files.profile) {
-        Ok(None) => Ok(Status::Clean),
-        Ok(Some(doubt)) => {
-            Err(CliError::Unread(format!("{doubt}; change that line, or confirm the timeout with --timeout")))
-        }
-        // The search covers the whole project, so the error is in a file that the user did not ask about.
-        Err(error) => {
-            terminal.flush()?;
-            terminal.warning(&escaped(&format!("overrides of the timeout were not checked: {error}")));
-            Ok(Status::Clean)
-        }
-    }
+    warn_of_override(sizing, windows, terminal)?;
+    Ok(Status::Clean)
+}
+
+/// Names a line outside the sized files that may replace a timeout. It fails nothing, because production may not use it.
+fn warn_of_override(
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+    terminal: &mut Terminal,
+) -> Result<(), CliError> {
+    let sized: Vec<_> = windows.iter().filter_map(CheckedWindow::deciding).collect();
+    let warning = match sizing.describe_timeout_override(&sized) {
+        Ok(None) => return Ok(()),
+        Ok(Some(doubt)) => format!("the window is not confirmed: {doubt}"),
+        Err(error) => format!("overrides of the timeout were not checked: {error}"),
+    };
+
+    terminal.flush()?;
+    terminal.warning(&escaped(&warning));
+    Ok(())
 }

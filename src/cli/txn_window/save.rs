@@ -214,7 +214,7 @@ fn describe_doubt(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> Option<Stri
         return Some(note.line());
     }
 
-    sizing.describe_timeout_override(sized, &[]).unwrap_or_else(|error| Some(error.to_string()))
+    sizing.describe_timeout_override(sized).unwrap_or_else(|error| Some(error.to_string()))
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.

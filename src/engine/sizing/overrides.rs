@@ -9,7 +9,7 @@ use crate::{
     base::{sort::sorted_unique, source::normalize_path},
     engine::lint::{
         Listing,
-        window::{Participant, ParticipantKey, Query, SizingError, override_fits, participants},
+        window::{Participant, ParticipantKey, Query, SizingError, participants},
     },
     input::client::Override,
     txn_window::advice::Solution,
@@ -17,12 +17,12 @@ use crate::{
 };
 
 impl Sizing {
-    /// Returns the overrides of each writer of the `queries`.
+    /// Returns an override for each writer of the `queries` that has one.
     pub(super) fn timeout_overrides(
         &self,
         queries: &[&Query],
         profiles: &[String],
-    ) -> Result<HashMap<ParticipantKey, Vec<Override>>, SizingError> {
+    ) -> Result<HashMap<ParticipantKey, Override>, SizingError> {
         // No variable or argument is known to reach a plain file.
         let owners = queries.iter().filter_map(|query| query.owner());
         let owners: Vec<_> = owners.filter(|owner| !owner.has_plain_files()).collect();
@@ -32,39 +32,33 @@ impl Sizing {
         }
 
         let listing = Listing::with_overrides(&self.scope(roots, profiles))?;
-        let mut overrides = HashMap::<_, Vec<_>>::new();
+        let mut overrides = HashMap::new();
         for owner in owners {
             let path = normalize_path(self.here.join(owner.document.source().name()));
             let label = owner.document.label();
             let listed = listing.producers.reading(&path).filter(|client| client.path == path);
 
             for client in listed.filter(|client| client.config.1.label() == label) {
-                let lines = overrides.entry(owner.key()).or_default();
-                lines.extend(participants(client)[0].timeout_overrides().cloned());
+                if let Some(line) = participants(client)[0].timeout_override() {
+                    overrides.insert(owner.key(), line.clone());
+                }
             }
         }
         Ok(overrides)
     }
 
-    /// Names a line that may give one of these windows a timeout that does not fit, so that it is not said to fit.
+    /// Names a line that may replace the timeout of one of these windows, so that it is not said to fit.
     pub(crate) fn describe_timeout_override(
         &self,
         sized: &[(&Query, &Solution)],
-        profiles: &[String],
     ) -> Result<Option<String>, SizingError> {
         // A given timeout confirms the value below an override.
-        let unconfirmed: Vec<_> =
-            sized.iter().filter(|(_, solution)| !solution.has_given_timeout()).collect();
-        let queries: Vec<_> = unconfirmed.iter().map(|(query, _)| *query).collect();
-        let overrides = self.timeout_overrides(&queries, profiles)?;
+        let unconfirmed = sized.iter().filter(|(_, solution)| !solution.has_given_timeout());
+        let queries: Vec<_> = unconfirmed.map(|(query, _)| *query).collect();
 
-        let mut places = Vec::new();
-        for (query, solution) in unconfirmed {
-            let Some(lines) = query.owner().and_then(|owner| overrides.get(&owner.key())) else { continue };
-            let unfit = lines.iter().filter(|line| !override_fits(line, solution));
-            places.extend(unfit.map(|line| format!("{}:{}", line.at.source.name(), line.at.line())));
-        }
-        Ok(places.into_iter().min().map(|place| format!("{place} may override the timeout")))
+        let overrides = self.timeout_overrides(&queries, &[])?;
+        let places = overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line()));
+        Ok(places.min().map(|place| format!("{place} may override the timeout")))
     }
 
     /// Returns a client's repository, or else the directory of its `ackward.toml`, or else the working directory.

@@ -245,27 +245,24 @@ fn the_dialogue_does_not_confirm_a_timeout_below_an_override() {
 }
 
 #[test]
-fn check_passes_below_overrides_only_if_all_of_them_fit() {
-    let line = |value| format!("export SPRING_KAFKA_PRODUCER_PROPERTIES_TRANSACTION_TIMEOUT_MS={value}\n");
-
+fn check_warns_of_an_override_unless_the_timeout_is_given() {
     for target in [APPLICATION, ".", &format!("{APPLICATION} --format json")] {
-        for (value, status) in [("1000", 2), ("$TIMEOUT", 2), ("460000", 0)] {
-            let project = service(450_000, &format!("{}java -jar dues.jar\n", line("455000")));
-            project.write("start.sh", format!("{}java -jar dues.jar\n", line(value)));
+        for (name, flags, warns) in [
+            ("TRANSACTION_TIMEOUT_MS", "", true),
+            ("TRANSACTION_TIMEOUT_MS", " --timeout 450s", false),
+            ("LINGER_MS", "", false),
+        ] {
+            let project = service(450_000, &script_that_sets(name));
 
-            let run = run_in(&project, &format!("{target} {FITTING} --check"));
-            run.assert_status(status);
-            assert_eq!(run.err.contains("start.sh:1 may override the timeout"), status == 2, "{}", run.err);
+            let run = run_in(&project, &format!("{target} {FITTING} --check{flags}"));
+            run.assert_status(0);
+            assert_eq!(
+                all_text(&run).contains("run.sh:2 may override the timeout"),
+                warns,
+                "{target}{flags}"
+            );
         }
     }
-}
-
-#[test]
-fn a_given_timeout_confirms_the_value_below_an_override() {
-    let project = service(450_000, &script_that_sets("TRANSACTION_TIMEOUT_MS"));
-
-    run_in(&project, &format!("{APPLICATION} {FITTING} --check")).assert_status(2);
-    run_in(&project, &format!("{APPLICATION} {FITTING} --check --timeout 450s")).assert_status(0);
 }
 
 #[test]

@@ -116,18 +116,18 @@ impl Fit {
 
 /// Returns the overrides whose timeout is unknown or does not fit on some release, the shortest first.
 fn unfit_overrides(window: &CheckedWindow<'_>, client: Option<&LayeredClient>) -> Vec<Override> {
-    let fits = |line: &Override| window.solved().all(|(_, solution)| override_fits(line, solution));
+    let fits = |line: &Override| {
+        window.solved().all(|(_, solution)| {
+            let Some(timeout) = line.number.map(Millis::new) else { return false };
+            solution.fitting_range().is_some_and(|[from, to]| (from..=to).contains(&timeout))
+        })
+    };
 
     let overrides = client.into_iter().flat_map(|client| &client.overrides);
     let unfit = overrides.filter(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name() && !fits(line));
     let mut unfit: Vec<_> = unfit.cloned().collect();
     unfit.sort_by_key(|line| line.number.unwrap_or(i64::MAX));
     unfit
-}
-
-/// Whether an override of the timeout has a known value that fits.
-pub(crate) fn override_fits(line: &Override, solution: &Solution) -> bool {
-    line.number.is_some_and(|timeout| solution.fits_with(Some(Millis::new(timeout))))
 }
 
 /// Whether the files give no timeout, or a file that was not applied may replace it. An outside source does not count.

@@ -67,7 +67,6 @@ pub(crate) use {
     sizer::{Sizer, input_for},
 };
 pub(crate) use {
-    fit::override_fits,
     overview::{Acceptance, Overview},
     participant::{Participant, ParticipantKey},
     plan::{EditPlan, Planner},

@@ -22,7 +22,7 @@ impl Obstacle {
         sizer: &Sizer<'_>,
     ) -> Option<Self> {
         let owner = query.owner()?;
-        if let Some(line) = owner.timeout_overrides().next().or(found_elsewhere) {
+        if let Some(line) = owner.timeout_override().or(found_elsewhere) {
             let place = format!("{}:{}", line.at.source.name(), line.at.line());
             return Some(Self::Replaced(format!(
                 "{place} may override it, so change or remove that line too if production uses it"
@@ -69,10 +69,9 @@ impl Obstacle {
 }
 
 impl Participant {
-    /// Returns the lines that may set the timeout instead of the client's files, such as a variable in a start script.
-    pub(crate) fn timeout_overrides(&self) -> impl Iterator<Item = &Override> {
-        let overrides = self.document.client().into_iter().flat_map(|client| &client.overrides);
-        overrides.filter(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
+    /// Returns a line that may set the timeout instead of the client's files, such as a variable in a start script.
+    pub(crate) fn timeout_override(&self) -> Option<&Override> {
+        self.document.client()?.overrides.iter().find(|line| line.key == key::TRANSACTION_TIMEOUT_MS.name())
     }
 
     fn obstacle_in_files(&self, query: &Query) -> Option<String> {

@@ -213,7 +213,7 @@ pub(crate) struct Planner<'a> {
     /// The clients whose timeout this run is asked to change.
     to_change: HashSet<ParticipantKey>,
     /// The overrides of the timeout in files that the run did not load.
-    overrides: HashMap<ParticipantKey, Vec<Override>>,
+    overrides: HashMap<ParticipantKey, Override>,
     round: Round<'a>,
     plan: EditPlan,
     /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
@@ -250,7 +250,7 @@ impl<'a> Planner<'a> {
         }
     }
 
-    pub(crate) fn with_overrides(self, overrides: HashMap<ParticipantKey, Vec<Override>>) -> Self {
+    pub(crate) fn with_overrides(self, overrides: HashMap<ParticipantKey, Override>) -> Self {
         Self { overrides, ..self }
     }
 
@@ -385,8 +385,7 @@ impl<'a> Planner<'a> {
             let reason = "there is no client file to write the timeout to";
             return Ok(FoundEdit::Refused(Refusal::Other(reason.into())));
         };
-        let found_elsewhere = self.overrides.get(&owner.key()).and_then(|lines| lines.first());
-        if let Some(obstacle) = Obstacle::of(query, solution, found_elsewhere, self.sizer) {
+        if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key()), self.sizer) {
             return Ok(FoundEdit::Refused(Refusal::Obstacle(obstacle)));
         }
 
