@@ -140,7 +140,7 @@ impl Sizing {
 
     /// Returns the absolute paths of the files that configure a participant.
     fn files_of(&self, participant: &Participant) -> BTreeSet<PathBuf> {
-        participant.configuring_sources().map(|source| self.absolute(source.name())).collect()
+        participant.sources().map(|source| self.absolute(source.name())).collect()
     }
 
     fn absolute(&self, path: impl AsRef<Path>) -> PathBuf {

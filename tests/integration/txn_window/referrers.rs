@@ -1,10 +1,11 @@
 //! A source file with a writer of its own does not stand for a writer that only refers to it.
 
-use super::{FITTING, all_text, reach::saved_window, run_in};
+use super::{FITTING, all_text, prompt::accept_defaults, prompt_limits::INPUTS, reach::saved_window, run_in};
 use crate::{poms::pom, project::Project};
 
 const TILL: &str = "src/main/java/till/Till.java";
 const AUDIT: &str = "src/main/java/audit/Audit.java";
+const BOOKS: &str = "src/main/java/audit/Books.java";
 const IMPORTS: &str = "import java.util.Properties;\nimport org.apache.kafka.clients.producer.*;\n";
 const OWN_SETTINGS: &str =
     "var settings = new Properties();\nsettings.put(\"bootstrap.servers\", Till.SERVERS);\n";
@@ -55,14 +56,13 @@ fn a_fix_for_one_class_leaves_a_class_alone_that_only_refers_to_it() {
 fn a_class_stands_for_the_writers_that_it_configures_or_for_all_if_it_has_none() {
     for (till_writes, settings) in [(true, SETTINGS_OF_TILL), (false, OWN_SETTINGS)] {
         let project = project(till_writes, settings);
-        project.write("src/main/java/audit/Books.java", project.read(AUDIT).replace("Audit", "Books"));
-        project.write("ackward.toml", saved_window("till", TILL));
-
-        let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
-        assert!(report.contains("Audit.java") && report.contains("Books.java"), "{settings}: {report}");
+        project.write(BOOKS, project.read(AUDIT).replace("Audit", "Books"));
 
         run_in(&project, &format!("{TILL} {FITTING} --fix")).assert_status(0);
-        assert!(project.read(AUDIT).contains("470000"), "{settings}");
+        assert!(
+            project.read(AUDIT).contains("470000") && project.read(BOOKS).contains("470000"),
+            "{settings}"
+        );
     }
 }
 
@@ -86,16 +86,29 @@ fn saving_a_directory_gives_a_referring_class_a_window_of_its_own() {
 }
 
 #[test]
-fn an_id_can_still_name_a_referring_class() {
+fn a_saved_window_without_an_id_still_covers_a_referring_class() {
     let project = project(true, OWN_SETTINGS);
-    let clients = project.run_line("guarantees --format json").json();
-    let mut ids = clients["clients"].as_array().unwrap().iter().map(|client| client["id"].as_str().unwrap());
-    let id = ids.find(|id| id.contains("Audit")).unwrap();
-    project.write(
-        "ackward.toml",
-        saved_window("audit", TILL).replace("producer =", &format!("id = '{id}'\nproducer =")),
-    );
+    project.write("ackward.toml", saved_window("till", TILL));
 
     let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
-    assert!(report.contains("Audit.java") && !report.contains("Till.java"), "{report}");
+    assert!(report.contains("Till.java") && report.contains("Audit.java"), "{report}");
+}
+
+#[test]
+fn a_new_window_gets_no_id_that_would_leave_out_a_configured_writer() {
+    let project = project(true, SETTINGS_OF_TILL);
+
+    run_in(&project, &format!("{TILL} {FITTING} --save")).assert_status(0);
+    let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
+    assert!(report.contains("Till.java") && report.contains("Audit.java"), "{report}");
+}
+
+#[test]
+fn the_dialogue_for_one_class_leaves_a_referring_class_alone() {
+    let project = project(true, OWN_SETTINGS);
+
+    accept_defaults(&project, &format!("{TILL} {INPUTS}"), "10s");
+    assert!(project.read("ackward.toml").contains("[pipeline.transaction]"));
+    assert!(project.read(AUDIT).contains("900000"));
+    project.run_line("check --select transaction-timeout-does-not-fit").assert_status(0);
 }

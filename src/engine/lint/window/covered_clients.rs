@@ -5,7 +5,6 @@ use std::collections::HashSet;
 use super::{
     participant::sets_timeout_in_code,
     pipeline::LocatedPipeline,
-    referrers::is_referrer,
     transactional::{TransactionUse, may_write, writes},
 };
 use crate::{
@@ -21,8 +20,6 @@ pub(super) fn covered_clients<'a>(
     located: &LocatedPipeline,
     producers: &'a DeployedClients,
 ) -> Vec<&'a DeployedClient> {
-    let Some((_, file)) = located.writer() else { return Vec::new() };
-
     let mut candidates = candidates(located, producers);
     if let Some(id) = &located.client_id {
         // A file and its only loader are one writer, so it is sized once, where its timeout is set.
@@ -31,13 +28,12 @@ pub(super) fn covered_clients<'a>(
             return loader;
         }
         candidates.retain(|client| has_id(client, id));
-    } else {
-        candidates.retain(|client| !client.reads(&file) || !is_referrer(client, &file, producers));
     }
     if candidates.iter().any(|client| client.listed.evidence != EvidenceLevel::Test) {
         candidates.retain(|client| client.listed.evidence != EvidenceLevel::Test);
     }
 
+    let Some((_, file)) = located.writer() else { return Vec::new() };
     let (readers, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(|client| client.reads(&file));
     let readers_where =
         |test: fn(&DeployedClient) -> bool| readers.iter().copied().filter(move |client| test(client));

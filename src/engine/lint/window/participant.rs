@@ -140,11 +140,6 @@ impl Participant {
         self.applied = Arc::new(FileSettings { clients, role, ..FileSettings::clone(&self.applied) });
     }
 
-    /// Returns the [`Self::sources`] for which a pipeline covers this writer, even if they have a writer of their own.
-    pub(crate) fn configuring_sources(&self) -> impl Iterator<Item = &Source> {
-        self.sources().filter(|source| !only_refers_to(&self.document, source))
-    }
-
     /// Returns the files that configure the participant, some of them more than once.
     pub(crate) fn sources(&self) -> impl Iterator<Item = &Source> {
         self.document.client().into_iter().flat_map(LayeredClient::sources).chain([self.document.source()])

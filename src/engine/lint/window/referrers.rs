@@ -1,6 +1,7 @@
 //! Keeps a source file that has a writer of its own from selecting the clients that only refer to it.
 //!
 //! Such a client is affected by the file, for example through a constant. But it is not the writer that the user named.
+//! A saved window without an `id` still covers it, because earlier versions saved one window for both.
 
 use std::path::Path;
 
@@ -23,8 +24,22 @@ pub(super) fn is_selected_by_request(client: &DeployedClient, producers: &Deploy
     requested.is_empty() || requested.iter().any(|path| !is_referrer(client, path, producers))
 }
 
+/// Whether a new window for a client needs an `id`, because its file would also stand for writers that only refer to it.
+/// If the file has or configures another writer, an `id` would leave that one out.
+pub(crate) fn has_only_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
+    let file = client.config.1.source();
+    if !is_source_code(file.file_name()) {
+        return false;
+    }
+
+    let id = client.listed.id();
+    let readers = producers.reading(&client.path);
+    let others: Vec<_> = readers.filter(|other| other.listed.id() != id && writes(other)).collect();
+    !others.is_empty() && others.iter().all(|other| only_refers_to(&other.config.1, file))
+}
+
 /// Whether a client only refers to the source file at an absolute path, and that file has a writer of its own.
-pub(super) fn is_referrer(client: &DeployedClient, path: &Path, producers: &DeployedClients) -> bool {
+fn is_referrer(client: &DeployedClient, path: &Path, producers: &DeployedClients) -> bool {
     if !is_source_code(file_name(path)) {
         return false;
     }

@@ -8,7 +8,7 @@ use super::{
     participant::timeout_owner,
     pipeline::LocatedPipeline,
     query::Query,
-    referrers::{is_selected_by, is_selected_by_request},
+    referrers::{has_only_referrers, is_selected_by, is_selected_by_request},
     saved::{SavedWindow, SavedWindows},
     sizer::Sizer,
     transactional::{TransactionUse, participants},
@@ -155,11 +155,14 @@ impl Selected {
                 continue;
             }
 
-            let mut size = || {
+            let mut size = || -> Result<_, SizingError> {
                 let releases = listed.releases.newest().into_iter().collect();
-                let queries =
-                    sizer.queries_by_release(&no_pipeline, participants(client), releases, Some(client));
-                queries.map(|queries| SizedClient::new(listed.clone(), Some(client), queries))
+                let mut queries =
+                    sizer.queries_by_release(&no_pipeline, participants(client), releases, Some(client))?;
+                for query in &mut queries {
+                    query.is_one_of_several = has_only_referrers(client, producers);
+                }
+                Ok(SizedClient::new(listed.clone(), Some(client), queries))
             };
             match TransactionUse::of(client) {
                 TransactionUse::Configured => self.unsaved.push(size()?),
