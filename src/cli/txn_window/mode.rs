@@ -11,7 +11,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::NoNotices,
-        sizing::{Query, Sizing, Survey},
+        sizing::{Query, SizedClient, Sizing, Survey},
     },
     kafka::Role,
 };
@@ -74,7 +74,7 @@ fn lacks_measured_inputs(args: &WindowArgs, sizing: &Sizing) -> bool {
     !has_inputs && !has_pipeline && sizing.given.is_none() && args.vary.is_empty()
 }
 
-/// Whether the one named file has several transactional clients without saved inputs, or code creates its client.
+/// Whether several transactional clients without saved inputs read the one named file, or code creates its client.
 fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
     let [path] = &sizing.paths[..] else { return false };
     if sizing.pipeline.is_some()
@@ -103,7 +103,8 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
         return false;
     }
 
-    clients.len() > 1 || clients.iter().any(|client| !path.ends_with(file_name(client.listed.path.as_ref())))
+    let is_elsewhere = |client: &SizedClient| !path.ends_with(file_name(client.listed.path.as_ref()));
+    clients.len() > 1 || clients.iter().any(|client| client.has_referrers || is_elsewhere(client))
 }
 
 /// Whether the user can be prompted: the session is on a terminal and `--check` is off.

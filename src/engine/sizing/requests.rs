@@ -14,7 +14,7 @@ use crate::{
         note_releases,
         window::{
             self, LocatedPipeline, Participant, Query, Selected, SelectedWindow, Selection, SizedClient,
-            Sizer, SizingError, TransactionUse, has_only_referrers, select, writers_left_out,
+            Sizer, SizingError, TransactionUse, select, writers_left_out,
         },
     },
     kafka::Role,
@@ -204,13 +204,7 @@ impl Sizing {
         if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
             participants.retain(|other| other.role != Role::Consumer || other.input != producer.input);
         }
-
-        let mut queries = sizer.queries_by_release(located, participants, releases, client)?;
-        for query in &mut queries {
-            query.is_one_of_several =
-                client.is_some_and(|client| has_only_referrers(client, &listing.producers));
-        }
-        Ok(vec![queries])
+        Ok(vec![sizer.queries_by_release(located, participants, releases, client)?])
     }
 
     /// Sizes each declared client that loads `file`. If none is known to be transactional, code may add the id to any.

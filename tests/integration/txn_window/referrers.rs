@@ -47,7 +47,6 @@ fn a_fix_for_one_class_leaves_a_class_alone_that_only_refers_to_it() {
             assert!(project.read(TILL).contains("450000"), "{target} {flags}: {}", all_text(&run));
             assert!(project.read(AUDIT).contains("900000"), "{target} {flags}: {}", all_text(&run));
             assert!(!run.err.contains("using one of"), "{}", run.err);
-            project.run_line("check --select transaction-timeout-does-not-fit").assert_status(0);
         }
     }
 }
@@ -77,15 +76,6 @@ fn the_saved_window_of_a_referring_class_does_not_take_the_flags_for_another() {
 }
 
 #[test]
-fn saving_a_directory_gives_a_referring_class_a_window_of_its_own() {
-    let project = project(true, OWN_SETTINGS);
-
-    run_in(&project, &format!("src {FITTING} --save")).assert_status(0);
-    let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
-    assert!(report.contains("Till.java") && report.contains("Audit.java"), "{report}");
-}
-
-#[test]
 fn a_saved_window_without_an_id_still_covers_a_referring_class() {
     let project = project(true, OWN_SETTINGS);
     project.write("ackward.toml", saved_window("till", TILL));
@@ -95,12 +85,23 @@ fn a_saved_window_without_an_id_still_covers_a_referring_class() {
 }
 
 #[test]
-fn a_new_window_gets_no_id_that_would_leave_out_a_configured_writer() {
-    let project = project(true, SETTINGS_OF_TILL);
+fn saving_with_flags_keeps_the_pipeline_of_a_class_with_referrers() {
+    let project = project(true, OWN_SETTINGS);
+    project.write("ackward.toml", format!("[[pipeline]]\nname = 'till'\nproducer = '{TILL}'\n"));
 
     run_in(&project, &format!("{TILL} {FITTING} --save")).assert_status(0);
-    let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise").out;
-    assert!(report.contains("Till.java") && report.contains("Audit.java"), "{report}");
+    assert_eq!(project.read("ackward.toml").matches("[[pipeline]]").count(), 1);
+}
+
+#[test]
+fn the_dialogue_saves_no_id_if_only_a_test_refers_to_the_class() {
+    let project = project(true, OWN_SETTINGS);
+    project.write("src/test/java/audit/Audit.java", project.read(AUDIT));
+    project.write(AUDIT, "");
+
+    accept_defaults(&project, &format!("{TILL} {INPUTS}"), "10s");
+    let saved = project.read("ackward.toml");
+    assert!(saved.contains("[pipeline.transaction]") && !saved.contains("\nid ="), "{saved}");
 }
 
 #[test]

@@ -70,7 +70,6 @@ pub(crate) use {
     overview::{Acceptance, Overview},
     participant::{Participant, ParticipantKey},
     plan::{EditPlan, Planner},
-    referrers::has_only_referrers,
     reload::EditedFiles,
     risk::Risk,
     supplied::takes_precedence,

@@ -9,7 +9,7 @@ use super::{participant::only_refers_to, transactional::writes};
 use crate::{
     base::source::file_name,
     engine::lint::rules::deployed::{DeployedClient, DeployedClients},
-    input::reader::is_source_code,
+    input::{client::EvidenceLevel, reader::is_source_code},
 };
 
 /// Whether naming the file at an absolute path selects a client.
@@ -24,18 +24,14 @@ pub(super) fn is_selected_by_request(client: &DeployedClient, producers: &Deploy
     requested.is_empty() || requested.iter().any(|path| !is_referrer(client, path, producers))
 }
 
-/// Whether a new window for a client needs an `id`, because its file would also stand for writers that only refer to it.
-/// If the file has or configures another writer, an `id` would leave that one out.
-pub(crate) fn has_only_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
+/// Whether writers outside tests refer to a client's source file, so that a window for that file would cover them too.
+pub(super) fn has_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
     let file = client.config.1.source();
-    if !is_source_code(file.file_name()) {
-        return false;
-    }
+    let is_referring_writer = |other: &DeployedClient| {
+        only_refers_to(&other.config.1, file) && other.listed.evidence != EvidenceLevel::Test && writes(other)
+    };
 
-    let id = client.listed.id();
-    let readers = producers.reading(&client.path);
-    let others: Vec<_> = readers.filter(|other| other.listed.id() != id && writes(other)).collect();
-    !others.is_empty() && others.iter().all(|other| only_refers_to(&other.config.1, file))
+    is_source_code(file.file_name()) && producers.reading(&client.path).any(is_referring_writer)
 }
 
 /// Whether a client only refers to the source file at an absolute path, and that file has a writer of its own.

@@ -8,7 +8,7 @@ use super::{
     participant::timeout_owner,
     pipeline::LocatedPipeline,
     query::Query,
-    referrers::{has_only_referrers, is_selected_by, is_selected_by_request},
+    referrers::{has_referrers, is_selected_by, is_selected_by_request},
     saved::{SavedWindow, SavedWindows},
     sizer::Sizer,
     transactional::{TransactionUse, participants},
@@ -64,12 +64,14 @@ pub(crate) struct SizedClient {
     pub(crate) queries: Vec<Query>,
     /// See [`DeployedClient::merged`].
     pub(crate) merged: Vec<ClientId>,
+    /// Whether a new window without an `id` would also cover writers that only refer to the client's source file.
+    pub(crate) has_referrers: bool,
 }
 
 impl SizedClient {
     fn new(listed: ListedClient, client: Option<&DeployedClient>, queries: Vec<Query>) -> Self {
         let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
-        Self { listed, id: client.map(|client| client.id), queries, merged }
+        Self { listed, id: client.map(|client| client.id), queries, merged, has_referrers: false }
     }
 
     pub(crate) fn judge(&self) -> CheckedWindow<'_> {
@@ -157,12 +159,10 @@ impl Selected {
 
             let mut size = || -> Result<_, SizingError> {
                 let releases = listed.releases.newest().into_iter().collect();
-                let mut queries =
+                let queries =
                     sizer.queries_by_release(&no_pipeline, participants(client), releases, Some(client))?;
-                for query in &mut queries {
-                    query.is_one_of_several = has_only_referrers(client, producers);
-                }
-                Ok(SizedClient::new(listed.clone(), Some(client), queries))
+                let sized = SizedClient::new(listed.clone(), Some(client), queries);
+                Ok(SizedClient { has_referrers: has_referrers(client, producers), ..sized })
             };
             match TransactionUse::of(client) {
                 TransactionUse::Configured => self.unsaved.push(size()?),
