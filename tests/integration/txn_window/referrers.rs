@@ -113,3 +113,16 @@ fn the_dialogue_for_one_class_leaves_a_referring_class_alone() {
     assert!(project.read(AUDIT).contains("900000"));
     project.run_line("check --select transaction-timeout-does-not-fit").assert_status(0);
 }
+
+#[test]
+fn an_unknown_id_is_corrected_to_the_writer_of_the_class() {
+    let project = project(true, OWN_SETTINGS);
+    project.write(
+        "ackward.toml",
+        saved_window("till", TILL).replace("producer =", "id = 'renamed'\nproducer ="),
+    );
+
+    let run = project.run_line("check");
+    run.assert_status(2);
+    assert!(run.err.contains("/Till.run.out") && !run.err.contains("Audit"), "{}", run.err);
+}

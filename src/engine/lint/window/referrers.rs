@@ -35,7 +35,7 @@ pub(super) fn has_referrers(client: &DeployedClient, producers: &DeployedClients
 }
 
 /// Whether a client only refers to the source file at an absolute path, and that file has a writer of its own.
-fn is_referrer(client: &DeployedClient, path: &Path, producers: &DeployedClients) -> bool {
+pub(super) fn is_referrer(client: &DeployedClient, path: &Path, producers: &DeployedClients) -> bool {
     if !is_source_code(file_name(path)) {
         return false;
     }

@@ -8,7 +8,7 @@ use super::{
     participant::timeout_owner,
     pipeline::LocatedPipeline,
     query::Query,
-    referrers::{has_referrers, is_selected_by, is_selected_by_request},
+    referrers::{has_referrers, is_referrer, is_selected_by, is_selected_by_request},
     saved::{SavedWindow, SavedWindows},
     sizer::Sizer,
     transactional::{TransactionUse, participants},
@@ -218,9 +218,10 @@ impl SavedWindow {
 
         let mut clients = covered_clients(located, producers);
         if let Some(id) = &located.client_id {
-            let candidates = candidates(located, producers);
+            let mut candidates = candidates(located, producers);
             // `--profile` leaves out the clients of other profiles.
             if !candidates.iter().any(|client| has_id(client, id)) && sizer.lookup.profiles.is_none() {
+                candidates.retain(|client| !client.reads(writer) || !is_referrer(client, writer, producers));
                 let hint = suggest_id(&candidates);
                 return Err(invalid(&format!("{shown} has no producer with the id {id}{hint}")).into());
             }
