@@ -64,9 +64,7 @@ fn start_answers<'a>(
     clients: &[SizedClient],
 ) -> Answers<'a> {
     let shares_file = |other: &SizedClient| {
-        other.listed.id() != chosen.listed.id()
-            && other.newest().reads(&chosen.listed.path)
-            && !chosen.newest().has_as_only_loader(other.newest())
+        other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
     };
     let mut answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
     let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));

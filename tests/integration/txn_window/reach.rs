@@ -431,19 +431,3 @@ fn a_librdkafka_consumer_is_not_changed_by_the_timeout_in_its_file() {
     run_in(&project, &flags).assert_status(0);
     assert_eq!(project.read("kafka.properties"), format!("{settings}transaction.timeout.ms=450000\n"));
 }
-
-#[test]
-fn the_dialogue_saves_a_window_that_keeps_its_writer_if_another_loads_the_file() {
-    let project = module("transactional.id=till\n", &[("Till", &writer("till"))]);
-    accept_defaults(&project, &format!("{SHARED} {INPUTS}"), "10s");
-    assert!(project.read("ackward.toml").contains("[pipeline.transaction]"));
-
-    let short = client("out", "KafkaProducer", &[("transaction.timeout.ms", "5000")]);
-    let with_two_classes = module("", &[("Till", &short), ("Audit", &writer("audit"))]);
-    for file in [TILL, "src/main/java/Audit.java"] {
-        project.write(file, with_two_classes.read(file));
-    }
-
-    let report = project.run_line("check --select transaction-timeout-does-not-fit --format concise");
-    assert!(report.status == 1 && report.out.contains("Till.java"), "{}", all_text(&report));
-}
