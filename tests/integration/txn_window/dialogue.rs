@@ -74,7 +74,7 @@ fn a_loop_takes_seven_questions_and_its_plan_fits_one_screen() {
             let tight = [&replies[..5], &[("] ", "300s"), ("[none] ", "")]].concat();
             let without_fit =
                 transcript(&copier(&format!("{CONSUMER}{offset_reset}")), "producer.properties", &tight);
-            assert_documented(&text, &without_fit[without_fit.find("visibility limit (").unwrap()..]);
+            assert_documented(&text, &without_fit[without_fit.find("No timeout fits").unwrap()..]);
         }
     }
 }
@@ -84,7 +84,7 @@ fn assert_documented(fitting: &str, without_fit: &str) {
     let path = "docs/size-a-timeout.md";
     let mut page = fs::read_to_string(path).unwrap().replace("\r\n", "\n");
 
-    for (start, text) in [("```text\nSizing", fitting), ("```text\nvisibility limit", without_fit)] {
+    for (start, text) in [("```text\nSizing", fitting), ("```text\nNo timeout fits", without_fit)] {
         let (before, rest) = page.split_once(start).unwrap();
         let (_, after) = rest.split_once("```").unwrap();
         page = format!("{before}```text\n{text}```{after}");
