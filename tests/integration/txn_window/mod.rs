@@ -44,6 +44,7 @@ mod prompt_limits;
 mod reach;
 #[cfg(unix)]
 mod reach_law;
+#[cfg(unix)]
 mod referrers;
 mod remedies;
 mod repairs;
