@@ -161,8 +161,8 @@ impl Selected {
                 let releases = listed.releases.newest().into_iter().collect();
                 let queries =
                     sizer.queries_by_release(&no_pipeline, participants(client), releases, Some(client))?;
-                let sized = SizedClient::new(listed.clone(), Some(client), queries);
-                Ok(SizedClient { has_referrers: has_referrers(client, producers), ..sized })
+                let unsaved = SizedClient::new(listed.clone(), Some(client), queries);
+                Ok(SizedClient { has_referrers: has_referrers(client, producers), ..unsaved })
             };
             match TransactionUse::of(client) {
                 TransactionUse::Configured => self.unsaved.push(size()?),
