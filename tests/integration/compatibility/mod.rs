@@ -101,7 +101,7 @@ fn assert_finds_recorded_clients(release: &Release, preset: &str) {
     let context = format!("{commit} under {preset}");
     // The first preset reads only the Java client and no source code, does not check Spring's conversion of values, and
     // does not link a Compose service to its module.
-    let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml", "/Till.java"];
+    let newer = ["\tlibrdkafka-", "/spring-value-invalid-", "/required/compose.yaml", "/src/main/java/"];
     let is_newer = |row: &str| newer.iter().any(|part| row.contains(part));
     // From version 0.4.0, two containers are environments of their module, which older presets do not link.
     let linked = ["/required/compose.yaml", "/required/k8s/orders.yaml"];
@@ -285,6 +285,7 @@ fn a_released_pipeline_gives_the_same_window() {
             "a7bde36" => "ledger",
             "e1573ed" => "till",
             "931d6af" => "relay",
+            "ba2e02c" => "refunds",
             _ => "payments",
         };
         let released = serde_json::from_str(&release.fixture("txn-window.json")).unwrap();

@@ -18,7 +18,7 @@ const STREAMS_DEFAULT: &[&str] =
     &["3.0.0/streams-class-unusable-4/streams.properties idempotence-default-not-applied"];
 
 /// Every release, the oldest first.
-pub(super) static RELEASES: [Release; 14] = [
+pub(super) static RELEASES: [Release; 15] = [
     Release {
         commit: "f210034",
         preset: "2026.1",
@@ -40,6 +40,7 @@ pub(super) static RELEASES: [Release; 14] = [
     Release { commit: "ab7e85f", preset: "2027.4", missed: STREAMS_DEFAULT },
     Release { commit: "e1573ed", preset: "2027.4", missed: &[] },
     Release { commit: "931d6af", preset: "2027.4", missed: &[] },
+    Release { commit: "ba2e02c", preset: "2027.4", missed: &[] },
 ];
 
 impl Release {
