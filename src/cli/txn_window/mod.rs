@@ -227,7 +227,7 @@ fn should_prompt_for_client(
     }
 
     // An edit or a chart needs a window, and there is no other result to fall back on.
-    let has_one_result = complete.len() + incomplete.len() == 1 || reports == Reports::Worst;
+    let has_one_result = complete.len() + incomplete.len() == 1 || reports == Reports::WorstFirst;
     has_one_result && is_interactive(args) && (args.edits_timeout() || args.format == WindowFormat::Svg)
 }
 
@@ -291,7 +291,8 @@ fn prompt_for_inputs(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     if args.prints_text() {
-        output::print_solutions(args, &[], &solve_without_interval(args, window)?, terminal)?;
+        let partial = solve_without_interval(args, window)?;
+        output::print_solutions(args, &[], &partial, window.newest().has_files(), terminal)?;
     }
 
     let answers = Answers::new(args, sizing, window.newest().clone(), None);

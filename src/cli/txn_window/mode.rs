@@ -61,7 +61,7 @@ pub(super) fn discover_clients(
     }
 
     let has_one_result = matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix;
-    let reports = if has_one_result { Reports::Worst } else { Reports::Each };
+    let reports = if has_one_result { Reports::WorstFirst } else { Reports::Each };
     Ok(Some((sizing.survey(profiles, terminal)?, reports)))
 }
 

@@ -50,7 +50,8 @@ pub(super) fn print_windows(
     reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
-    let reported = reports.select(windows.to_vec(), |window| &window.status);
+    let ordered = reports.order(windows.to_vec(), |window| &window.status);
+    let reported = reports.limit(&ordered, args.format);
     let solutions: Vec<_> =
         reported.iter().flat_map(|window| merge_releases(window.solutions.clone())).collect();
     require_own_timeouts(args, &solutions)?;
@@ -59,16 +60,20 @@ pub(super) fn print_windows(
         print_notes(&solutions, terminal);
         return Ok(());
     }
-    print_solutions(args, &solutions, without_interval, terminal)
+    let has_files = windows.iter().any(|window| window.newest().has_files());
+    print_solutions(args, &solutions, without_interval, has_files, terminal)
 }
 
+/// `has_files` says whether the clients come from files, which decides the shape of JSON.
 pub(super) fn print_solutions(
     args: &WindowArgs,
     solutions: &[Solution],
     without_interval: &[Answer],
+    has_files: bool,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     print(args, terminal, |style, out| match args.format {
+        WindowFormat::Json if has_files => json::write_for_files(solutions, out),
         WindowFormat::Json => json::write(solutions, out),
         WindowFormat::Svg => svg::write(solutions, out),
         WindowFormat::Text | WindowFormat::Markdown => {
@@ -115,12 +120,14 @@ pub(super) fn list_clients(
 
     let overviews = clients.iter().map(SizedClient::newest).zip(overviews).collect();
     let overviews = without_repeats(overviews, |overview| &overview.status);
-    match &reports.select(overviews, |overview| &overview.status)[..] {
-        [Overview { solution: Some(solution), .. }] if reports == Reports::Worst => {
-            print_solutions(args, std::slice::from_ref(solution), &[], terminal)
-        }
-        overviews => print_overviews(args, overviews, undecided, terminal),
+    let ordered = reports.order(overviews, |overview| &overview.status);
+    let reported = reports.limit(&ordered, args.format);
+
+    if reports == Reports::WorstFirst && reported.first().is_some_and(|worst| worst.solution.is_some()) {
+        let solutions: Vec<_> = reported.iter().filter_map(|overview| overview.solution.clone()).collect();
+        return print_solutions(args, &solutions, &[], true, terminal);
     }
+    print_overviews(args, reported, undecided, terminal)
 }
 
 fn print_overviews(

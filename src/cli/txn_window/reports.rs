@@ -2,20 +2,28 @@
 
 use std::collections::HashMap;
 
+use super::args::WindowFormat;
 use crate::engine::sizing::{Query, SizedClient, WindowStatus};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reports {
     Each,
-    /// JSON and SVG have one result for a named file, so it is the worst of its clients.
-    Worst,
+    /// JSON and SVG lead with one result for a named file, so it is the worst of its clients.
+    WorstFirst,
 }
 
 impl Reports {
-    pub(super) fn select<T>(self, mut results: Vec<T>, status: impl Fn(&T) -> &WindowStatus) -> Vec<T> {
-        if self == Self::Worst {
+    pub(super) fn order<T>(self, mut results: Vec<T>, status: impl Fn(&T) -> &WindowStatus) -> Vec<T> {
+        if self == Self::WorstFirst {
             results.sort_by_key(|result| std::cmp::Reverse(concern(status(result))));
-            results.truncate(1);
+        }
+        results
+    }
+
+    /// Keeps the results that a format has room for. Only JSON has a list beside the worst result.
+    pub(super) fn limit<T>(self, results: &[T], format: WindowFormat) -> &[T] {
+        if self == Self::WorstFirst && format != WindowFormat::Json {
+            return &results[..results.len().min(1)];
         }
         results
     }

@@ -82,7 +82,7 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
         print_command(answers, solution, terminal)?;
     }
     if !args.prints_text() {
-        output::print_solutions(args, slice::from_ref(solution), &[], terminal)?;
+        output::print_solutions(args, slice::from_ref(solution), &[], answers.query.has_files(), terminal)?;
     }
 
     // A signal waits until the plan is written, and until the user has been told so.

@@ -23,6 +23,7 @@ mod guidance;
 mod hook;
 #[cfg(unix)]
 mod input_consumer;
+mod json_shape;
 mod last_line;
 #[cfg(unix)]
 mod limit_edits;

@@ -103,6 +103,12 @@ impl Query {
             .or_else(|| self.owner())
     }
 
+    /// Whether a client of the window comes from a file.
+    #[cfg(feature = "system")]
+    pub(crate) fn has_files(&self) -> bool {
+        self.participants.iter().any(|participant| participant.role != Role::Broker)
+    }
+
     /// Returns the writer if it is a connector whose worker has to set the timeout.
     pub(super) fn connector_on_owning_worker(&self) -> Option<&Participant> {
         let writer = self.writer()?;

@@ -51,6 +51,18 @@ pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<(
     write_json(&output, out)
 }
 
+/// Writes the answers of clients that come from files. Their number depends on the files, so the output has both the list
+/// and the fields of a single answer.
+#[cfg(feature = "system")]
+pub(crate) fn write_for_files(solutions: &[Solution], out: &mut dyn Write) -> io::Result<()> {
+    let failing = solutions.iter().find(|solution| !solution.passes());
+    let Some(first) = failing.or(solutions.first()) else { return write(solutions, out) };
+
+    let answers = solutions.iter().map(TxnWindowJson::of).collect();
+    let output = shape::AnswersOfFiles { first: TxnWindowJson::of(first), answers };
+    write_json(&Output::OfFiles(Box::new(output)), out)
+}
+
 /// Writes the overviews of transactional clients as JSON.
 #[cfg(feature = "system")]
 pub(crate) fn write_overviews(
@@ -93,7 +105,9 @@ pub(crate) fn write_overviews(
         passes: !overview.status.fails(),
     };
     let clients = overviews.iter().map(client).collect();
-    write_json(&Output::Clients(shape::ClientsJson { version: 1, clients, undecided }), out)
+    let solutions = overviews.iter().filter_map(|overview| overview.solution.as_ref());
+    let answers = solutions.map(TxnWindowJson::of).collect();
+    write_json(&Output::Clients(shape::ClientsJson { version: 1, clients, undecided, answers }), out)
 }
 
 fn pause_limits_json(solution: &Solution) -> Option<PauseLimitsJson> {

@@ -18,10 +18,20 @@ use crate::txn_window::{
 #[serde(untagged)]
 #[schemars(rename = "TxnWindow")]
 pub(super) enum Output {
+    #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command reads files"))]
+    OfFiles(Box<AnswersOfFiles>),
     One(Box<TxnWindowJson>),
     Several(Answers),
     #[cfg_attr(not(feature = "system"), allow(dead_code, reason = "only the command lists clients"))]
     Clients(ClientsJson),
+}
+
+/// The results for clients that come from files. The top level repeats the first answer that fails, or else the first.
+#[derive(Serialize, JsonSchema)]
+pub(super) struct AnswersOfFiles {
+    #[serde(flatten)]
+    pub first: TxnWindowJson,
+    pub answers: Vec<TxnWindowJson>,
 }
 
 /// The transactional clients found, listed if there are too few inputs to compute a window.
@@ -33,6 +43,8 @@ pub(super) struct ClientsJson {
     pub clients: Vec<TxnClientJson>,
     /// Clients that were not read well enough to tell whether they are transactional, as `path:line`.
     pub undecided: Vec<String>,
+    /// The answers of the clients that have all inputs.
+    pub answers: Vec<TxnWindowJson>,
 }
 
 /// The configuration of one transactional client. Null means unknown.
