@@ -112,8 +112,8 @@ pub(crate) struct Write {
     pub key: Name,
     pub value: Constant,
     pub place: WritePlace,
-    /// For a delivery setting, the location of the literal that defines its value, if it is outside the write
-    /// itself.
+    /// The place that defines the value, if it is outside the write itself: a line of a loaded file or, for a delivery
+    /// setting, a literal.
     pub definition: Option<Location>,
     /// Whether the write always happens in this branch. If an independent condition controls it, the value is
     /// unknown.

@@ -1,5 +1,7 @@
 //! The findings of a properties file that code loads.
 
+use serde_json::Value;
+
 use crate::{
     hook::CLIENT,
     poms::pom,
@@ -58,6 +60,64 @@ fn a_default_in_code_applies_only_if_the_file_lacks_the_key() {
         assert_eq!(findings(address, "all"), [""; 0], "{default}");
         assert_eq!(findings("bootstrap.servers=k:9092\nacks=all\n", "1"), [""; 0], "{default}");
     }
+}
+
+/// Returns the effective value of `key` in the producer that `Dues` creates, and the text that shows it.
+fn value_in_code(project: &Project, key: &str) -> (Value, String) {
+    let report = project.json(&format!("effective src/main/java/Dues.java --keys {key}"));
+    let text = project.run_line(&format!("effective src/main/java/Dues.java --keys {key}")).out;
+
+    (report["files"][0]["clients"][0]["settings"][0]["value"].clone(), text)
+}
+
+const DEFAULTS_OF_ANY_KEY: [&str; 3] = [
+    "settings.put(\"KEY\", settings.getProperty(\"KEY\", \"450000\"));",
+    "settings.putIfAbsent(\"KEY\", \"450000\");",
+    "if (!settings.containsKey(\"KEY\")) settings.put(\"KEY\", \"450000\");",
+];
+
+#[test]
+fn a_default_in_code_is_below_the_file_for_every_key() {
+    for default in DEFAULTS_OF_ANY_KEY {
+        for key in ["transaction.timeout.ms", "max.block.ms"] {
+            let statement = default.replace("KEY", key);
+
+            let (value, text) = value_in_code(&loading_module(&format!("{key}=5000\n"), &statement), key);
+            assert_eq!(value, "5000", "{statement}");
+            assert!(text.contains("producer.properties:1") && !text.contains("Dues.java:6"), "{text}");
+
+            let (value, _) = value_in_code(&loading_module("acks=all\n", &statement), key);
+            assert_eq!(value, "450000", "{statement}");
+        }
+    }
+}
+
+#[test]
+fn a_default_in_code_is_unknown_if_its_file_cannot_be_read() {
+    const FILE: &str = "src/main/resources/producer.properties";
+    let key = "transaction.timeout.ms";
+
+    for default in DEFAULTS_OF_ANY_KEY {
+        let statement = default.replace("KEY", key);
+        let missing = loading_module("", &statement);
+        std::fs::remove_file(missing.path().join(FILE)).unwrap();
+        let malformed = loading_module("client.id=\\u12\n", &statement);
+
+        for project in [missing, malformed] {
+            assert_ne!(value_in_code(&project, key).0, "450000", "{statement}");
+        }
+    }
+}
+
+#[test]
+fn a_finding_does_not_show_the_line_that_a_secret_is_copied_from() {
+    let statement = "var own = new Properties(); own.load(Dues.class.getResourceAsStream(\"/own.properties\"));\n\
+        settings.put(\"sasl.jaas.config\", own.getProperty(\"login\", \"\"));";
+    let project = loading_module("bootstrap.servers=k:9092\nsecurity.protocol=SASL_SSL\n", statement);
+    project.write("src/main/resources/own.properties", "login=hunter2\n");
+
+    let run = project.run_line("check -v");
+    assert!(run.out.contains("jaas-config") && !run.out.contains("hunter2"), "{}", run.out);
 }
 
 #[test]

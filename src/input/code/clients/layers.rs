@@ -20,7 +20,7 @@ use crate::{
     },
     input::properties,
     input::spring::TRANSACTION_PREFIX,
-    kafka::Role,
+    kafka::{Role, is_secret_key},
 };
 
 /// Builds the layers of one client.
@@ -153,8 +153,11 @@ impl LayerBuilder<'_> {
             removal: false,
         };
         let mut location = SettingLocation::of(self.documents.entry(write)?, editable);
-        location.via =
-            write.definition.as_ref().map(|at| FileSpan { source: at.source.clone(), span: at.span });
+        // A snippet would show a secret's line, whose own key may not say that it is one.
+        if !is_secret_key(key) {
+            location.via =
+                write.definition.as_ref().map(|at| FileSpan { source: at.source.clone(), span: at.span });
+        }
         let mut setting = LayerSetting::new(key, value_of(&write.value), LayerOrigin::File(location))
             .with_key_as_display_name();
         setting.only_text = write.only_text.as_deref().map(Into::into);

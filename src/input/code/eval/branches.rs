@@ -12,7 +12,9 @@ use super::{
 use crate::input::code::{
     ir::{Name, simple_name},
     keys::{is_delivery_key, is_transactional_id},
-    site::{ConfigStep, Constant, HOLE, KeyForm, MethodCall, OpenReason, RuntimeType, Write, WritePlace},
+    site::{
+        ConfigStep, Constant, HOLE, KeyForm, Location, MethodCall, OpenReason, RuntimeType, Write, WritePlace,
+    },
 };
 
 /// The maximum number of branches per construction. Beyond it, the construction yields one client whose
@@ -156,9 +158,7 @@ impl Machine<'_> {
             SymbolicValue::Duration(millis) if !self.dialect().is_jvm => format_go_duration(*millis),
             _ => value.to_java_string(),
         };
-        let literal = value.known_text().filter(|_| !place.is_value_literal && is_delivery_key(&key));
-        let definition =
-            literal.and_then(|text| self.heap.literals.get(&text.as_ptr())).map(|(_, at)| at.clone());
+        let definition = if place.is_value_literal { None } else { self.definition_of(&key, value) };
         Write {
             key,
             definition: definition.filter(|at| at.span != place.value),
@@ -167,6 +167,17 @@ impl Machine<'_> {
             is_certain: true,
             only_text: None,
         }
+    }
+
+    /// Returns the line of a loaded file that a value was read from or, for a delivery setting, the literal that defines it.
+    fn definition_of(&self, key: &str, value: &SymbolicValue) -> Option<Location> {
+        let address = value.known_text()?.as_ptr();
+        if let Some((_, at)) = self.heap.file_values.get(&address) {
+            return Some(at.clone());
+        }
+
+        let (_, at) = self.heap.literals.get(&address)?;
+        is_delivery_key(key).then(|| at.clone())
     }
 }
 

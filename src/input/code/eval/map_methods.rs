@@ -3,6 +3,7 @@
 use super::{
     guard::Guard,
     machine::{Machine, Operation},
+    maps::Lookup,
     methods::{COPIES, QUERIES, VIEWS},
     value::{Call, Operand, SymbolicValue},
 };
@@ -10,7 +11,6 @@ use crate::{
     base::source::Span,
     input::code::{
         ir::{Expr, ExprKind, Passing},
-        keys::is_delivery_key,
         site::{ConfigStep, Location, OpenReason, RuntimeType},
     },
 };
@@ -72,7 +72,7 @@ impl Machine<'_> {
 
     /// Returns the condition under which `key` is absent from the map.
     fn absent_guard(&mut self, map: usize, key: &SymbolicValue) -> Guard {
-        let found = self.get(map, key, key.known_text().is_some_and(|key| is_delivery_key(key)));
+        let found = self.get(map, key, Lookup::Presence);
         let mut absent = self.null_guard(&found);
         for (guard, operation) in self.contents(map) {
             if matches!(&operation, Operation::Write(logged_key, Some(SymbolicValue::Unknown(_)), _) if Some(logged_key) == key.known_text())
@@ -154,7 +154,8 @@ impl Machine<'_> {
                 Some(self.boolean_from_guard(!is_absent))
             }
             [key, fallback @ ..] if is_lookup => {
-                let mut found = self.get(map, &key.value, !fallback.is_empty());
+                let lookup = if fallback.is_empty() { Lookup::Value } else { Lookup::ValueOrDefault };
+                let mut found = self.get(map, &key.value, lookup);
                 if name == "getProperty" {
                     found = self
                         .map_alternatives(&found, |machine, found| machine.get_property_result(map, found));

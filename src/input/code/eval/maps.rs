@@ -15,6 +15,17 @@ use crate::input::code::{
 };
 use crate::{base::source::Source, input::properties};
 
+/// The purpose for which code reads a key of a map.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Lookup {
+    /// The value without a default, as in `get(key)`.
+    Value,
+    /// The value or else a default, as in `getProperty(key, default)`.
+    ValueOrDefault,
+    /// Whether the key is set, as in `putIfAbsent` and `containsKey`.
+    Presence,
+}
+
 impl Machine<'_> {
     pub(super) fn new_map(&mut self) -> usize {
         self.heap.maps.push(MapObject::default());
@@ -299,11 +310,17 @@ impl Machine<'_> {
         live
     }
 
-    /// Returns the value of `key`, which is null on the paths that do not set it. With `has_default`,
-    /// externally loaded settings may lack the key.
-    pub(super) fn get(&mut self, map: usize, key: &SymbolicValue, has_default: bool) -> SymbolicValue {
+    /// Returns the value of `key`, which is null on the paths that do not set it.
+    pub(super) fn get(&mut self, map: usize, key: &SymbolicValue, lookup: Lookup) -> SymbolicValue {
         let hidden = self.symbolic_result("get", &[SymbolicValue::Map(map)]);
         let Some(key) = key.known_text() else { return hidden };
+
+        // Below a source that is not read, a default is only one branch, and its guarantees stay unknown.
+        let may_be_unset = match lookup {
+            Lookup::Value => false,
+            Lookup::ValueOrDefault => true,
+            Lookup::Presence => is_delivery_key(key),
+        };
         let mut cases = vec![(self.path, SymbolicValue::Null)];
         for (guard, operation) in self.contents(map) {
             match operation {
@@ -313,12 +330,12 @@ impl Machine<'_> {
                 Operation::Other(ConfigStep::Open(
                     OpenReason::UnknownMap | OpenReason::Parameter | OpenReason::UnknownFile,
                     _,
-                )) if has_default => {
+                )) if may_be_unset => {
                     let is_set = !self.defaults_guard();
                     cases.push((self.guards.and(guard, is_set), hidden.clone()));
                 }
-                // A default must not hide the value of a file that was read.
-                Operation::Other(ConfigStep::Resource(file)) if has_default && is_delivery_key(key) => {
+                // A default is a layer below the file that it consults.
+                Operation::Other(ConfigStep::Resource(file)) if lookup != Lookup::Value => {
                     cases.extend(self.value_in_file(&file.source, key, &hidden).map(|value| (guard, value)));
                 }
                 Operation::Other(_) => cases.push((guard, hidden.clone())),
@@ -328,16 +345,25 @@ impl Machine<'_> {
         self.merge_values(cases)
     }
 
-    /// Returns the value of `key` in a properties file, if it has one. `unknown` stands for one that a build fills in.
+    /// Returns the value of `key` in a properties file, if it has one. `unknown` stands for one that a build fills in, and
+    /// for any value of a file that Java fails to load.
     fn value_in_file(&mut self, file: &Source, key: &str, unknown: &SymbolicValue) -> Option<SymbolicValue> {
         let document = properties::read(file.clone());
+        if document.malformed().is_some() {
+            return Some(unknown.clone());
+        }
+
         let entry = document.last(key)?;
         if entry.value.contains(['$', '@', '{']) {
             return Some(unknown.clone());
         }
 
-        let at = Location { source: file.clone(), span: entry.value_span };
-        Some(self.record_definition(SymbolicValue::text(entry.value), &at))
+        let value = SymbolicValue::text(entry.value);
+        if let Some(text) = value.known_text() {
+            let at = Location { source: file.clone(), span: entry.value_span };
+            self.heap.file_values.insert(text.as_ptr(), (text.clone(), at));
+        }
+        Some(value)
     }
 }
 
