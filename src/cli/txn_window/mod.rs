@@ -147,7 +147,6 @@ fn solve_discovered_clients(
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let Survey { mut clients, failures, undecided, is_complete, .. } = survey;
-    reports::drop_replaced_files(&mut clients);
 
     let mut errors: Vec<CliError> = failures.into_iter().map(|(_, error)| error.into()).collect();
     // One client that cannot be sized does not keep the others from being saved or fixed.

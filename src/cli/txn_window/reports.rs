@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::args::WindowFormat;
-use crate::engine::sizing::{Query, SizedClient, WindowStatus};
+use crate::engine::sizing::{Query, WindowStatus};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reports {
@@ -27,11 +27,6 @@ impl Reports {
         }
         results
     }
-}
-
-/// Drops each unsaved file whose only loader sets a timeout of its own, because the file's timeout reaches no client.
-pub(super) fn drop_replaced_files(clients: &mut Vec<SizedClient>) {
-    clients.retain(|client| client.newest().pipeline.is_some() || !client.newest().is_replaced_by_loader());
 }
 
 /// Leaves out the result of each file whose only loader has one too. The loader's is the more complete, unless the file's

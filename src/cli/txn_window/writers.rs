@@ -25,15 +25,8 @@ pub(super) fn prompt_for_client(
     let mut prompter = Prompter::new(terminal)?;
     let mut writers: Vec<_> =
         clients.iter().filter(|client| !repeats_base_settings(client, clients)).collect();
-    for file in clients {
-        // A file and its only loader are one writer, which is sized where its timeout is set.
-        let is_loader = |client: &SizedClient| file.newest().has_as_only_loader(client.newest());
-        if file.newest().is_replaced_by_loader() && clients.iter().any(is_loader) {
-            writers.retain(|client| !std::ptr::eq(*client, file));
-        } else {
-            writers.retain(|client| !is_loader(client));
-        }
-    }
+    // A file that has a window beside its only loader is sized for both.
+    writers.retain(|client| !clients.iter().any(|file| file.newest().has_as_only_loader(client.newest())));
 
     match writers[..] {
         [] => return Ok(Status::Clean),

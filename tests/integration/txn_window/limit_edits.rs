@@ -84,7 +84,7 @@ fn a_prefixed_session_leaves_no_line_to_paste_if_it_is_enough_for_the_streams_co
         let settings = [("session.timeout.ms", "180000"), ("heartbeat.interval.ms", heartbeat)];
         let project = module(lines, &[("Till", &client("app", "KafkaStreams", &settings))]);
 
-        let plan = accept_plan(&project, SHARED);
+        let plan = accept_plan(&project, &format!("--streams {SHARED}"));
         assert!(project.read(SHARED).contains("main.consumer.session.timeout.ms="), "{plan}");
         assert_eq!(plan.contains("Set these lines"), !is_enough, "{plan}");
     }

@@ -4,6 +4,7 @@ use super::{
     hook::misfits,
     prompt::{LIMITS, SAVE, accept_all, accept_defaults},
     prompt_limits::{CONSUMER, INPUTS, PRODUCER, reply},
+    reach::saved_window,
 };
 use crate::{
     hook::HOOK,
@@ -211,7 +212,8 @@ fn a_warning_about_the_poll_interval_of_streams_leaves_its_window_checked() {
 fn a_prefixed_line_for_streams_also_raises_the_limit_in_code() {
     let project = streams_with_loader(SHORT_SESSION);
 
-    let (_, output) = reply(&project, STREAMS_FILE, &[(LIMITS, "yes"), (SAVE, "yes")]);
+    let (_, output) =
+        reply(&project, &format!("--streams {STREAMS_FILE}"), &[(LIMITS, "yes"), (SAVE, "yes")]);
     assert!(!output.contains("survives a pause of at most"), "{output}");
     assert!(!project.run_line("txn-window").out.contains("the client's limits"));
 }
@@ -225,6 +227,16 @@ fn size_loaded_file(path: &str) -> (Project, String) {
     let output = accept_defaults(&project, &format!("{path} --for plain {INPUTS}"), "3m");
     assert!(output.contains("The timeout fits, but") && !output.contains("which client"), "{output}");
     (project, output)
+}
+
+/// Returns a file and its only loader, with a window whose `id` names the file.
+fn window_with_id_of_file() -> Project {
+    let (project, _) = size_loaded_file(PRODUCER_FILE);
+    let window = saved_window("till", PRODUCER_FILE)
+        .replace("producer =", "id = 'dues/producer/producer'\nproducer =");
+
+    project.write("ackward.toml", window);
+    project
 }
 
 #[test]
@@ -270,7 +282,7 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
 
 #[test]
 fn code_with_its_own_timeout_is_named_but_not_held_to_the_window_of_its_file() {
-    let (project, _) = size_loaded_file(PRODUCER_FILE);
+    let project = window_with_id_of_file();
     add_loader(
         &project,
         "Audit",
@@ -287,7 +299,7 @@ fn code_with_its_own_timeout_is_named_but_not_held_to_the_window_of_its_file() {
 
 #[test]
 fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
-    let (project, _) = size_loaded_file(PRODUCER_FILE);
+    let project = window_with_id_of_file();
     let statements = "p.put(\"transactional.id\", \"till\"); p.put(\"transaction.timeout.ms\", \"450000\");";
     project.write(PRODUCER_FILE, "bootstrap.servers=k:9092\n");
     add_loader(&project, "Till", "Producer", statements, "client.send(record);");
@@ -300,7 +312,7 @@ fn a_timeout_that_only_code_without_transactions_keeps_is_not_reported() {
 
 #[test]
 fn a_new_timeout_for_code_that_was_not_sized_is_an_unsafe_fix() {
-    let (project, _) = size_loaded_file(PRODUCER_FILE);
+    let project = window_with_id_of_file();
     project.write(PRODUCER_FILE, PRODUCER);
     add_loader(&project, "Audit", "Producer", "", "client.send(record);");
 
@@ -398,7 +410,7 @@ fn the_timeout_may_move_between_a_file_and_its_only_loader() {
     let in_code = "p.put(\"transaction.timeout.ms\", \"450000\");";
 
     for [before, after] in [["", in_code], [in_code, ""]] {
-        let (project, _) = size_loaded_file(PRODUCER_FILE);
+        let project = window_with_id_of_file();
         add_loader(&project, "Till", "Producer", before, "client.send(record);");
         project.run_line("txn-window --check --fail-on-unchecked").assert_status(0);
         project.commit();
@@ -423,9 +435,10 @@ fn enter_chooses_a_loop_if_the_code_that_loads_the_file_sends_offsets() {
     let consumer = "var q = new java.util.Properties(); q.load(Till.class.getResourceAsStream(\"/consumer.properties\"));\n\
         var reader = new org.apache.kafka.clients.consumer.KafkaConsumer<>(q, keys, values);\n\
         reader.poll(1); client.sendOffsetsToTransaction(offsets, reader.groupMetadata());";
-    add_loader(&project, "Till", "Producer", "", consumer);
+    // The unread changes make the dialogue size the file, whose own type is unknown.
+    add_loader(&project, "Till", "Producer", UNREAD_CHANGES, consumer);
 
     let output = accept_defaults(&project, &format!(". {INPUTS}"), "3m");
-    assert!(output.contains("application? [loop]") && !output.contains("at most"), "{output}");
+    assert!(output.contains("application? [loop]"), "{output}");
     assert!(project.read(CONSUMER_FILE).contains("session.timeout.ms=210000"), "{output}");
 }

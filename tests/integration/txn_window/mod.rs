@@ -26,6 +26,8 @@ mod input_consumer;
 mod json_shape;
 mod last_line;
 #[cfg(unix)]
+mod layers;
+#[cfg(unix)]
 mod limit_edits;
 #[cfg(unix)]
 mod loaded_files;

@@ -140,7 +140,9 @@ fn naming_a_plain_file_selects_the_writers_of_its_role_that_load_it() {
 
 #[test]
 fn a_file_that_the_dialogue_chooses_does_not_stand_for_its_loaders() {
-    let loader = client("out", "KafkaProducer", &[]);
+    // The file can be chosen only because the timeout of its loaders is uncertain.
+    let loader =
+        client("out", "KafkaProducer", &[]).replace("var out =", "Platform.adjust(outSettings);\nvar out =");
     let project = module("transactional.id=a\nacks=all\n", &[("Till", &loader), ("Audit", &loader)]);
 
     let replies = [("size which client's timeout?", "3"), super::prompt_limits::PAUSE, ("write this?", "")];

@@ -2,6 +2,7 @@
 
 use super::{
     FITTING, SPRING, all_text,
+    layers::loader,
     reach::{SHARED, TILL, client, module, saved_window},
     run_in,
 };
@@ -65,9 +66,9 @@ fn a_run_that_saves_a_file_names_a_loader_only_if_that_replaces_the_timeout() {
 
 #[test]
 fn a_saved_file_keeps_its_report_if_only_it_fails() {
-    for (in_code, reports) in [(&[][..], 1), (&[OWN_TIMEOUT], 2)] {
-        let project =
-            module("transactional.id=a\nacks=all\n", &[("Till", &client("out", "KafkaProducer", in_code))]);
+    for (line, reports) in [("transaction.timeout.ms=5000\n", 1), ("", 2)] {
+        let till = loader("Platform.adjust(outSettings);");
+        let project = module(&format!("transactional.id=a\nacks=all\n{line}"), &[("Till", &till)]);
         project.write("ackward.toml", saved_window("till", SHARED));
 
         let run = run_in(&project, "--check");

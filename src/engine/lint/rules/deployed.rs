@@ -50,6 +50,8 @@ pub(crate) struct DeployedClient {
     pub(crate) config: (Arc<Task>, Arc<Document>),
     /// The clients in code that load the client's plain file.
     pub(crate) loaders: Vec<Configuration>,
+    /// For a client in code, the clients of the plain files that it loads.
+    pub(crate) loaded_files: Vec<ClientId>,
     /// The Connect worker, if the client belongs to a connector.
     pub(crate) worker: Option<(Arc<Task>, Arc<Document>)>,
     pub(crate) brokers: BrokerFacts,
@@ -186,6 +188,7 @@ impl DeployedClients {
                     roles: file.client(id).classification.roles(),
                     config: with_task(id),
                     loaders: loaders.of(id).map(|loader| Configuration::of(loader, inventory)).collect(),
+                    loaded_files: Vec::new(),
                     worker: worker.map(with_task),
                     brokers,
                     is_seen_in_transactions: paths(id).iter().any(|path| members.contains(path))
@@ -197,6 +200,7 @@ impl DeployedClients {
                 });
             }
         }
+        record_loaded_files(&mut all, &loaders);
         // A worker's tasks are listed under its connectors, if it has any.
         let with_connectors: HashSet<_> = all.iter().filter_map(|client| workers.get(&client.id)).collect();
         all.retain(|client| !with_connectors.contains(&client.id));
@@ -262,6 +266,15 @@ impl<'a> Neighbours<'a> {
 
 fn with_role(files: &[LoadedFile], clients: &[ClientId], role: Role) -> Vec<ClientId> {
     clients.iter().copied().filter(|id| files[id.file].role_in_any_library(id.part) == Some(role)).collect()
+}
+
+fn record_loaded_files(clients: &mut [DeployedClient], loaders: &LoaderIndex<'_>) {
+    let pairs = clients.iter().flat_map(|file| loaders.of(file.id).map(|loader| (loader, file.id)));
+    let mut by_loader: HashMap<_, _> = group_by_key(pairs).into_iter().collect();
+
+    for client in clients {
+        client.loaded_files = by_loader.remove(&client.id).unwrap_or_default();
+    }
 }
 
 fn index_by_file(clients: &[DeployedClient]) -> HashMap<PathBuf, Vec<usize>> {

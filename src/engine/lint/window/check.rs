@@ -184,7 +184,8 @@ impl WindowResults {
         let query = saved.client.newest();
         let maximum = query.request.sources.get(InputName::BrokerMax);
         if maximum.is_some_and(|maximum| maximum.origin.is_explicit()) {
-            self.with_broker_max.extend(saved.client.merged.iter().chain([&saved.id]));
+            let SizedClient { merged, loaded_files, .. } = saved.client;
+            self.with_broker_max.extend(merged.iter().chain(loaded_files).chain([&saved.id]));
         }
 
         if saved.window.error().is_none() {

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
+    loaded_files::is_only_layer,
     participant::sets_timeout_in_code,
     pipeline::LocatedPipeline,
     transactional::{TransactionUse, may_write, writes},
@@ -28,6 +29,8 @@ pub(super) fn covered_clients<'a>(
             return loader;
         }
         candidates.retain(|client| has_id(client, id));
+    } else {
+        candidates.retain(|client| !is_only_layer(client, producers));
     }
     if candidates.iter().any(|client| client.listed.evidence != EvidenceLevel::Test) {
         candidates.retain(|client| client.listed.evidence != EvidenceLevel::Test);
@@ -107,6 +110,7 @@ pub(crate) fn writers_left_out(parts: &[&LocatedPipeline], producers: &DeployedC
         client.listed.evidence != EvidenceLevel::Test
             && !covered.contains(&client.listed.id())
             && writes(client)
+            && !is_only_layer(client, producers)
     });
     sorted_unique(writers.iter().map(|client| client.listed.location()))
 }

@@ -22,6 +22,7 @@ mod job_limits;
 mod librdkafka;
 #[cfg(feature = "system")]
 pub(crate) mod limit_edits;
+mod loaded_files;
 mod loaders;
 mod misfit;
 mod obstacles;

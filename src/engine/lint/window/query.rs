@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     findings, job_limits,
-    participant::{Participant, ParticipantKey, sets_timeout_in_code, timeout_owner},
+    participant::{Participant, ParticipantKey, timeout_owner},
     pause_limits::{PausedClients, check_pause, needs_type},
     pipeline::LocatedPipeline,
     requirements,
@@ -132,15 +132,6 @@ impl Query {
     /// Whether the writer of `other` is the only code that loads this writer's file.
     pub(crate) fn has_as_only_loader(&self, other: &Self) -> bool {
         self.only_loader_key().is_some_and(|key| other.owner_key() == Some(key))
-    }
-
-    /// Whether the only code that loads this writer's file is transactional, and sets the timeout itself.
-    pub(crate) fn is_replaced_by_loader(&self) -> bool {
-        self.owner().and_then(Participant::only_loader).is_some_and(|loader| {
-            sets_timeout_in_code(&loader.document)
-                && TransactionUse::of_settings(loader, Some(self.request.client))
-                    == TransactionUse::Configured
-        })
     }
 
     /// Whether the writer is in code, or is a plain file that code loads.

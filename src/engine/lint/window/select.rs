@@ -5,6 +5,7 @@ use std::{collections::HashSet, path::PathBuf, sync::Arc};
 use super::{
     covered_clients::{candidates, covered_clients, file_and_only_loader, has_id, stable_id},
     error::SizingError,
+    loaded_files::{is_only_layer, loading_writers},
     participant::timeout_owner,
     pipeline::LocatedPipeline,
     query::Query,
@@ -64,6 +65,8 @@ pub(crate) struct SizedClient {
     pub(crate) queries: Vec<Query>,
     /// See [`DeployedClient::merged`].
     pub(crate) merged: Vec<ClientId>,
+    /// See [`DeployedClient::loaded_files`].
+    pub(crate) loaded_files: Vec<ClientId>,
     /// Whether a new window without an `id` would also cover writers that only refer to the client's source file.
     pub(crate) has_referrers: bool,
 }
@@ -71,7 +74,10 @@ pub(crate) struct SizedClient {
 impl SizedClient {
     fn new(listed: ListedClient, client: Option<&DeployedClient>, queries: Vec<Query>) -> Self {
         let merged = client.map(|client| client.merged.clone()).unwrap_or_default();
-        Self { listed, id: client.map(|client| client.id), queries, merged, has_referrers: false }
+        let loaded_files = client.map(|client| client.loaded_files.clone()).unwrap_or_default();
+        let id = client.map(|client| client.id);
+
+        Self { listed, id, queries, merged, loaded_files, has_referrers: false }
     }
 
     pub(crate) fn judge(&self) -> CheckedWindow<'_> {
@@ -154,6 +160,13 @@ impl Selected {
             let is_covered = has_window || is_pipeline_worker;
             let is_selected = client.is_affected && is_selected_by_request(client, producers);
             if is_covered || !is_selected || listed.evidence == EvidenceLevel::Test {
+                continue;
+            }
+
+            let loaders = loading_writers(client, producers);
+            let has_sized_loaders =
+                !loaders.is_empty() && loaders.iter().all(|loader| covered.contains(&loader.id));
+            if has_sized_loaders || is_only_layer(client, producers) {
                 continue;
             }
 

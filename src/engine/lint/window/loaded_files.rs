@@ -1,0 +1,62 @@
+//! Decides whether a plain file has a window of its own, or is only a layer of the writers in code that load it.
+
+use super::{
+    participant::{Participant, sets_timeout_in_code},
+    transactional::{TransactionUse, participants_of},
+};
+use crate::{
+    engine::lint::rules::deployed::{DeployedClient, DeployedClients},
+    kafka::key,
+    model::effective::Certainty,
+};
+
+/// Whether the writers that load a plain file stand for it, so that it is not a further client.
+pub(super) fn is_only_layer(file: &DeployedClient, producers: &DeployedClients) -> bool {
+    let writers = loading_writers(file, producers);
+    !writers.is_empty() && !writers.iter().any(|writer| may_hide_timeout_of(writer, file))
+}
+
+/// Returns the writers in code that load a plain file. It is empty if a further loader may or may not be a writer.
+pub(super) fn loading_writers<'a>(
+    file: &DeployedClient,
+    producers: &'a DeployedClients,
+) -> Vec<&'a DeployedClient> {
+    if file.loaders.is_empty() {
+        return Vec::new();
+    }
+    let role = main_participant(file).role;
+
+    let mut writers = Vec::new();
+    for client in producers.reading(&file.path) {
+        if !file.config.1.is_loaded_by(&client.config.1) || main_participant(client).role != role {
+            continue;
+        }
+        match TransactionUse::of(client) {
+            TransactionUse::Configured => writers.push(client),
+            TransactionUse::RuledOut => {}
+            TransactionUse::Mentioned | TransactionUse::Possible => return Vec::new(),
+        }
+    }
+    writers
+}
+
+/// Whether a writer may run with the timeout of its `file`, although its own is uncertain. Only the file's window can then
+/// check and fix that value.
+fn may_hide_timeout_of(writer: &DeployedClient, file: &DeployedClient) -> bool {
+    let Some(release) = writer.listed.releases.newest() else { return true };
+    let writer = main_participant(writer);
+
+    if sets_timeout_in_code(&writer.document) {
+        let setting = writer.timeout_entry(release).and_then(|entry| entry.setting());
+        let has_unknown_condition = setting.is_some_and(|setting| setting.may_be_absent);
+        return has_unknown_condition && main_participant(file).timeout_entry(release).is_some();
+    }
+
+    let certainty =
+        writer.resolve(release, |_, client| client.effective.certainty(key::TRANSACTION_TIMEOUT_MS));
+    certainty == Some(Certainty::Overridable)
+}
+
+fn main_participant(client: &DeployedClient) -> Participant {
+    participants_of(&client.roles, &client.config, None).remove(0)
+}

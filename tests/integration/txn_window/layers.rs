@@ -1,0 +1,80 @@
+//! A properties file that only writers in code load is a layer of those writers, and not a further client.
+
+use super::{
+    FITTING, all_text,
+    reach::{SHARED, TILL, client, module, saved_window},
+    run_in,
+};
+use crate::project::{Project, failing};
+
+const WITH_ID: &str = "transactional.id=a\nacks=all\n";
+const SHORT: &str = "transactional.id=a\ntransaction.timeout.ms=5000\n";
+const SETS_FITTING: &str = "outSettings.put(\"transaction.timeout.ms\", \"450000\");";
+const UNREAD_CHANGES: &str = "Platform.adjust(outSettings);";
+
+/// Returns the statements of a producer that loads the shared file, and then runs `statement`.
+pub(super) fn loader(statement: &str) -> String {
+    client("out", "KafkaProducer", &[]).replace("var out =", &format!("{statement}\nvar out ="))
+}
+
+fn count_answers(project: &Project, arguments: &str) -> usize {
+    let run = run_in(project, &format!("{arguments} --format json"));
+    run.json()["answers"].as_array().unwrap().len()
+}
+
+#[test]
+fn a_timeout_that_every_loader_replaces_fails_no_window() {
+    let project = module(SHORT, &[("Till", &loader(SETS_FITTING)), ("Audit", &loader(SETS_FITTING))]);
+    run_in(&project, &format!(". {FITTING} --check")).assert_status(0);
+    assert_eq!(count_answers(&project, &format!(". {FITTING}")), 2);
+
+    project.write("ackward.toml", saved_window("till", SHARED));
+    let run = run_in(&project, "--check --fail-on-unchecked");
+    run.assert_status(0);
+    assert!(!run.err.contains("leaves out"), "{}", run.err);
+    project.run_line("check").assert_status(0);
+}
+
+#[test]
+fn the_file_stays_a_client_if_its_timeout_may_reach_a_loader_unseen() {
+    let under_unknown_condition = format!("if (Platform.isBatch(\"till\")) {SETS_FITTING}");
+    let may_be_writer = loader(
+        "outSettings.put(\"transactional.id\", System.getenv(\"ID\")); outSettings.remove(Platform.key());",
+    );
+
+    for (lines, till, audit, is_checked) in [
+        (WITH_ID, loader(UNREAD_CHANGES), String::new(), true),
+        (SHORT, loader(&format!("{SETS_FITTING} {UNREAD_CHANGES}")), String::new(), false),
+        (SHORT, loader(&under_unknown_condition), String::new(), true),
+        (WITH_ID, loader(&under_unknown_condition), String::new(), false),
+        (SHORT, loader(SETS_FITTING), loader("outSettings.remove(\"transactional.id\");"), false),
+        (SHORT, loader(SETS_FITTING), may_be_writer, true),
+        (SHORT, String::new(), client("in", "KafkaConsumer", &[]), true),
+    ] {
+        let project = module(lines, &[("Till", &till), ("Audit", &audit)]);
+
+        let run = run_in(&project, &format!(". {FITTING} --check"));
+        assert_eq!(run.status == 1, is_checked, "{lines}{till}{audit}{}", all_text(&run));
+    }
+}
+
+#[test]
+fn the_file_needs_no_window_once_its_writers_have_one() {
+    for statement in ["", SETS_FITTING, UNREAD_CHANGES] {
+        let lines = format!("{WITH_ID}transaction.timeout.ms=450000\n");
+        let project = module(&lines, &[("Till", &loader(statement))]);
+        project.write("ackward.toml", saved_window("till", TILL) + "timeout = '450s'\n");
+
+        run_in(&project, "--check --fail-on-unchecked").assert_status(0);
+    }
+}
+
+#[test]
+fn the_saved_maximum_of_a_writer_also_counts_for_the_file_that_it_loads() {
+    let project = module(&format!("{WITH_ID}transaction.timeout.ms=1200000\n"), &[("Till", &loader(""))]);
+
+    for file in [SHARED, TILL] {
+        project.write("ackward.toml", saved_window("till", file).replace("'8m'", "'1h'\nbroker-max = '1h'"));
+        assert_eq!(failing(&project, "check"), [""; 0], "{file}");
+    }
+}
