@@ -158,7 +158,8 @@ impl<'a> Answers<'a> {
         query
     }
 
-    /// Reads the files as they are now. Returns the client's query, and then those of the only code that loads its file.
+    /// Reads the files as they are now. Returns the client's query, and then those of the only code that loads its file, or of
+    /// its own branches with an uncertain timeout.
     pub(super) fn read_files(&self) -> Result<Vec<Query>, CliError> {
         let profiles = &self.args.files.profile;
         let mut queries: Vec<Query> = Vec::new();
@@ -171,14 +172,19 @@ impl<'a> Answers<'a> {
             queries.extend(self.sizing.queries(profiles, &mut NoNotices)?.iter_mut().filter_map(Vec::pop));
         }
 
-        // One client may have several saved windows.
+        // One client may have several saved windows, and several branches.
         let name_of = |query: &Query| query.pipeline.as_ref().map(|located| located.name.clone());
-        queries.sort_by_cached_key(|query| name_of(query) != name_of(&self.query));
+        queries.sort_by_cached_key(|query| {
+            (name_of(query) != name_of(&self.query), query.has_uncertain_timeout())
+        });
 
         let Some(sized) = queries.iter().find(|query| self.query.has_same_writer(query)) else {
             return Ok(Vec::new());
         };
         let loaders = queries.iter().filter(|query| self.query.has_as_only_loader(query));
-        Ok([sized].into_iter().chain(loaders).cloned().collect())
+        let uncertain_branches = queries.iter().filter(|query| {
+            query.has_same_writer(sized) && query.has_uncertain_timeout() && !sized.has_uncertain_timeout()
+        });
+        Ok([sized].into_iter().chain(loaders).chain(uncertain_branches).cloned().collect())
     }
 }

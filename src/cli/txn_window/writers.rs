@@ -25,6 +25,7 @@ pub(super) fn prompt_for_client(
     let mut prompter = Prompter::new(terminal)?;
     let mut writers: Vec<_> =
         clients.iter().filter(|client| !repeats_base_settings(client, clients)).collect();
+    writers.retain(|client| !is_uncertain_branch(client, clients));
     // A file that has a window beside its only loader is sized for both.
     writers.retain(|client| !clients.iter().any(|file| file.newest().has_as_only_loader(client.newest())));
 
@@ -77,4 +78,12 @@ fn repeats_base_settings(client: &SizedClient, clients: &[SizedClient]) -> bool 
         .iter()
         .filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
     bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &of_profile))
+}
+
+/// Whether a client is a branch of code with an unknown timeout, while another branch has one that can be sized.
+fn is_uncertain_branch(client: &SizedClient, clients: &[SizedClient]) -> bool {
+    let query = client.newest();
+    let mut branches = clients.iter().map(SizedClient::newest).filter(|other| other.has_same_writer(query));
+
+    query.has_uncertain_timeout() && branches.any(|other| !other.has_uncertain_timeout())
 }

@@ -13,6 +13,8 @@ mod clients;
 mod closing;
 mod code_edits;
 #[cfg(unix)]
+mod conditional_timeouts;
+#[cfg(unix)]
 mod dialogue;
 mod directories;
 mod files;

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::{
     code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
     error::SizingError,
-    participant::Participant,
+    participant::{Participant, sets_timeout_in_code},
     reach::{Reach, Reloader},
     reload::apply,
     sizer::Sizer,
@@ -91,7 +91,19 @@ impl<'a> TimeoutWriter<'a> {
         }
 
         let reach = self.trials.reach(&self.owner, &edit, &changed)?;
-        let branches = self.branches_to_change(&reach);
+        let source_of_timeout = self.owner.timeout_source();
+        let (branches, others): (Vec<_>, Vec<_>) = self
+            .transactional_branches(&reach)
+            .into_iter()
+            .partition(|(old, _)| old.timeout_source() == source_of_timeout);
+
+        // A branch with a timeout from elsewhere has a window of its own. A new line must not undo what its code sets.
+        let is_unchanged = |(old, new): &(&Participant, Option<&Participant>)| {
+            new.is_some_and(|new| new.timeout(self.release) == old.timeout(self.release))
+        };
+        if !others.iter().all(is_unchanged) {
+            return Ok(Attempt::NoEffect);
+        }
 
         // The branches and containers of one client have the same id, and one edit has to reach them all.
         let Some((first, _)) = branches.first() else { return Ok(Attempt::Harmful(SEVERAL.into())) };
@@ -109,8 +121,11 @@ impl<'a> TimeoutWriter<'a> {
         Ok(Attempt::Works(TriedEdit { source, change, timeout, reach }))
     }
 
-    /// Returns the owner's branches that need the new timeout, each before and after the edit.
-    fn branches_to_change<'r>(&self, reach: &'r Reach) -> Vec<(&'r Participant, Option<&'r Participant>)> {
+    /// Returns the owner's branches that need a timeout, each before and after the edit.
+    fn transactional_branches<'r>(
+        &self,
+        reach: &'r Reach,
+    ) -> Vec<(&'r Participant, Option<&'r Participant>)> {
         let mut branches = reach.branches_of(&self.owner);
 
         // A branch that does not ask for transactions needs no timeout.
@@ -176,6 +191,10 @@ impl<'a> TimeoutWriter<'a> {
         edits.extend(entry.and_then(|entry| replace_arithmetic(entry, &value)).map(new_value));
         if entry.is_none() && reader::is_source_code(document.source().file_name()) {
             edits.extend(self.new_lines_for_code(&key, &value).into_iter().map(new_line));
+        } else if sets_timeout_in_code(document) {
+            // The code may only pass on the file's value, or supply a default for it.
+            let in_file = owner.file_for_new_lines.as_ref().and_then(|file| set_in_file(file, &key, &value));
+            edits.extend(in_file);
         }
         edits
     }
@@ -202,4 +221,16 @@ impl<'a> TimeoutWriter<'a> {
         lines.extend(models.filter_map(|model| insert_similar_line(model, key, value)).take(3));
         lines
     }
+}
+
+/// Returns the edit that gives a key this value in a properties file.
+fn set_in_file(file: &Source, key: &str, value: &str) -> Option<PossibleEdit> {
+    let document = reader::read(file.clone());
+    let entry = document.last(key);
+    let change = match entry {
+        Some(entry) => entry.with_value(value),
+        None => document.with_entry(None, NewEntry::new(key, value)),
+    };
+
+    Some(PossibleEdit { source: file.clone(), change: change?, is_new_line: entry.is_none() })
 }

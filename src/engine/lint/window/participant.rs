@@ -53,6 +53,16 @@ pub(crate) struct ParticipantKey {
     connector: Option<String>,
 }
 
+/// The place from which one branch of a client's code gets its timeout.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(super) enum TimeoutSource {
+    /// A file, or the client's default.
+    Files,
+    Code,
+    /// Code sets a value that is unknown, or sets one under an unknown condition.
+    UnknownInCode,
+}
+
 impl Participant {
     pub(crate) fn key(&self) -> ParticipantKey {
         let document = &self.document;
@@ -274,6 +284,14 @@ impl Participant {
         Some(self.document.entry(index??))
     }
 
+    pub(super) fn timeout_source(&self) -> TimeoutSource {
+        match timeout_in_code(&self.document) {
+            None => TimeoutSource::Files,
+            Some(entry) if entry.known_value().is_some() => TimeoutSource::Code,
+            Some(_) => TimeoutSource::UnknownInCode,
+        }
+    }
+
     /// Returns the key, including any client prefix, under which a new timeout takes effect.
     pub(crate) fn new_timeout_key(&self, release: Version) -> Option<String> {
         let name = key::TRANSACTION_TIMEOUT_MS.counterpart(release.family())?.name();
@@ -325,9 +343,14 @@ impl Participant {
 }
 
 pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
+    timeout_in_code(loader).is_some()
+}
+
+fn timeout_in_code(client: &Document) -> Option<Entry<'_>> {
     // In Streams, the key may have a prefix.
-    let entry = loader.entries().rev().find(|entry| entry.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
-    entry.is_some_and(|entry| is_source_code(entry.source().file_name()))
+    let mut timeouts =
+        client.entries().filter(|entry| entry.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
+    timeouts.rfind(|entry| is_source_code(entry.source().file_name()))
 }
 
 /// Whether `file` is source code that neither constructs a client nor has a line that configures it.

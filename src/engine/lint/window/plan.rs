@@ -13,7 +13,7 @@ use super::{
     edit::{Attempt, TimeoutWriter, TriedEdit},
     error::SizingError,
     obstacles::Obstacle,
-    participant::{Participant, ParticipantKey},
+    participant::{Participant, ParticipantKey, TimeoutSource},
     query::Query,
     reach::describe_clients,
     reload::{EditedFiles, Readers},
@@ -182,11 +182,11 @@ impl Refusal {
     }
 }
 
-/// A client, with the files that only this branch of its code loads.
-type Branch = (ParticipantKey, Vec<String>);
+/// A client, with the files that only this branch of its code loads, and the source of its timeout there.
+type Branch = (ParticipantKey, Vec<String>, TimeoutSource);
 
 fn branch_of(client: &Participant) -> Branch {
-    (client.key(), client.conditional_files())
+    (client.key(), client.conditional_files(), client.timeout_source())
 }
 
 /// The search for edits of one state of the files.
@@ -429,7 +429,7 @@ impl<'a> Planner<'a> {
     fn writer_for(&self, owner: &Participant, query: &Query) -> TimeoutWriter<'_> {
         let mut current = owner.clone();
         if let Some(branches) = self.round.reloaded.as_ref().and_then(|readers| readers.get(&owner.key())) {
-            let same = branches.iter().find(|branch| branch.conditional_files() == owner.conditional_files());
+            let same = branches.iter().find(|branch| branch_of(branch) == branch_of(owner));
             current.document = Arc::clone(&same.unwrap_or(&branches[0]).document);
         }
         TimeoutWriter::new(self.sizer, &self.round.trials, current, query.request.client)

@@ -134,6 +134,11 @@ impl Query {
         self.only_loader_key().is_some_and(|key| other.owner_key() == Some(key))
     }
 
+    /// Whether the writer's timeout is unknown, or may be replaced by settings that were not read.
+    pub(crate) fn has_uncertain_timeout(&self) -> bool {
+        self.request.unread.iter().any(|(input, _)| *input == InputName::Timeout)
+    }
+
     /// Whether the writer is in code, or is a plain file that code loads.
     pub(crate) fn involves_code(&self) -> bool {
         self.owner().is_some_and(|owner| owner.is_in_main_code() || !owner.loaders.is_empty())

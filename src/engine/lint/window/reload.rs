@@ -4,7 +4,7 @@ use std::{collections::BTreeMap, path::Path, sync::Arc};
 
 use super::{
     error::SizingError,
-    participant::{Participant, ParticipantKey},
+    participant::{Participant, ParticipantKey, TimeoutSource},
     sizer::Sizer,
 };
 use crate::{
@@ -52,6 +52,11 @@ pub(super) fn reload(
                 readers.entry(reader.key()).or_default().push(reader);
             }
         }
+    }
+
+    // Branches are compared by their position, and a new line in code can change the order in which they are found.
+    for branches in readers.values_mut() {
+        branches.sort_by_cached_key(|branch| branch.timeout_source() == TimeoutSource::UnknownInCode);
     }
 
     // A flag or a pipeline may have given a file a role that its content does not show.
