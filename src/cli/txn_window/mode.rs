@@ -1,13 +1,16 @@
 //! Decides what a command line of `txn-window` is about: the clients that a search finds, or the requested windows.
 
-use std::io::{self, IsTerminal};
+use std::{
+    io::{self, IsTerminal},
+    path::Path,
+};
 
 use super::{
     args::{WindowArgs, WindowFormat},
     reports::Reports,
 };
 use crate::{
-    base::source::file_name,
+    base::source::{file_name, normalize_path},
     cli::{CliError, Terminal},
     engine::{
         lint::NoNotices,
@@ -90,14 +93,16 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
         return false;
     };
 
+    let named = normalize_path(sizing.here.join(path));
+    let has_unsaved = clients.iter().any(|client| client.newest().pipeline.is_none());
     let is_sized_separately = |query: &Query| {
         let Some(writer) = query.writer() else { return false };
-        // One environment's saved window must not hide the others of a declared client.
-        if writer.document.declared().is_some() {
-            return clients.iter().any(|client| client.newest().pipeline.is_none());
+        // The saved window of one environment or class must not hide the others that load the file.
+        if writer.document.declared().is_some() || has_window_for_another_file(query, &named) {
+            return has_unsaved;
         }
         let is_loaded_streams = writer.role == Role::Streams && query.involves_code();
-        query.pipeline.is_none() && (writer.role == Role::Producer || is_loaded_streams) && !args.save
+        query.pipeline.is_none() && (writer.role == Role::Producer || is_loaded_streams)
     };
     if !failures.is_empty() || !clients.iter().all(|client| is_sized_separately(client.newest())) {
         return false;
@@ -105,6 +110,12 @@ fn stands_for_other_clients(args: &WindowArgs, sizing: &Sizing) -> bool {
 
     let is_elsewhere = |client: &SizedClient| !path.ends_with(file_name(client.listed.path.as_ref()));
     clients.len() > 1 || clients.iter().any(|client| client.has_referrers || is_elsewhere(client))
+}
+
+/// Whether a writer in code has a saved window that is not for the file at the absolute path `named`.
+fn has_window_for_another_file(query: &Query, named: &Path) -> bool {
+    let Some((_, file)) = query.pipeline.as_ref().and_then(|located| located.writer()) else { return false };
+    query.involves_code() && file != named
 }
 
 /// Whether the user can be prompted: the session is on a terminal and `--check` is off.

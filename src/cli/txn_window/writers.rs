@@ -63,7 +63,7 @@ fn start_answers<'a>(
     let mut answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
     let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));
     answers.driver_in_code = loaders.find_map(|loader| loader.newest().request.driver);
-    answers.query.is_one_of_several = chosen.has_referrers || clients.iter().any(shares_file);
+    answers.query.is_one_of_several = clients.iter().any(shares_file);
     answers
 }
 

@@ -23,6 +23,8 @@ mod save;
 #[cfg(feature = "system")]
 mod survey;
 #[cfg(feature = "system")]
+mod window_files;
+#[cfg(feature = "system")]
 mod windows;
 
 #[cfg(test)]

@@ -7,17 +7,12 @@ use std::{
 
 use strum::VariantArray as _;
 
-use super::{config_file::EditedConfig, options::Sizing};
+use super::{config_file::EditedConfig, options::Sizing, window_files::WindowFiles};
 use crate::{
     analysis::fix::lock_directories,
     base::source::{Source, normalize_path, relative_path, slash_path},
-    engine::lint::{
-        NoNotices, files, load_clients,
-        window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
-    },
-    input::document::Document,
+    engine::lint::window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
     kafka::Role,
-    model::classify::{classify, classify_as},
     txn_window::{inputs::InputName, sources::Origin},
     workspace::{
         git::display_path,
@@ -126,13 +121,14 @@ impl Sizing {
         // A base file comes before its profiles, so that one pipeline covers them all.
         clients.sort_by_key(|query| query.writer().map_or(0, |writer| self.files_of(writer).len()));
 
+        let window_files = WindowFiles::new(self, &clients, has_profile)?;
         let mut targets: Vec<Target> = Vec::new();
         for query in clients {
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
             if let Some(covering) = targets.iter_mut().find(|target| target.covers(query, &files)) {
                 covering.keep_needed_inputs(&self.typed_inputs(query, &|path| slash_path(path)));
             } else {
-                targets.push(self.target(query, self.writer_file(query, has_profile), name, &targets)?);
+                targets.push(self.target(query, &window_files, name, &targets)?);
             }
         }
         Ok(targets)
@@ -143,45 +139,36 @@ impl Sizing {
         participant.sources().map(|source| self.absolute(source.name())).collect()
     }
 
-    fn absolute(&self, path: impl AsRef<Path>) -> PathBuf {
+    pub(super) fn absolute(&self, path: impl AsRef<Path>) -> PathBuf {
         normalize_path(self.here.join(path))
-    }
-
-    /// Returns the file that a new pipeline names. For a declared client, that is its first own file among the requested
-    /// paths, which covers the most environments.
-    fn writer_file(&self, query: &Query, has_profile: bool) -> PathBuf {
-        let Some(Participant { document, .. }) = query.writer() else { return self.here.join(FILE_NAME) };
-        let requested =
-            self.paths.iter().map(PathBuf::as_path).chain(self.said.writers().map(|(_, path)| path));
-        let requested: Vec<_> = requested.map(|path| self.absolute(path)).collect();
-
-        // With `--profile`, the other environments must not get these inputs.
-        if !has_profile && let Some(client) = document.declared() {
-            let mut own_files = client.own_files().map(|file| self.absolute(file.name()));
-            if let Some(file) = own_files.find(|file| requested.iter().any(|path| file.starts_with(path))) {
-                return file;
-            }
-        }
-        self.absolute(document.source().name())
     }
 
     /// Finds the client's pipeline, or plans a new one whose name differs from those in `planned`.
     fn target(
         &self,
         query: &Query,
-        file: PathBuf,
+        window_files: &WindowFiles<'_>,
         name: Option<&str>,
         planned: &[Target],
     ) -> Result<Target, SizingError> {
-        let project = self.sizer(&[])?.lookup.project(file.parent().unwrap_or(&self.here))?;
+        let candidates = window_files.candidates(query)?;
+        let project = self.sizer(&[])?.lookup.project(candidates[0].parent().unwrap_or(&self.here))?;
         let declared: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
-        let is_reusable = |located: &&LocatedPipeline| {
+
+        // A pipeline without a window may already name one of the files.
+        let is_reusable = |located: &LocatedPipeline, file: &PathBuf| {
             !query.is_one_of_several
                 && located.pipeline.transaction.is_none()
                 && located.pipeline.writers().map(|(_, path)| located.absolute(path)).eq([file.clone()])
+                && (located.client_id.is_none() || located.client_id == query.client_id())
                 && name.is_none_or(|name| name == located.name)
+                && planned.iter().all(|target| target.edit.name != located.name)
         };
-        let existing = query.pipeline.as_deref().or_else(|| declared.iter().find(is_reusable));
+        let reused = candidates
+            .iter()
+            .find_map(|file| Some((file, declared.iter().find(|located| is_reusable(located, file))?)));
+        let file = reused.map_or(&candidates[0], |(file, _)| file).clone();
+        let existing = query.pipeline.as_deref().or(reused.map(|(_, located)| located));
 
         let config = existing
             .and_then(LocatedPipeline::config_file)
@@ -195,17 +182,16 @@ impl Sizing {
             ..PipelineEdit::default()
         };
 
-        let mut id = None;
         if let Some(existing) = existing {
             edit.name.clone_from(&existing.name);
         } else if let Some(writer) = query.writer() {
             let base = name.map_or_else(|| default_name(writer), str::to_owned);
             edit.name = unused_name(base, &declared, planned);
-            if query.is_one_of_several || self.role_would_change(writer, &file)? {
-                id = query.client_id();
-            }
         }
 
+        // A pipeline that selected the writer keeps its coverage.
+        let id =
+            if query.pipeline.is_some() { None } else { window_files.id(query, &file, reused.is_some())? };
         edit.keys.extend(id.clone().map(|id| ("id", id)));
         edit.keys.extend(self.said.broker_version.clone().map(|version| ("broker-version", version)));
         Ok(Target { config, writer: file, id, edit })
@@ -303,32 +289,6 @@ impl Sizing {
         ];
         keys.extend(measured.into_iter().filter(|(_, value)| value.is_some()));
         keys
-    }
-
-    /// Whether listing `file` under the writer's role would change the results of `check`. The role can change which
-    /// clients are found in the file, or how certain they are. A pipeline with an `id` avoids this, because it sets
-    /// no roles.
-    fn role_would_change(&self, writer: &Participant, file: &Path) -> Result<bool, SizingError> {
-        if self.said.writers().any(|(_, path)| self.absolute(path) == file) {
-            return Ok(false);
-        }
-
-        let input = files::named_input(display_path(file, &self.here).as_ref(), &self.here);
-        let (loaded, _) = load_clients(self.sizer(&[])?.lookup, vec![input.clone()], &mut NoNotices)?;
-        let is_inferred = |part: &Document| part.client().is_some_and(|client| client.inference.is_some());
-        let changes = |document: &Document| {
-            let detected = classify(document);
-            detected.roles() != classify_as(document, writer.role, "").roles()
-                || detected.is_prefixed
-                || document.parts().iter().any(is_inferred)
-        };
-
-        // A declared client is loaded under the file of its environment, but takes the role of its base file.
-        let is_declared = |part: &Document| part.declared().is_some();
-        let mut affected = loaded.iter().filter(|(task, document)| {
-            task.input.shown == input.shown || document.parts_or_self().iter().any(is_declared)
-        });
-        Ok(writer.role == Role::MirrorMaker || affected.any(|(_, document)| changes(document)))
     }
 }
 

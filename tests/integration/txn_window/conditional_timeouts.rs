@@ -15,7 +15,7 @@ const FROM_VARIABLE: &str = "var timeout = System.getenv(\"TIMEOUT\"); if (timeo
 #[test]
 fn the_value_without_a_variable_is_fixed_and_the_code_is_named() {
     for lines in [SHORT, "transactional.id=a\n"] {
-        for flags in ["--fix"] {
+        for flags in ["--fix", "--fix --save"] {
             let project = module(lines, &[("Till", &loader(FROM_VARIABLE))]);
 
             let text = all_text(&run_in(&project, &format!("{TILL} {FITTING} {flags}")));

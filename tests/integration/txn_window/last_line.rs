@@ -29,7 +29,7 @@ fn the_last_line_of_an_edit_says_whether_a_plain_run_passes() {
             SPRING,
             &*format!("{timeout}=90000"),
             format!("{FITTING} --save --fix"),
-            "yet; still to do: application-prod",
+            "`ackward` now passes",
         ),
     ] {
         let project =
@@ -81,8 +81,9 @@ fn the_last_line_names_a_profile_whose_limit_the_report_did_not_show() {
             ("application.properties", &base),
             ("application-prod.properties", &limit("max.block.ms", in_prod)),
         ]);
-        let run = project
-            .run_line(&format!("txn-window application.properties --for plain {FITTING} --save --fix"));
+        let run = project.run_line(&format!(
+            "txn-window --producer application.properties --for plain {FITTING} --save --fix"
+        ));
 
         let text = all_text(&run);
         assert!(text.contains("now passes"), "{text}");

@@ -62,6 +62,8 @@ mod screen;
 mod sessions;
 #[cfg(unix)]
 mod shared_lines;
+#[cfg(unix)]
+mod sized_law;
 mod streams_binder;
 mod summary;
 #[cfg(unix)]
@@ -69,6 +71,8 @@ mod terminal;
 mod trials;
 #[cfg(unix)]
 mod unsafe_fixes;
+#[cfg(unix)]
+mod window_files;
 mod wording;
 
 use crate::project::{Project, Run, unwrapped};

@@ -67,12 +67,14 @@ fn a_class_stands_for_the_writers_that_it_configures_or_for_all_if_it_has_none()
 
 #[test]
 fn the_saved_window_of_a_referring_class_does_not_take_the_flags_for_another() {
-    let project = project(true, OWN_SETTINGS);
-    project.write("ackward.toml", saved_window("audit", AUDIT));
+    for target in [TILL, "src/main/java/till"] {
+        let project = project(true, OWN_SETTINGS);
+        project.write("ackward.toml", saved_window("audit", AUDIT));
 
-    run_in(&project, &format!("{TILL} {FITTING} --fix"));
-    assert!(project.read(TILL).contains("450000"));
-    assert!(project.read(AUDIT).contains("900000"));
+        run_in(&project, &format!("{target} {FITTING} --fix"));
+        assert!(project.read(TILL).contains("450000"));
+        assert!(project.read(AUDIT).contains("900000"), "{target}");
+    }
 }
 
 #[test]

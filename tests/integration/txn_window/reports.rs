@@ -54,12 +54,12 @@ fn a_file_and_its_only_loader_have_one_report() {
 }
 
 #[test]
-fn a_run_that_saves_a_file_names_a_loader_only_if_that_replaces_the_timeout() {
+fn a_flag_for_a_file_names_a_loader_only_if_that_replaces_the_timeout() {
     for (in_code, is_named) in [(&[][..], false), (&[OWN_TIMEOUT], true)] {
         let project =
             module("transactional.id=a\nacks=all\n", &[("Till", &client("out", "KafkaProducer", in_code))]);
 
-        let text = all_text(&run_in(&project, &format!("{SHARED} {FITTING} --save")));
+        let text = all_text(&run_in(&project, &format!("--producer {SHARED} {FITTING} --save")));
         assert_eq!(text.contains("one of 2"), is_named, "{text}");
     }
 }

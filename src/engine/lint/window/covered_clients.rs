@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// Returns the clients that the window of a pipeline with one writer's file covers.
-pub(super) fn covered_clients<'a>(
+pub(crate) fn covered_clients<'a>(
     located: &LocatedPipeline,
     producers: &'a DeployedClients,
 ) -> Vec<&'a DeployedClient> {
@@ -130,6 +130,6 @@ pub(super) fn candidates<'a>(
 }
 
 /// Returns a client's id as a pipeline's `id` names it.
-pub(super) fn stable_id(client: &ListedClient) -> String {
+pub(crate) fn stable_id(client: &ListedClient) -> String {
     client.identity.without_location(&client.id())
 }

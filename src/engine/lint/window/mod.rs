@@ -67,6 +67,11 @@ pub(crate) use {
     select::{Selected, SelectedWindow, Selection, SizedClient, select},
     sizer::{Sizer, input_for},
 };
+#[cfg(feature = "system")]
+pub(crate) use {
+    covered_clients::{covered_clients, stable_id},
+    referrers::has_referrers,
+};
 pub(crate) use {
     overview::{Acceptance, Overview},
     participant::{Participant, ParticipantKey},

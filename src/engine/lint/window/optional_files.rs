@@ -80,7 +80,7 @@ impl Sizer<'_> {
 
 impl Participant {
     /// Returns the files that a client in code loads in all of its branches, in the order of loading.
-    pub(super) fn always_loaded_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
+    pub(crate) fn always_loaded_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
         let in_code = self.document.client().filter(|client| client.is_in_main_code());
         let layers = in_code.into_iter().flat_map(|client| &client.layers);
         layers

@@ -169,7 +169,7 @@ impl Participant {
     }
 
     /// Whether code outside tests creates the client.
-    pub(super) fn is_in_main_code(&self) -> bool {
+    pub(crate) fn is_in_main_code(&self) -> bool {
         self.document.client().is_some_and(LayeredClient::is_in_main_code)
     }
 

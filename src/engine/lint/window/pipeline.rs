@@ -74,6 +74,12 @@ impl LocatedPipeline {
         Self { directory: working_dir.to_owned(), ..Self::default() }
     }
 
+    /// Returns a pipeline that is not declared anywhere, and has only the writer's file at an absolute path.
+    #[cfg(feature = "system")]
+    pub(crate) fn of_writer(role: Role, file: &Path) -> Self {
+        Self { pipeline: Self::default().with_only_writer(role, file), ..Self::default() }
+    }
+
     /// Whether both are the same pipeline, or parts of it.
     pub(crate) fn is_same_as(&self, other: &Self) -> bool {
         (&self.config_path, &self.name) == (&other.config_path, &other.name)

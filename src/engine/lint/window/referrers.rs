@@ -1,7 +1,7 @@
 //! Keeps a source file that has a writer of its own from selecting the clients that only refer to it.
 //!
 //! Such a client is affected by the file, for example through a constant. But it is not the writer that the user named.
-//! A saved window without an `id` still covers it, because earlier versions saved one window for both.
+//! A saved window without an `id` still covers it, because earlier versions saved one window for both. Editing it is unsafe.
 
 use std::path::Path;
 
@@ -25,7 +25,7 @@ pub(super) fn is_selected_by_request(client: &DeployedClient, producers: &Deploy
 }
 
 /// Whether writers outside tests refer to a client's source file, so that a window for that file would cover them too.
-pub(super) fn has_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
+pub(crate) fn has_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
     let file = client.config.1.source();
     let is_referring_writer = |other: &DeployedClient| {
         only_refers_to(&other.config.1, file) && other.listed.evidence != EvidenceLevel::Test && writes(other)

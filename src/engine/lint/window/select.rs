@@ -117,8 +117,13 @@ impl Selection<'_> {
             return false;
         }
 
+        // `check` follows every reference to a file. A search for writers must not give its flags to one that only refers to it.
+        let is_selected = |client: &DeployedClient| {
+            window.is_concerned(client)
+                && (!self.includes_unsaved || is_selected_by_request(client, producers))
+        };
         let mut clients = producers.reading(writer).chain(producers.standing_for(writer));
-        if !window.is_requested && !clients.any(|client| window.is_concerned(client)) {
+        if !window.is_requested && !clients.any(is_selected) {
             return false;
         }
         if self.writers_files.is_empty() || self.writers_files.contains(writer) {

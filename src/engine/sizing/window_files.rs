@@ -1,0 +1,164 @@
+//! Chooses the file and the `id` that a new pipeline names, so that its window covers the sized writers and no others.
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    path::{Path, PathBuf},
+};
+
+use super::options::Sizing;
+use crate::{
+    engine::lint::{
+        Listing, NoNotices, files, load_clients,
+        window::{
+            LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
+        },
+    },
+    input::document::Document,
+    kafka::Role,
+    model::classify::{classify, classify_as},
+    workspace::{git::display_path, project::FILE_NAME},
+};
+
+/// The files that the windows of one run may name. All paths are absolute.
+pub(super) struct WindowFiles<'a> {
+    sizing: &'a Sizing,
+    /// Whether the user chose an environment, so that the others must not get these inputs.
+    has_profile: bool,
+    /// The loaded files whose window would cover only writers that get a new one in this run.
+    of_sized_writers: HashSet<PathBuf>,
+    /// The source files whose window would also cover a writer that only refers to them.
+    with_referrers: HashSet<PathBuf>,
+}
+
+impl<'a> WindowFiles<'a> {
+    pub(super) fn new(
+        sizing: &'a Sizing,
+        clients: &[&Query],
+        has_profile: bool,
+    ) -> Result<Self, SizingError> {
+        let mut found =
+            Self { sizing, has_profile, of_sized_writers: HashSet::new(), with_referrers: HashSet::new() };
+
+        let unsaved = clients.iter().filter(|query| query.pipeline.is_none());
+        let sized: HashSet<_> = unsaved.clone().filter_map(|query| query.client_id()).collect();
+        let mut classes = HashSet::new();
+        let mut loaded = BTreeMap::new();
+        for writer in unsaved.filter_map(|query| query.writer()).filter(|writer| writer.is_in_main_code()) {
+            classes.insert(sizing.absolute(writer.document.source().name()));
+            loaded
+                .extend(writer.always_loaded_files().map(|file| (sizing.absolute(file.name()), writer.role)));
+        }
+        if classes.is_empty() {
+            return Ok(found);
+        }
+
+        // The run has loaded only the clients of its own paths, and other writers may read these files.
+        let paths = classes.iter().chain(loaded.keys()).map(|file| display_path(file, &sizing.here).into());
+        let scope = sizing.scope(paths.collect(), &[]);
+        let pipelines: Vec<_> =
+            loaded.iter().map(|(file, role)| LocatedPipeline::of_writer(*role, file)).collect();
+        let Listing { producers, .. } = Listing::of_pipelines(&pipelines, &scope, &mut NoNotices)?;
+
+        for (file, located) in loaded.into_keys().zip(&pipelines) {
+            if covered_clients(located, &producers)
+                .iter()
+                .all(|client| sized.contains(&stable_id(&client.listed)))
+            {
+                found.of_sized_writers.insert(file);
+            }
+        }
+        for client in producers.all.iter().filter(|client| classes.contains(&client.path)) {
+            if has_referrers(client, &producers) {
+                found.with_referrers.insert(client.path.clone());
+            }
+        }
+        Ok(found)
+    }
+
+    /// Returns the files that a pipeline could name for the writer of `query`, the best first.
+    pub(super) fn candidates(&self, query: &Query) -> Result<Vec<PathBuf>, SizingError> {
+        let Some(writer) = query.writer() else { return Ok(vec![self.sizing.here.join(FILE_NAME)]) };
+        let own = self.own_file(writer);
+        let loaded = writer.always_loaded_files().rev().map(|file| self.sizing.absolute(file.name()));
+
+        let mut better = Vec::new();
+        let mut worse = Vec::new();
+        for file in loaded.filter(|file| self.of_sized_writers.contains(file)) {
+            // A file that avoids an `id` is better, because renaming a method or a variable changes the id.
+            let is_wanted = self.requested().any(|path| path == file) || self.with_referrers.contains(&own);
+            if is_wanted && !self.role_would_change(writer, &file)? {
+                better.push(file);
+            } else {
+                worse.push(file);
+            }
+        }
+        Ok([better, vec![own], worse].concat())
+    }
+
+    /// Returns the `id` that keeps a window for `file` from covering others than the writer of `query`, if it needs one.
+    /// `is_listed` says that a pipeline already names the file, and so has given it its role.
+    pub(super) fn id(
+        &self,
+        query: &Query,
+        file: &Path,
+        is_listed: bool,
+    ) -> Result<Option<String>, SizingError> {
+        let Some(writer) = query.writer() else { return Ok(None) };
+        if writer.is_in_main_code() && self.of_sized_writers.contains(file) {
+            return Ok(None);
+        }
+
+        let covers_others = query.is_one_of_several || self.with_referrers.contains(file);
+        let needs_id = covers_others || (!is_listed && self.role_would_change(writer, file)?);
+        Ok(if needs_id { query.client_id() } else { None })
+    }
+
+    /// Returns the file that a writer is listed under. For a declared client, it is the first own file among the requested
+    /// paths, which covers the most environments.
+    fn own_file(&self, writer: &Participant) -> PathBuf {
+        if !self.has_profile
+            && let Some(client) = writer.document.declared()
+        {
+            let mut own_files = client.own_files().map(|file| self.sizing.absolute(file.name()));
+            if let Some(file) = own_files.find(|file| self.requested().any(|path| file.starts_with(path))) {
+                return file;
+            }
+        }
+        self.sizing.absolute(writer.document.source().name())
+    }
+
+    /// Returns the paths of the command line that may have a writer.
+    fn requested(&self) -> impl Iterator<Item = PathBuf> {
+        let Sizing { paths, said, .. } = self.sizing;
+        let flagged = said.writers().map(|(_, path)| path);
+
+        paths.iter().map(PathBuf::as_path).chain(flagged).map(|path| self.sizing.absolute(path))
+    }
+
+    /// Whether listing `file` under the writer's role would change the results of `check`. The role can change which
+    /// clients are found in the file, or how certain they are. A pipeline with an `id` avoids this, because it sets
+    /// no roles.
+    fn role_would_change(&self, writer: &Participant, file: &Path) -> Result<bool, SizingError> {
+        let sizing = self.sizing;
+        if sizing.said.writers().any(|(_, path)| sizing.absolute(path) == file) {
+            return Ok(false);
+        }
+
+        let input = files::named_input(display_path(file, &sizing.here).as_ref(), &sizing.here);
+        let (loaded, _) = load_clients(sizing.sizer(&[])?.lookup, vec![input.clone()], &mut NoNotices)?;
+        let is_inferred = |part: &Document| part.client().is_some_and(|client| client.inference.is_some());
+        let changes = |document: &Document| {
+            let detected = classify(document);
+            detected.roles() != classify_as(document, writer.role, "").roles()
+                || detected.is_prefixed
+                || document.parts().iter().any(is_inferred)
+        };
+
+        // A declared client is loaded under the file of its environment, but takes the role of its base file.
+        let is_declared = |part: &Document| part.declared().is_some();
+        let mut affected = loaded.iter().filter(|(task, document)| {
+            task.input.shown == input.shown || document.parts_or_self().iter().any(is_declared)
+        });
+        Ok(writer.role == Role::MirrorMaker || affected.any(|(_, document)| changes(document)))
+    }
+}
