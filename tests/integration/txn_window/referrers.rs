@@ -87,6 +87,28 @@ fn a_saved_window_without_an_id_still_covers_a_referring_class() {
 }
 
 #[test]
+fn editing_a_referring_class_is_unsafe_unless_a_window_names_it() {
+    let of_till = saved_window("till", TILL);
+    let with_id = of_till.replace("producer =", "id = 'dues/producer/Audit.run.out'\nproducer =");
+
+    for (windows, is_safe) in
+        [(of_till.clone(), false), (of_till + &saved_window("audit", AUDIT), true), (with_id, true)]
+    {
+        for command in ["check --fix", "txn-window --fix"] {
+            let project = project(true, OWN_SETTINGS);
+            project.write("ackward.toml", &windows);
+
+            let text = all_text(&project.run_line(command));
+            assert_eq!(project.read(AUDIT).contains("470000"), is_safe, "{command}: {text}");
+            assert_eq!(text.contains("only refers to the window's class"), !is_safe, "{command}: {text}");
+
+            project.run_line(&format!("{command} --unsafe-fixes"));
+            assert!(project.read(AUDIT).contains("470000"), "{command}");
+        }
+    }
+}
+
+#[test]
 fn saving_with_flags_keeps_the_pipeline_of_a_class_with_referrers() {
     let project = project(true, OWN_SETTINGS);
     project.write("ackward.toml", format!("[[pipeline]]\nname = 'till'\nproducer = '{TILL}'\n"));

@@ -526,6 +526,12 @@ impl<'a> Planner<'a> {
             risks.push(Risk::ChangesOtherClients("every other connector of this worker".into()));
         }
 
+        let reached = edit.reach.changed.iter().map(|client| &client.before);
+        let referrers = reached.filter(|client| self.is_only_referrer(client));
+        risks.extend(
+            sorted_unique(referrers.map(Participant::describe)).into_iter().map(Risk::ChangesReferrer),
+        );
+
         // A line in code changes no other client, not even one whose saved window would accept the value.
         let is_to_change =
             |client: &Participant| self.to_change.contains(&client.key()) || is_covered(client);
@@ -539,6 +545,12 @@ impl<'a> Planner<'a> {
     fn is_covered(&self, client: &Participant, query: &Query) -> bool {
         let windows = query.writer().map_or(&[][..], |writer| self.windows_of(writer));
         windows.iter().all(|window| window.newest().covers(client))
+    }
+
+    /// Whether a client has windows, but each covers it only through a reference to another class.
+    fn is_only_referrer(&self, client: &Participant) -> bool {
+        let windows = self.windows_of(client);
+        !windows.is_empty() && windows.iter().all(|window| window.newest().is_referrer)
     }
 
     fn windows_of(&self, client: &Participant) -> &[&'a CheckedWindow<'a>] {

@@ -46,6 +46,8 @@ pub(crate) struct Query {
     pub(crate) is_covered: bool,
     /// Whether the user chose this writer among several that read its file, so that the others must not get its inputs.
     pub(crate) is_one_of_several: bool,
+    /// Whether the window covers the writer only because its code refers to the pipeline's class.
+    pub(super) is_referrer: bool,
     /// The evidence that the writer gets the settings of its files.
     pub(super) evidence: EvidenceLevel,
     /// The values that the files supply, even if another source overrides them.
@@ -67,6 +69,7 @@ impl From<Request> for Query {
             pipeline: None,
             is_covered: false,
             is_one_of_several: false,
+            is_referrer: false,
             evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),

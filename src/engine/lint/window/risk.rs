@@ -13,6 +13,8 @@ pub(crate) enum Risk {
     RejectedByBrokers(String),
     /// Has the names of the clients that the user did not size.
     ChangesOtherClients(String),
+    /// Has the name of a writer that a window covers only through a reference to its class.
+    ChangesReferrer(String),
 }
 
 impl Risk {
@@ -58,6 +60,9 @@ impl Risk {
             Self::RejectedByBrokers(reason) => reason.clone(),
             Self::ChangesOtherClients(names) => {
                 format!("{names} would get it too, and may need another window")
+            }
+            Self::ChangesReferrer(name) => {
+                format!("{name} only refers to the window's class, and may need a window of its own")
             }
         }
     }

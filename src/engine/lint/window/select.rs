@@ -278,8 +278,12 @@ impl SavedWindow {
         };
 
         let mut queries = sizer.queries_by_release(&self.located, participants, listed.releases, client)?;
+        let is_chosen = self.located.client_id.is_some();
+        let only_refers = client
+            .is_some_and(|client| client.reads(&self.writer) && is_referrer(client, &self.writer, loaded));
         for query in &mut queries {
             query.is_covered = true;
+            query.is_referrer = only_refers && !is_chosen;
         }
 
         Ok((!queries.is_empty()).then(|| SizedClient::new(listed, client, queries)))
