@@ -7,6 +7,7 @@
 mod config_file;
 #[cfg(feature = "system")]
 mod fix;
+mod named_files;
 mod options;
 #[cfg(feature = "system")]
 mod outcome;

@@ -1,0 +1,108 @@
+//! Sizes the files on the command line, if no search and no saved window selects their writers.
+
+use std::{path::Path, sync::Arc};
+
+use super::options::Sizing;
+use crate::{
+    base::{source::normalize_path, version::VersionSet},
+    engine::lint::{
+        Listing, NoNotices, Notices, ReleaseSpec,
+        files::InputSource,
+        window::{self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse},
+    },
+    kafka::Role,
+};
+
+impl Sizing {
+    /// Sizes the files on the command line, if there are any. `located` supplies the other files and inputs.
+    pub(super) fn size_named_files(
+        &self,
+        located: &Arc<LocatedPipeline>,
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let mut participants = sizer.load_participants(located, &self.paths, None, None, notices)?;
+        if let Some(writer) = participants.iter().find(|participant| participant.is_declared_writer()) {
+            let windows = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
+            if !windows.is_empty() {
+                return Ok(windows);
+            }
+        }
+
+        let releases = match first_client(&participants) {
+            Some(client) => client.applied.clients,
+            None => self.requested_or_newest_releases(located, notices)?,
+        };
+        let is_producer_on_disk = |participant: &&Participant| {
+            participant.role == Role::Producer && matches!(participant.input.place, InputSource::Disk(_))
+        };
+        let Some(producer) = participants.iter().find(is_producer_on_disk).cloned() else {
+            return Ok(vec![sizer.queries_by_release(located, participants, releases, None)?]);
+        };
+
+        // The listed client supplies the broker and the consumer that were not named.
+        let listing = Listing::of_file(producer.input.shown.clone().into(), &sizer.lookup)?;
+        let client = listing
+            .producers
+            .all
+            .iter()
+            .find(|client| window::participants(client)[0].key() == producer.key());
+
+        // A consumer does not belong to the producer merely because they share a file.
+        if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
+            participants.retain(|other| other.role != Role::Consumer || other.input != producer.input);
+        }
+        Ok(vec![sizer.queries_by_release(located, participants, releases, client)?])
+    }
+
+    /// Sizes each declared client that loads `file`. If none is known to be transactional, code may add the id to any.
+    fn size_environments(
+        &self,
+        located: &Arc<LocatedPipeline>,
+        file: &Path,
+        sizer: &mut Sizer<'_>,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
+        let listing = Listing::of_file(file.into(), &sizer.lookup)?;
+        let path = normalize_path(self.here.join(file));
+        let clients = listing.producers.reading(&path).filter(|client| client.listed.unread.is_none());
+        let (transactional, others): (Vec<_>, Vec<_>) =
+            clients.partition(|client| TransactionUse::of(client) == TransactionUse::Configured);
+        let clients = if transactional.is_empty() { others } else { transactional };
+
+        let mut windows = Vec::new();
+        for &client in &clients {
+            let participants =
+                sizer.load_participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
+            let mut queries =
+                sizer.queries_by_release(located, participants, client.listed.releases, Some(client))?;
+            if clients.len() > 1 {
+                for query in &mut queries {
+                    query.request.pipeline = client.listed.title_with_environments();
+                }
+            }
+            windows.push(queries);
+        }
+        Ok(windows)
+    }
+
+    pub(super) fn requested_or_newest_releases(
+        &self,
+        located: &LocatedPipeline,
+        notices: &mut dyn Notices,
+    ) -> Result<VersionSet, SizingError> {
+        let spec = self.said.client.as_ref().or(located.pipeline.client.as_ref());
+        let releases = match spec {
+            Some(spec) => ReleaseSpec::parse(spec)?,
+            None => ReleaseSpec::newest_known(),
+        };
+
+        for note in &releases.notes {
+            notices.note(note);
+        }
+        Ok(releases.set)
+    }
+}
+
+pub(super) fn first_client(participants: &[Participant]) -> Option<&Participant> {
+    participants.iter().find(|participant| participant.role != Role::Broker)
+}
