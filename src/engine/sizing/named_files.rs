@@ -8,7 +8,9 @@ use crate::{
     engine::lint::{
         Listing, NoNotices, Notices, ReleaseSpec,
         files::InputSource,
-        window::{self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse},
+        window::{
+            self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_only_layer,
+        },
     },
     kafka::Role,
 };
@@ -21,14 +23,54 @@ impl Sizing {
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let mut participants = sizer.load_participants(located, &self.paths, None, None, notices)?;
+        let participants = sizer.load_participants(located, &self.paths, None, None, notices)?;
         if let Some(writer) = participants.iter().find(|participant| participant.is_declared_writer()) {
-            let windows = self.size_environments(located, Path::new(&writer.input.shown), sizer)?;
+            let windows = self.size_readers(located, Path::new(&writer.input.shown), sizer)?;
             if !windows.is_empty() {
                 return Ok(windows);
             }
         }
 
+        let Some(writer) = participants.iter().find(|participant| participant.has_timeouts_of_loaders())
+        else {
+            return self.size_participants(located, participants, sizer, notices);
+        };
+        let loaders = self.size_readers(located, Path::new(&writer.input.shown), sizer)?;
+
+        // Code with an uncertain timeout only gets a warning here, because these runs have always passed with it.
+        let is_picked = |query: &Query| query.writer().is_some_and(|loader| loader.is_branch_like(writer));
+        let (mut windows, uncertain): (Vec<_>, Vec<_>) = loaders.into_iter().partition(|queries| {
+            queries.iter().all(|query| !query.has_uncertain_timeout() || is_picked(query))
+        });
+
+        // The dialogue asks for the inputs of only one writer.
+        if windows.len() > 1 && windows.iter().flatten().any(|query| !query.missing_inputs().is_empty()) {
+            let file = &writer.input.shown;
+            notices.note(&format!(
+                "{file}: using one of its {} writers; name another by its class",
+                windows.len()
+            ));
+            windows.clear();
+        }
+        if windows.is_empty() {
+            windows = self.size_participants(located, participants, sizer, notices)?;
+        }
+
+        let place = uncertain.iter().flatten().find_map(Query::place_of_timeout_in_code);
+        for query in windows.iter_mut().flatten() {
+            query.unsized_code.clone_from(&place);
+        }
+        Ok(windows)
+    }
+
+    /// Sizes one window, for the one writer among the `participants`.
+    fn size_participants(
+        &self,
+        located: &Arc<LocatedPipeline>,
+        mut participants: Vec<Participant>,
+        sizer: &mut Sizer<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Vec<Vec<Query>>, SizingError> {
         let releases = match first_client(&participants) {
             Some(client) => client.applied.clients,
             None => self.requested_or_newest_releases(located, notices)?,
@@ -55,8 +97,8 @@ impl Sizing {
         Ok(vec![sizer.queries_by_release(located, participants, releases, client)?])
     }
 
-    /// Sizes each declared client that loads `file`. If none is known to be transactional, code may add the id to any.
-    fn size_environments(
+    /// Sizes each client that loads `file`. If none is known to be transactional, code may add the id to any.
+    fn size_readers(
         &self,
         located: &Arc<LocatedPipeline>,
         file: &Path,
@@ -64,7 +106,10 @@ impl Sizing {
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let listing = Listing::of_file(file.into(), &sizer.lookup)?;
         let path = normalize_path(self.here.join(file));
-        let clients = listing.producers.reading(&path).filter(|client| client.listed.unread.is_none());
+        let clients = listing
+            .producers
+            .reading(&path)
+            .filter(|client| client.listed.unread.is_none() && !is_only_layer(client, &listing.producers));
         let (transactional, others): (Vec<_>, Vec<_>) =
             clients.partition(|client| TransactionUse::of(client) == TransactionUse::Configured);
         let clients = if transactional.is_empty() { others } else { transactional };
@@ -76,8 +121,10 @@ impl Sizing {
             let mut queries =
                 sizer.queries_by_release(located, participants, client.listed.releases, Some(client))?;
             if clients.len() > 1 {
+                let in_code = client.listed.call.as_ref().map(|_| client.listed.location());
                 for query in &mut queries {
-                    query.request.pipeline = client.listed.title_with_environments();
+                    query.request.pipeline =
+                        in_code.clone().or_else(|| client.listed.title_with_environments());
                 }
             }
             windows.push(queries);

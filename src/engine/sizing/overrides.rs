@@ -58,7 +58,8 @@ impl Sizing {
 
         let overrides = self.timeout_overrides(&queries, &[])?;
         let places = overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line()));
-        Ok(places.min().map(|place| format!("{place} may override the timeout")))
+        let in_code = queries.iter().filter_map(|query| query.unsized_code.clone());
+        Ok(places.chain(in_code).min().map(|place| format!("{place} may override the timeout")))
     }
 
     /// Returns a client's repository, or else the directory of its `ackward.toml`, or else the working directory.

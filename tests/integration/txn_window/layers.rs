@@ -2,6 +2,8 @@
 
 use super::{
     FITTING, all_text,
+    prompt::accept_defaults,
+    prompt_limits::INPUTS,
     reach::{SHARED, TILL, client, module, saved_window},
     run_in,
 };
@@ -10,6 +12,7 @@ use crate::project::{Project, failing};
 const WITH_ID: &str = "transactional.id=a\nacks=all\n";
 const SHORT: &str = "transactional.id=a\ntransaction.timeout.ms=5000\n";
 const SETS_FITTING: &str = "outSettings.put(\"transaction.timeout.ms\", \"450000\");";
+const OWN_ID: &str = "outSettings.put(\"transactional.id\", \"a\");";
 const UNREAD_CHANGES: &str = "Platform.adjust(outSettings);";
 
 /// Returns the statements of a producer that loads the shared file, and then runs `statement`.
@@ -77,4 +80,51 @@ fn the_saved_maximum_of_a_writer_also_counts_for_the_file_that_it_loads() {
         project.write("ackward.toml", saved_window("till", file).replace("'8m'", "'1h'\nbroker-max = '1h'"));
         assert_eq!(failing(&project, "check"), [""; 0], "{file}");
     }
+}
+
+#[test]
+fn naming_the_file_with_its_consumer_or_by_a_flag_also_sizes_its_writers() {
+    let sets_short = SETS_FITTING.replace("450000", "6000");
+
+    for target in [format!("{SHARED} consumer.properties"), format!("--producer {SHARED}")] {
+        for (lines, id) in [(WITH_ID, ""), ("acks=all\n", OWN_ID)] {
+            let classes = [("Till", &*loader(&format!("{id}{sets_short}"))), ("Audit", &loader(id))];
+            let project = module(lines, &classes);
+            project.write("consumer.properties", "bootstrap.servers=k:9092\ngroup.id=a\nenable.auto.commit=false\nisolation.level=read_committed\n");
+
+            let text = all_text(&run_in(&project, &format!("{target} {FITTING} --fix --save")));
+            assert!(
+                project.read(TILL).contains("450000") && project.read(SHARED).contains("450000"),
+                "{text}"
+            );
+            assert!(
+                text.contains("src/main/java/Audit.java:8 set") && !text.contains("using one of"),
+                "{text}"
+            );
+            run_in(&project, "--check --fail-on-unchecked").assert_status(0);
+        }
+    }
+}
+
+#[test]
+fn under_a_flag_an_unknown_timeout_in_code_is_a_warning_unless_that_writer_was_picked() {
+    let unknown = "outSettings.put(\"transaction.timeout.ms\", System.getenv(\"TIMEOUT\"));";
+
+    for (id_line, id, status) in [("transactional.id=a\n", "", 0), ("", OWN_ID, 2)] {
+        let lines = format!("acks=all\n{id_line}transaction.timeout.ms=450000\n");
+        let project = module(&lines, &[("Till", &loader(&format!("{id}{unknown}"))), ("Vault", &loader(id))]);
+
+        let run = run_in(&project, &format!("--producer {SHARED} {FITTING} --check"));
+        run.assert_status(status);
+        assert!(run.err.contains("src/main/java/Till.java:7"), "{}", run.err);
+    }
+}
+
+#[test]
+fn the_dialogue_for_a_flag_sizes_one_of_several_writers() {
+    let project = module("acks=all\n", &[("Till", &loader(OWN_ID)), ("Audit", &loader(OWN_ID))]);
+
+    let output = accept_defaults(&project, &format!("--producer {SHARED} --for plain {INPUTS}"), "3m");
+    assert!(project.read("src/main/java/Audit.java").contains("450000"), "{output}");
+    assert!(output.contains("using one of its 2 writers"), "{output}");
 }

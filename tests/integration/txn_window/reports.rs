@@ -1,7 +1,7 @@
 //! Each client has one report, and the format of the reports does not change the exit status.
 
 use super::{
-    FITTING, SPRING, all_text,
+    FITTING, SPRING,
     layers::loader,
     reach::{SHARED, TILL, client, module, saved_window},
     run_in,
@@ -50,17 +50,6 @@ fn a_file_and_its_only_loader_have_one_report() {
             }
             assert_eq!(project.json("txn-window .")["clients"].as_array().unwrap().len(), 1);
         }
-    }
-}
-
-#[test]
-fn a_flag_for_a_file_names_a_loader_only_if_that_replaces_the_timeout() {
-    for (in_code, is_named) in [(&[][..], false), (&[OWN_TIMEOUT], true)] {
-        let project =
-            module("transactional.id=a\nacks=all\n", &[("Till", &client("out", "KafkaProducer", in_code))]);
-
-        let text = all_text(&run_in(&project, &format!("--producer {SHARED} {FITTING} --save")));
-        assert_eq!(text.contains("one of 2"), is_named, "{text}");
     }
 }
 

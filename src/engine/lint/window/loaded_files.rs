@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// Whether the writers that load a plain file stand for it, so that it is not a further client.
-pub(super) fn is_only_layer(file: &DeployedClient, producers: &DeployedClients) -> bool {
+pub(crate) fn is_only_layer(file: &DeployedClient, producers: &DeployedClients) -> bool {
     let writers = loading_writers(file, producers);
     !writers.is_empty() && !writers.iter().any(|writer| may_hide_timeout_of(writer, file))
 }

@@ -4,7 +4,10 @@
 
 use std::collections::HashSet;
 
-use super::{participant::Participant, transactional::TransactionUse};
+use super::{
+    participant::{Participant, sets_timeout_in_code},
+    transactional::TransactionUse,
+};
 use crate::{
     base::version::Version,
     input::client::LayeredClient,
@@ -107,6 +110,25 @@ impl Participant {
             self.loaders.iter().map(|loader| RunningClient { participant: self, loader: Some(loader) }),
         );
         clients
+    }
+
+    /// Whether this writer was found through a plain file, but cannot stand for the code that loads that file. Either it is
+    /// only one of the loaders, or it is the file and a loader replaces its timeout.
+    pub(crate) fn has_timeouts_of_loaders(&self) -> bool {
+        if !matches!(self.role, Role::Producer | Role::Streams) {
+            return false;
+        }
+
+        let is_loader = self
+            .document
+            .client()
+            .is_some_and(|client| client.is_in_main_code() && client.loads(&self.input.shown));
+        is_loader || self.loaders.iter().any(|loader| sets_timeout_in_code(&loader.document))
+    }
+
+    /// Whether both are the same client, and have their timeout from the same kind of place.
+    pub(crate) fn is_branch_like(&self, other: &Self) -> bool {
+        self.key() == other.key() && self.timeout_source() == other.timeout_source()
     }
 
     /// Returns the loader if there is only one, which may have several branches.

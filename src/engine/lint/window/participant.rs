@@ -346,7 +346,7 @@ pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
     timeout_in_code(loader).is_some()
 }
 
-fn timeout_in_code(client: &Document) -> Option<Entry<'_>> {
+pub(super) fn timeout_in_code(client: &Document) -> Option<Entry<'_>> {
     // In Streams, the key may have a prefix.
     let mut timeouts =
         client.entries().filter(|entry| entry.key.ends_with(key::TRANSACTION_TIMEOUT_MS.name()));
@@ -411,15 +411,11 @@ pub(crate) fn select_for_role(
     })?;
     let with_loaders = picked.with_loaders(participants);
 
-    // The consumers that load a file are not alternatives to it, and neither is the only writer if it keeps the timeout.
-    let is_included = |candidate: &Participant| {
-        let is_only_writer_and_keeps_timeout =
-            || with_loaders.only_loader().is_some() && !sets_timeout_in_code(&candidate.document);
-        picked.document.is_loaded_by(&candidate.document)
-            && (role == Role::Consumer || is_only_writer_and_keeps_timeout())
-    };
+    // The clients that load a file are not alternatives to it, or to each other: all of them are sized.
     let is_alternative = |candidate: &&Participant| {
-        !is_included(candidate) && !only_refers_to(&candidate.document, picked.document.source())
+        let loads_file = picked.document.is_loaded_by(&candidate.document)
+            || (picked.has_timeouts_of_loaders() && !Arc::ptr_eq(&picked.document, &candidate.document));
+        !loads_file && !only_refers_to(&candidate.document, picked.document.source())
     };
     let count = candidates.clone().filter(is_alternative).count();
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::{
     findings, job_limits,
-    participant::{Participant, ParticipantKey, timeout_owner},
+    participant::{Participant, ParticipantKey, timeout_in_code, timeout_owner},
     pause_limits::{PausedClients, check_pause, needs_type},
     pipeline::LocatedPipeline,
     requirements,
@@ -48,6 +48,8 @@ pub(crate) struct Query {
     pub(crate) is_one_of_several: bool,
     /// Whether the window covers the writer only because its code refers to the pipeline's class.
     pub(super) is_referrer: bool,
+    /// The place of code that may replace the writer's timeout, and that the run does not size.
+    pub(crate) unsized_code: Option<String>,
     /// The evidence that the writer gets the settings of its files.
     pub(super) evidence: EvidenceLevel,
     /// The values that the files supply, even if another source overrides them.
@@ -70,6 +72,7 @@ impl From<Request> for Query {
             is_covered: false,
             is_one_of_several: false,
             is_referrer: false,
+            unsized_code: None,
             evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
@@ -140,6 +143,12 @@ impl Query {
     /// Whether the writer's timeout is unknown, or may be replaced by settings that were not read.
     pub(crate) fn has_uncertain_timeout(&self) -> bool {
         self.request.unread.iter().any(|(input, _)| *input == InputName::Timeout)
+    }
+
+    /// Returns the file and line at which code sets the writer's timeout.
+    pub(crate) fn place_of_timeout_in_code(&self) -> Option<String> {
+        let entry = timeout_in_code(&self.owner()?.document)?;
+        Some(format!("{}:{}", entry.source().name(), entry.line))
     }
 
     /// Whether the writer is in code, or is a plain file that code loads.
