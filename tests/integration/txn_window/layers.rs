@@ -128,3 +128,17 @@ fn the_dialogue_for_a_flag_sizes_one_of_several_writers() {
     assert!(project.read("src/main/java/Audit.java").contains("450000"), "{output}");
     assert!(output.contains("using one of its 2 writers"), "{output}");
 }
+
+#[test]
+fn a_loop_finds_the_consumer_beside_a_file_without_a_transactional_id() {
+    for (class, targets) in [(String::new(), &[SHARED][..]), (loader(OWN_ID), &[SHARED, TILL])] {
+        let project = module("acks=all\ntransaction.timeout.ms=450000\n", &[("Till", &class)]);
+        let consumer = "bootstrap.servers=k:9092\ngroup.id=a\nmax.poll.interval.ms=30000\n";
+        project.write("src/main/resources/consumer.properties", consumer);
+
+        for target in targets {
+            run_in(&project, &format!("{target} {FITTING} --for loop --check")).assert_status(1);
+            run_in(&project, &format!("{target} {FITTING} --for plain --check")).assert_status(0);
+        }
+    }
+}

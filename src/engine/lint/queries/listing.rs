@@ -13,6 +13,7 @@ use crate::{
         rules::{deployed::DeployedClients, siblings::load_siblings},
         window::{LocatedPipeline, SavedWindows},
     },
+    kafka::Role,
 };
 
 /// The producers that some files configure, and the saved windows of their projects.
@@ -120,7 +121,13 @@ fn read(
     partners.extend(saved.files().into_iter().filter(|path| members.contains(path)));
 
     Inventory::load(request, &sorted_unique(partners), notices, |inventory, notices| {
-        load_siblings(inventory, request, &writers, notices)
+        // Code may add the transactional id, so any producer's file may take a poll interval from the file beside it.
+        let producers =
+            inventory.files.iter().filter(|file| file.role_in_any_library(0) == Some(Role::Producer));
+        let mut sized: Vec<_> = producers.map(|file| inventory.cache.path(file.document.source())).collect();
+        sized.extend_from_slice(&writers);
+
+        load_siblings(inventory, request, &sized, notices)
     })
 }
 

@@ -171,17 +171,17 @@ pub(crate) fn note_producers_without_broker(files: &[LoadedFile], context: &Cont
     ))
 }
 
-/// Loads the files that were not requested, but may be related to one that was. `saved_writers` are the absolute paths of
-/// the writers whose saved window is checked, which may take its poll interval from a file beside theirs.
+/// Loads the files that were not requested, but may be related to one that was. `sized_writers` are the absolute paths of
+/// the writers whose window is checked, which may take its poll interval from a file beside theirs.
 pub(crate) fn load_siblings(
     inventory: &mut Inventory,
     request: &FileRequest,
-    saved_writers: &[PathBuf],
+    sized_writers: &[PathBuf],
     notices: &mut dyn Notices,
 ) -> Result<(), Error> {
-    let saved_writers: HashSet<_> = saved_writers.iter().map(|path| inventory.cache.name(path)).collect();
+    let sized_writers: HashSet<_> = sized_writers.iter().map(|path| inventory.cache.name(path)).collect();
     let searches: Vec<SiblingSearch> = Siblings::of_any_library(&inventory.files)
-        .filter_map(|siblings| SiblingSearch::new(&siblings, &saved_writers))
+        .filter_map(|siblings| SiblingSearch::new(&siblings, &sized_writers))
         .collect();
     for mut search in searches {
         let entries = inventory.cache.list(&normalize_path(request.lookup.here.join(&search.directory)));
@@ -215,14 +215,14 @@ struct SiblingSearch {
 }
 
 impl SiblingSearch {
-    fn new(siblings: &Siblings<'_>, saved_writers: &HashSet<String>) -> Option<Self> {
+    fn new(siblings: &Siblings<'_>, sized_writers: &HashSet<String>) -> Option<Self> {
         let members = siblings.members.iter().copied();
         // Standard input without a file name is not in any directory.
         let requested = members.clone().filter(|file| {
             (file.interest == Interest::Requested || file.is_declared && file.affected[file.id.part])
                 && reader::is_candidate(file.document.source().file_name())
         });
-        let with_window = members.clone().filter(|file| saved_writers.contains(&file.task.input.shown));
+        let with_window = members.clone().filter(|file| sized_writers.contains(&file.task.input.shown));
         let with_partner = requested.clone().filter(|file| may_have_partner(*file)).chain(with_window);
         let search = Self {
             directory: Path::new(siblings.directory).into(),
