@@ -92,10 +92,11 @@ pub(super) fn warn_of_flags(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>
         plan::write_notes(&rest.answer().notes, style, prompter.terminal.err())?;
     }
 
-    if answers.args.save
-        && let Some(shortage) = save::describe_shortage(solution)
-    {
-        prompter.terminal.warning(&shortage);
+    if answers.args.save {
+        let left_out = proposal.saving.iter().flat_map(|saving| saving.warnings.iter().cloned());
+        for warning in save::describe_shortage(solution).into_iter().chain(left_out) {
+            prompter.terminal.warning(&warning);
+        }
     }
     Ok(())
 }
@@ -252,6 +253,8 @@ fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
         warnings.push(format!("the new timeout is unsafe, because {}", Risk::describe(&risks)));
     }
     warnings.extend(limits.refusals.iter().cloned());
+    warnings.extend(proposal.saving.iter().flat_map(|saving| saving.warnings.iter().cloned()));
+    warnings.extend(proposal.save_refusal.clone());
 
     warnings.extend(objection.map(|finding| format!("after this plan, `ackward check` reports {finding}")));
     if !answers.declined.is_empty() {

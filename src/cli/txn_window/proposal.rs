@@ -10,8 +10,8 @@ use crate::{
     engine::{
         lint::{files, replace},
         sizing::{
-            CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, Sizing,
-            raised_limits,
+            CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, SaveOutcome,
+            Sizing, raised_limits,
         },
     },
     kafka::key,
@@ -37,6 +37,8 @@ pub(super) struct Proposal<'a> {
     /// The edits of the limits, which follow that of the timeout.
     pub(super) limits: LimitPlan<'a>,
     pub(super) saving: Option<Saving>,
+    /// Says why the inputs cannot be saved, if other clones lack the writer's file.
+    pub(super) save_refusal: Option<String>,
 }
 
 /// The change of `ackward.toml`.
@@ -44,6 +46,8 @@ pub(super) struct Saving {
     /// The options to save, which may name a consumer that the user confirmed.
     sizing: Sizing,
     pub(super) config: Source,
+    /// A warning for each file that is left out.
+    pub(super) warnings: Vec<String>,
 }
 
 /// The results of a plan's writes.
@@ -77,7 +81,7 @@ impl<'a> Proposal<'a> {
             limits = sizing.plan_limits(&args.files.profile, query, &reached.limits, &timeouts)?;
         }
 
-        let mut proposal = Self { answers, solution, timeouts, limits, saving: None };
+        let mut proposal = Self { answers, solution, timeouts, limits, saving: None, save_refusal: None };
         if save::can_save(query) && !args.diff && !sizing.isolated && sizing.given.is_none() {
             proposal.saving = proposal.plan_saving()?;
         }
@@ -85,7 +89,7 @@ impl<'a> Proposal<'a> {
     }
 
     /// Saves a confirmed consumer too, unless the pipeline would then have a new error or warning.
-    fn plan_saving(&self) -> Result<Option<Saving>, CliError> {
+    fn plan_saving(&mut self) -> Result<Option<Saving>, CliError> {
         let Answers { sizing, confirmed, .. } = self.answers;
         let alone = self.saving_for(sizing.with_paths(sizing.paths.clone()))?;
         let [consumer] = &confirmed[..] else { return Ok(alone) };
@@ -103,13 +107,22 @@ impl<'a> Proposal<'a> {
         Ok(if matches!(finding, Ok(None)) { Some(with_consumer) } else { alone })
     }
 
-    fn saving_for(&self, sizing: Sizing) -> Result<Option<Saving>, CliError> {
+    fn saving_for(&mut self, sizing: Sizing) -> Result<Option<Saving>, CliError> {
         let files = &self.answers.args.files;
 
-        let config = sizing
-            .preview_save(&[&self.answers.query], files.pipeline.as_deref(), !files.profile.is_empty())?
-            .pop();
-        Ok(config.map(|config| Saving { sizing, config }))
+        match sizing.preview_save(
+            &[&self.answers.query],
+            files.pipeline.as_deref(),
+            !files.profile.is_empty(),
+        )? {
+            SaveOutcome::Done { mut result, warnings } => {
+                Ok(result.pop().map(|config| Saving { sizing, config, warnings }))
+            }
+            SaveOutcome::Refused(reason) => {
+                self.save_refusal = Some(save::describe_refusal(&reason));
+                Ok(None)
+            }
+        }
     }
 
     fn preview(&self, edited: &[&Source]) -> Preview<'a> {
@@ -198,6 +211,9 @@ impl<'a> Proposal<'a> {
         let windows = [CheckedWindow::judge(slice::from_ref(query))];
         if args.save {
             save::require_client(&windows)?;
+            if let Some(refusal) = &self.save_refusal {
+                return Err(CliError::Unread(refusal.clone()));
+            }
         }
 
         let edited = self.edited_files(parts);
@@ -219,7 +235,9 @@ impl<'a> Proposal<'a> {
         }
 
         if let Some(saving) = saving {
-            for saved in save::write(args, &saving.sizing, &windows)? {
+            // The plan has shown the warnings.
+            let (pipelines, _) = save::write(args, &saving.sizing, &windows)?;
+            for saved in pipelines {
                 written.files.push(saved.path);
                 written.pipeline = Some(saved.name);
             }

@@ -10,7 +10,9 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Failure, Query, SavedPipeline, SizedClient, Sizing, takes_precedence},
+        sizing::{
+            CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, SizedClient, Sizing, takes_precedence,
+        },
     },
     kafka::key,
     render::{escaped, join_and},
@@ -69,10 +71,13 @@ pub(super) fn write_for_flag(
     }
     require_client(windows)?;
 
-    let saved = write(args, sizing, windows)?;
+    let (saved, warnings) = write(args, sizing, windows)?;
     for (path, names) in group_by_key(saved.iter().map(|pipeline| (&pipeline.path, &pipeline.name))) {
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));
+    }
+    for warning in &warnings {
+        terminal.warning(&escaped(warning));
     }
     warn_of_unsaved_values(sizing, windows, terminal);
     Ok(())
@@ -85,14 +90,21 @@ pub(super) fn require_client(windows: &[CheckedWindow<'_>]) -> Result<(), CliErr
     Err(CliError::Unread(NO_CLIENT.into()))
 }
 
-/// Writes the inputs of the windows to `ackward.toml`.
+/// Writes the inputs of the windows to `ackward.toml`. Returns the pipelines, and a warning for each file that they leave out.
 pub(super) fn write(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
-) -> Result<Vec<SavedPipeline>, CliError> {
+) -> Result<(Vec<SavedPipeline>, Vec<String>), CliError> {
     let clients: Vec<_> = windows.iter().map(CheckedWindow::newest).collect();
-    Ok(sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())?)
+    match sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())? {
+        SaveOutcome::Done { result, warnings } => Ok((result, warnings)),
+        SaveOutcome::Refused(reason) => Err(CliError::Unread(describe_refusal(&reason))),
+    }
+}
+
+pub(super) fn describe_refusal(reason: &str) -> String {
+    format!("the window is not saved: {reason}, so the hook and other clones could not read it")
 }
 
 /// Names the values that `check` will not get from the saved inputs.

@@ -7,6 +7,8 @@
 mod config_file;
 #[cfg(feature = "system")]
 mod fix;
+#[cfg(feature = "system")]
+mod local_files;
 mod named_files;
 mod options;
 #[cfg(feature = "system")]
@@ -48,7 +50,7 @@ pub(crate) use {
     fix::PlanOptions,
     outcome::Failure,
     preview::Preview,
-    save::SavedPipeline,
+    save::{SaveOutcome, SavedPipeline},
     survey::Survey,
     windows::{ClientWindow, client_windows},
 };

@@ -7,13 +7,14 @@ use std::{
 
 use strum::VariantArray as _;
 
-use super::{config_file::EditedConfig, options::Sizing, window_files::WindowFiles};
+use super::{config_file::EditedConfig, local_files::LocalFiles, options::Sizing, window_files::WindowFiles};
 use crate::{
     analysis::fix::lock_directories,
+    base::sort::unique_in_order,
     base::source::{Source, normalize_path, relative_path, slash_path},
     engine::lint::window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
     kafka::Role,
-    txn_window::{inputs::InputName, sources::Origin},
+    txn_window::{driver::Driver, inputs::InputName, sources::Origin},
     workspace::{
         git::display_path,
         project::{
@@ -30,12 +31,30 @@ pub(crate) struct SavedPipeline {
     pub(crate) name: String,
 }
 
+/// The result of saving windows, or of previewing that.
+pub(crate) enum SaveOutcome<T> {
+    /// The warnings name the files that other clones lack, and that were left out.
+    Done { result: T, warnings: Vec<String> },
+    /// Nothing is saved, because other clones lack a writer's file. The text says why they do.
+    Refused(String),
+}
+
+impl<T> SaveOutcome<T> {
+    fn done(result: T, targets: &[Target]) -> Self {
+        let warnings = unique_in_order(targets.iter().flat_map(|target| target.warnings.iter().cloned()));
+        Self::Done { result, warnings }
+    }
+}
+
 /// A pipeline to create or update.
 struct Target {
     config: PathBuf,
     writer: PathBuf,
     id: Option<String>,
     edit: PipelineEdit,
+    warnings: Vec<String>,
+    /// The reason why other clones lack the writer's file, if the edit would add its path.
+    refusal: Option<String>,
 }
 
 impl Target {
@@ -66,19 +85,23 @@ impl Sizing {
         clients: &[&Query],
         name: Option<&str>,
         has_profile: bool,
-    ) -> Result<Vec<SavedPipeline>, SizingError> {
-        let configs = configs_of(&self.targets(clients, name, has_profile)?);
+    ) -> Result<SaveOutcome<Vec<SavedPipeline>>, SizingError> {
+        let planned = self.targets(clients, name, has_profile)?;
+        if let Some(reason) = first_refusal(&planned) {
+            return Ok(SaveOutcome::Refused(reason));
+        }
+        let configs = configs_of(&planned);
         let _locks = lock_directories(&configs);
 
         // Another process may have taken a name while this one waited.
         let targets = self.targets(clients, name, has_profile)?;
         self.edit_configs(&configs, &targets)?.into_iter().try_for_each(EditedConfig::write)?;
 
-        let saved = |target: Target| SavedPipeline {
+        let saved = |target: &Target| SavedPipeline {
             path: display_path(&target.config, &self.here),
-            name: target.edit.name,
+            name: target.edit.name.clone(),
         };
-        Ok(targets.into_iter().map(saved).collect())
+        Ok(SaveOutcome::done(targets.iter().map(saved).collect(), &targets))
     }
 
     /// Returns the new text of each `ackward.toml` that [`Self::save`] would change.
@@ -87,12 +110,15 @@ impl Sizing {
         clients: &[&Query],
         name: Option<&str>,
         has_profile: bool,
-    ) -> Result<Vec<Source>, SizingError> {
+    ) -> Result<SaveOutcome<Vec<Source>>, SizingError> {
         let targets = self.targets(clients, name, has_profile)?;
+        if let Some(reason) = first_refusal(&targets) {
+            return Ok(SaveOutcome::Refused(reason));
+        }
         let configs = configs_of(&targets);
 
         let edited = self.edit_configs(&configs, &targets)?;
-        Ok(edited.into_iter().filter_map(EditedConfig::into_change).collect())
+        Ok(SaveOutcome::done(edited.into_iter().filter_map(EditedConfig::into_change).collect(), &targets))
     }
 
     fn edit_configs<'a>(
@@ -126,7 +152,8 @@ impl Sizing {
         for query in clients {
             let files = query.writer().map(|writer| self.files_of(writer)).unwrap_or_default();
             if let Some(covering) = targets.iter_mut().find(|target| target.covers(query, &files)) {
-                covering.keep_needed_inputs(&self.typed_inputs(query, &|path| slash_path(path)));
+                let local = self.local_files(query, &self.named_files(query, None), &covering.config);
+                covering.keep_needed_inputs(&self.inputs_to_save(query, &local, &|path| slash_path(path)));
             } else {
                 targets.push(self.target(query, &window_files, name, &targets)?);
             }
@@ -175,9 +202,25 @@ impl Sizing {
             .unwrap_or_else(|| self.config_for_new_pipeline(&project, &file));
         let relative =
             |path: &Path| relative_path(&self.absolute(path), config.parent().unwrap_or(&self.here));
+        let mut named = self.named_files(query, existing);
+        let local = self.local_files(query, &named, &config);
+        named.retain(|participant| !local.roles.contains(&participant.role));
+
+        let mut keys = Vec::new();
+        let mut refusal = None;
+        if let Some(writer) = query.writer()
+            && existing.is_none_or(|located| located.writer().is_none())
+        {
+            keys.push((role_key(writer.role), relative(&file)));
+            refusal = self.why_local(&file, &config);
+        }
+        keys.extend(
+            named.iter().map(|other| (role_key(other.role), relative(Path::new(&other.input.shown)))),
+        );
+
         let mut edit = PipelineEdit {
-            keys: self.file_keys(query, existing, &file, &relative),
-            inputs: self.typed_inputs(query, &relative),
+            keys,
+            inputs: self.inputs_to_save(query, &local, &relative),
             driver: query.request.driver,
             ..PipelineEdit::default()
         };
@@ -194,7 +237,7 @@ impl Sizing {
             if query.pipeline.is_some() { None } else { window_files.id(query, &file, reused.is_some())? };
         edit.keys.extend(id.clone().map(|id| ("id", id)));
         edit.keys.extend(self.said.broker_version.clone().map(|version| ("broker-version", version)));
-        Ok(Target { config, writer: file, id, edit })
+        Ok(Target { config, writer: file, id, edit, warnings: local.warnings, refusal })
     }
 
     /// Returns the nearest `ackward.toml` of the writer's `file`. A new one goes in the repository's root, or else in the
@@ -211,27 +254,15 @@ impl Sizing {
         }
     }
 
-    /// Returns the keys of `[[pipeline]]` that name files: first the writer's, unless the `existing` pipeline has a
-    /// writer, and then the other files of the command line.
-    fn file_keys(
-        &self,
-        query: &Query,
-        existing: Option<&LocatedPipeline>,
-        writer_file: &Path,
-        relative: &dyn Fn(&Path) -> String,
-    ) -> Vec<(&'static str, String)> {
-        let mut keys = Vec::new();
+    /// Returns the participants other than the writer whose files the command line names, and the `existing` pipeline does not.
+    fn named_files<'q>(&self, query: &'q Query, existing: Option<&LocatedPipeline>) -> Vec<&'q Participant> {
+        let mut participants = Vec::new();
         for participant in &query.participants {
-            let key = role_key(participant.role);
             if query.writer().is_some_and(|writer| std::ptr::eq(writer, participant)) {
-                if existing.is_none_or(|located| located.writer().is_none()) {
-                    keys.insert(0, (key, relative(writer_file)));
-                }
                 continue;
             }
 
-            let path = Path::new(&participant.input.shown);
-            let absolute = self.absolute(path);
+            let absolute = self.absolute(&participant.input.shown);
             let mut named =
                 self.paths.iter().map(PathBuf::as_path).chain(self.said.files().map(|(_, file)| file));
             let is_named = named.any(|file| self.absolute(file) == absolute);
@@ -244,19 +275,51 @@ impl Sizing {
                     located.pipeline.consumers.iter().any(|file| located.absolute(file) == absolute)
                 });
             if is_named && !is_found_with_writer && !is_listed {
-                keys.push((key, relative(path)));
+                participants.push(participant);
             }
+        }
+        participants
+    }
+
+    /// Returns the keys of `[pipeline.transaction]`: the typed inputs, the measurements, and the figures of the `local` files.
+    fn inputs_to_save(
+        &self,
+        query: &Query,
+        local: &LocalFiles,
+        relative: &dyn Fn(&Path) -> String,
+    ) -> Vec<(&'static str, Option<String>)> {
+        let mut keys = self.typed_inputs(query);
+        for (input, figure) in &local.figures {
+            keys.retain(|(key, _)| *key != input.name());
+            keys.push((input.name(), Some(figure.as_flag())));
+        }
+
+        let flags = self.said.transaction.clone().unwrap_or_default();
+        let measured = [
+            ("latencies", flags.latencies.as_deref().map(relative)),
+            ("latency-column", flags.latency_column),
+            (
+                "latency-percentile",
+                flags.latency_percentile.map(|percentile| <&str>::from(percentile).into()),
+            ),
+            ("latency-unit", flags.latency_unit.map(|unit| <&str>::from(unit).into())),
+        ];
+        if !local.has_measurements {
+            keys.extend(measured.into_iter().filter(|(_, value)| value.is_some()));
+            return keys;
+        }
+
+        // The figures replace earlier measurements. Those of Flink may be all that shows the type of application.
+        keys.extend(measured.map(|(key, _)| (key, None)));
+        if query.request.driver == Some(Driver::Flink) {
+            keys.push(("for", Some(Driver::Flink.name().to_owned())));
         }
         keys
     }
 
     /// Returns the keys of `[pipeline.transaction]` for the inputs that the user entered. The value is `None` if the
     /// files supply the input, or if the user withdrew it at the prompt.
-    fn typed_inputs(
-        &self,
-        query: &Query,
-        relative: &dyn Fn(&Path) -> String,
-    ) -> Vec<(&'static str, Option<String>)> {
+    fn typed_inputs(&self, query: &Query) -> Vec<(&'static str, Option<String>)> {
         let flags = self.said.transaction.clone().unwrap_or_default();
         let mut keys = Vec::from_iter(flags.driver.map(|driver| ("for", Some(driver.name().to_owned()))));
         for &input in InputName::VARIANTS {
@@ -277,19 +340,12 @@ impl Sizing {
                 None => keys.push((input.name(), None)),
             }
         }
-
-        let measured = [
-            ("latencies", flags.latencies.as_deref().map(relative)),
-            ("latency-column", flags.latency_column),
-            (
-                "latency-percentile",
-                flags.latency_percentile.map(|percentile| <&str>::from(percentile).into()),
-            ),
-            ("latency-unit", flags.latency_unit.map(|unit| <&str>::from(unit).into())),
-        ];
-        keys.extend(measured.into_iter().filter(|(_, value)| value.is_some()));
         keys
     }
+}
+
+fn first_refusal(targets: &[Target]) -> Option<String> {
+    targets.iter().find_map(|target| target.refusal.clone())
 }
 
 fn configs_of(targets: &[Target]) -> BTreeSet<PathBuf> {

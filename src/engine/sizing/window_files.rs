@@ -7,8 +7,9 @@ use std::{
 
 use super::options::Sizing;
 use crate::{
+    base::vfs::Disk,
     engine::lint::{
-        Listing, NoNotices, files, load_clients,
+        Listing, NoNotices, files, is_ignored_by_git, load_clients,
         window::{
             LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
         },
@@ -48,6 +49,7 @@ impl<'a> WindowFiles<'a> {
             loaded
                 .extend(writer.always_loaded_files().map(|file| (sizing.absolute(file.name()), writer.role)));
         }
+        loaded.retain(|file, _| !is_ignored_by_git(file, &sizing.here, &Disk));
         if classes.is_empty() {
             return Ok(found);
         }

@@ -33,6 +33,8 @@ mod layers;
 mod limit_edits;
 #[cfg(unix)]
 mod loaded_files;
+#[cfg(unix)]
+mod local_files;
 mod measurements;
 #[cfg(unix)]
 mod obstacles;
