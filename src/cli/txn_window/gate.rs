@@ -5,6 +5,7 @@ use std::{collections::HashSet, path::Path};
 use super::args::WindowArgs;
 use crate::{
     analysis::rows::ListedClient,
+    base::text::shell_word,
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{NoNotices, Notices},
@@ -109,7 +110,7 @@ pub(super) fn cover_project(
         terminal.warning(&format!(
             "{}: the window was not checked, because no inputs are saved; see `ackward txn-window {}`",
             overview::title(listed),
-            listed.path
+            shell_word(&listed.path)
         ));
     }
 

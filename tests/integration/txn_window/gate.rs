@@ -79,3 +79,12 @@ fn check_fails_for_a_file_that_cannot_be_transactional() {
         assert_eq!(run_in(&Project::repository(&[(name, text)]), &flags).status, status, "{text}");
     }
 }
+
+#[test]
+fn the_command_for_a_client_without_a_window_quotes_its_path() {
+    let project = super::ledger(450_000);
+    project.write("order service/producer.properties", PRODUCER);
+
+    let run = run_in(&project, "--check");
+    assert!(run.err.contains("`ackward txn-window 'order service/producer.properties'`"), "{}", run.err);
+}
