@@ -260,12 +260,14 @@ impl<'a> ClientConfig<'a> {
         if let (Some(framework), Some(inner)) = (&self.framework, inner) {
             return framework.prefix(inner.name, versions);
         }
-        let mut prefixes = self
+
+        // Of `kafka.` and `kafka.producer.`, the longer one is the client's own.
+        let prefixes = self
             .settings
             .explicit
             .iter()
             .filter_map(|setting| self.document.entry(setting.by.entry()?).key.strip_suffix(setting.key));
-        prefixes.find(|prefix| !prefix.is_empty()).unwrap_or_default().to_owned()
+        prefixes.min_by_key(|prefix| std::cmp::Reverse(prefix.len())).unwrap_or_default().to_owned()
     }
 
     /// Returns the prefixes that pass arbitrary keys to a client, from lowest to highest priority.

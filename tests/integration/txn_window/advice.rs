@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::{LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
+use super::{FITTING, LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
 use crate::project::{Project, unwrapped};
 
 const TOO_OPTIMISTIC: &str = "--commit-latency 2s --restart 30s";
@@ -260,5 +260,19 @@ fn the_notes_about_the_broker_maximum_keep_their_released_help_in_json() {
         assert_eq!(run(&format!("{flags} --format json")).json()["notes"][0]["help"], help);
         let text = run(&flags).out;
         assert!(text.contains("help: lower the timeout, or ") && !text.contains("900000 or less"), "{text}");
+    }
+}
+
+#[test]
+fn a_new_line_gets_the_prefix_of_the_producers_own_keys() {
+    for prefix in ["kafka.", "kafka.producer."] {
+        let text = format!(
+            "kafka.bootstrap.servers=k:9092\nkafka.group.id=a\n{prefix}acks=all\n{prefix}transactional.id=a\n"
+        );
+        let project = Project::repository(&[("relay.properties", &text)]);
+
+        let report = project.json(&format!("txn-window relay.properties {FITTING}"));
+        assert_eq!(report["timeout_key"], format!("{prefix}transaction.timeout.ms"));
+        assert_eq!(report["pause_limits"]["limits"][0]["key"], format!("{prefix}max.block.ms"));
     }
 }
