@@ -179,3 +179,20 @@ fn a_new_line_in_one_file_does_not_shift_the_line_that_is_named_in_another() {
         assert!(run.err.contains(&format!("{place}: set transaction.timeout.ms=450000")), "{}", run.err);
     }
 }
+
+#[test]
+fn streams_gets_the_prefixed_timeout_if_it_fails_to_start_without_that() {
+    for (interval, key) in [(30_000, "producer.transaction.timeout.ms"), (10_000, "transaction.timeout.ms")] {
+        let text = format!(
+            "bootstrap.servers=k:9092\napplication.id=a\nprocessing.guarantee=exactly_once_v2\n\
+             commit.interval.ms={interval}\ntransaction.timeout.ms=60000\n"
+        );
+        let project = Project::repository(&[("streams.properties", &text)]);
+
+        let run =
+            run_in(&project, "streams.properties --commit-latency 12s --pause 3m --visibility 8m --fix");
+        assert!(run.out.starts_with(&format!("set {key}=4")), "{}", run.out);
+        assert!(project.read("streams.properties").contains(&format!("\n{key}=4")), "{}", run.err);
+        project.run_line("check").assert_status(0);
+    }
+}

@@ -168,7 +168,7 @@ impl<'a> TimeoutWriter<'a> {
         let Some(key) = owner.new_timeout_key(self.release) else { return Vec::new() };
 
         // A declared client overrides a line of another file.
-        let entry = owner.timeout_entry(self.release).filter(|entry| {
+        let entry = owner.timeout_entry_to_edit(self.release).filter(|entry| {
             document.declared().is_none() || entry.source().name() == document.source().name()
         });
 

@@ -26,6 +26,9 @@ use crate::{
     txn_window::millis::Millis,
 };
 
+/// A timeout in milliseconds that is above every lower limit which other settings impose.
+const LONG_TIMEOUT: i64 = 1_000_000_000;
+
 /// A client, a framework or a broker of a transactional pipeline.
 #[derive(Clone)]
 pub(crate) struct Participant {
@@ -298,9 +301,22 @@ impl Participant {
         self.resolve(release, |config, client| config.prefix(client.inner, &[release]) + name)
     }
 
-    /// Counts the start-up failures and other problems that the client would have with `timeout`.
-    fn count_problems(&self, release: Version, timeout: i64) -> Option<usize> {
-        let line = [(self.new_timeout_key(release)?, timeout.to_string())];
+    /// Returns the entry of the timeout, unless a new value has to go under another key. Streams passes a bare key to its
+    /// producer, but compares its commit interval only with the prefixed one, and fails to start if that is shorter.
+    pub(super) fn timeout_entry_to_edit(&self, release: Version) -> Option<Entry<'_>> {
+        let entry = self.timeout_entry(release)?;
+        let Some(new_key) = self.new_timeout_key(release).filter(|key| key != entry.key) else {
+            return Some(entry);
+        };
+
+        let [in_place, under_new_key] =
+            [entry.key, &new_key].map(|key| self.count_problems(release, key, LONG_TIMEOUT));
+        (in_place <= under_new_key).then_some(entry)
+    }
+
+    /// Counts the start-up failures and other problems that the client would have with `timeout` under `key`.
+    fn count_problems(&self, release: Version, key: &str, timeout: i64) -> Option<usize> {
+        let line = [(key.to_owned(), timeout.to_string())];
         self.resolve(release, |config, client| {
             let changed = config.with_changes(&line, &[], &config.prefix(client.inner, &[release]));
             changed
@@ -317,10 +333,11 @@ impl Participant {
         from: Millis,
         to: Millis,
     ) -> Option<Millis> {
-        const LONG: i64 = 1_000_000_000;
+        let Some(key) = self.new_timeout_key(release) else { return Some(from) };
+
         // The problems that remain with a very long timeout have other causes.
-        let unrelated = self.count_problems(release, LONG);
-        let is_accepted = |timeout: i64| self.count_problems(release, timeout) <= unrelated;
+        let unrelated = self.count_problems(release, &key, LONG_TIMEOUT);
+        let is_accepted = |timeout: i64| self.count_problems(release, &key, timeout) <= unrelated;
         if is_accepted(from.get()) {
             return Some(from);
         }

@@ -179,7 +179,7 @@ fn add_poll_interval_as_written(request: &mut Request, consumer: &Participant) {
 
 /// Returns the key that sets the timeout in the owner's file, or the key to add if it is not set.
 fn timeout_key(owner: &Participant, release: Version) -> Option<&'static str> {
-    let name = match owner.timeout_entry(release) {
+    let name = match owner.timeout_entry_to_edit(release) {
         Some(entry) => entry.raw_key().to_owned(),
         None => owner.document.name_of(&owner.new_timeout_key(release)?),
     };
