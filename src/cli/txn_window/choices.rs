@@ -160,8 +160,16 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Trial, C
         )
     };
 
-    let mut supplied = query.supplied.iter().filter(|(name, _)| *name == input);
-    if let Some((_, decided)) = supplied.find(|(_, decided)| takes_precedence(input, decided.value, value)) {
+    // A framework's default decides the input too, even if the file that could change it is not in view.
+    let supplied = query.supplied.iter().map(|(name, candidate)| (*name, candidate));
+    let defaults = query
+        .request
+        .sources
+        .candidates()
+        .filter(|(_, candidate)| matches!(candidate.origin, Origin::Release(_)));
+    if let Some((_, decided)) = supplied.chain(defaults).find(|(name, _)| *name == input)
+        && takes_precedence(input, decided.value, value)
+    {
         return Ok(Trial::Blocked(describe_obstacle(decided)));
     }
 

@@ -74,12 +74,17 @@ fn what_the_files_decide_is_named_and_is_no_answer() {
     let project = Project::repository(&[
         ("streams.properties", streams),
         ("server.properties", "broker.id=1\ntransaction.max.timeout.ms=470000\n"),
+        (
+            "source.properties",
+            "name=a\nconnector.class=a.JdbcSourceConnector\ntransaction.boundary=interval\n",
+        ),
         ("job.sql", &(delay.to_owned() + &flink_job("", 60_000))),
     ]);
 
     for (flags, named, missing) in [
         ("streams.properties --visibility 8m", "60 s from streams.properties:3", "commits are"),
         ("streams.properties --visibility 1h", "It is 470 s from server.properties:2", "consumers accept 5"),
+        ("source.properties --visibility 8m", "60 s from Connect's default offset.flush", "commits are"),
         ("job.sql --visibility 5m", "170 s from job.sql:2", "restarts last"),
     ] {
         let (_, output) = converse(&project, &format!("{flags} --commit-latency 12s"), &[PAUSE, (WHICH, "")]);
