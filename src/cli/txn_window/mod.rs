@@ -19,19 +19,21 @@ mod solve;
 mod terminal_input;
 mod writers;
 
+use std::collections::HashMap;
+
 use answers::Answers;
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
 use mode::{discover_clients, is_interactive, search_working_dir, should_offer_prompt};
 use reports::Reports;
-use solve::{apply_vary_and_save, require_solved, solve_without_interval};
+use solve::{apply_vary_and_save, require_solved, solve_without_interval, with_shared_timeouts};
 use terminal_input::Prompter;
 
 use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Query, SizedClient, Sizing, Survey, WindowStatus},
+        sizing::{CheckedWindow, EditPlan, Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::txn_window::{exactly_once, overview},
 };
@@ -272,12 +274,22 @@ fn solve_all(
         partial.extend(without_interval);
     }
 
-    let with_queries = windows.iter().map(|window| (window.newest(), window)).collect();
+    // The report has to advise what is written. With `--save`, the plan can only be made once the new inputs count.
+    let mut plan = None;
+    if args.edits_timeout() && !args.save {
+        plan = Some(sizing.plan_timeouts(&windows, args.plan_options())?);
+    }
+    let shared = plan.as_ref().map(|plan| with_shared_timeouts(&windows, plan)).unwrap_or_default();
+    let judged_again: HashMap<_, _> =
+        shared.iter().map(|(index, queries)| (*index, CheckedWindow::judge(queries))).collect();
+
+    let shown = windows.iter().enumerate().map(|(index, window)| judged_again.get(&index).unwrap_or(window));
+    let with_queries = shown.map(|window| (window.newest(), window)).collect();
     let distinct = reports::without_repeats(with_queries, |window| &window.status);
     output::print_windows(args, &distinct, &partial, reports, terminal)?;
 
     if args.edits_files() {
-        return write_files(args, sizing, &windows, &distinct, terminal);
+        return write_files(args, sizing, &windows, &distinct, plan, terminal);
     }
     gate::exit_status(args, sizing, &windows, terminal)
 }
@@ -299,12 +311,13 @@ fn prompt_for_inputs(
 }
 
 /// Saves the inputs and writes the timeouts, as far as the flags ask for that. The closing line is about the `distinct`
-/// windows, which have a report.
+/// windows, which have a report. `plan` has the edits, if they are known already.
 fn write_files(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
     distinct: &[&CheckedWindow<'_>],
+    plan: Option<EditPlan>,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     if args.save && !windows.is_empty() {
@@ -314,7 +327,10 @@ fn write_files(
     let mut status = Status::Clean;
     if args.edits_timeout() {
         terminal.flush()?;
-        let plan = sizing.plan_timeouts(windows, args.plan_options())?;
+        let plan = match plan {
+            Some(plan) => plan,
+            None => sizing.plan_timeouts(windows, args.plan_options())?,
+        };
         status = output::apply_plan(args, sizing, windows, &plan, &mut Vec::new(), terminal)?;
     } else {
         save::suggest_fix(args, sizing, windows, terminal)?;

@@ -3,7 +3,7 @@
 use super::args::{WindowArgs, WindowFormat};
 use crate::{
     cli::CliError,
-    engine::sizing::{CheckedWindow, Query, SizingError},
+    engine::sizing::{CheckedWindow, EditPlan, Query, SizingError},
     txn_window::{
         advice::Solution,
         answer::{Answer, SolveError},
@@ -48,6 +48,27 @@ pub(super) fn require_solved(window: CheckedWindow<'_>) -> Result<CheckedWindow<
         Some(error) => Err(query_error(window.newest(), error.clone())),
         None => Ok(window),
     }
+}
+
+/// Returns new queries for each window whose edit has another value than its advice, with the index of that window.
+pub(super) fn with_shared_timeouts(
+    windows: &[CheckedWindow<'_>],
+    plan: &EditPlan,
+) -> Vec<(usize, Vec<Query>)> {
+    let mut changed = Vec::new();
+    for (index, window) in windows.iter().enumerate() {
+        let Some(written) = plan.timeout_of(index) else { continue };
+        if window.new_timeout().is_none_or(|advised| advised == written) {
+            continue;
+        }
+
+        let mut queries = window.queries.to_vec();
+        for query in &mut queries {
+            query.shared_timeout = Some(written);
+        }
+        changed.push((index, queries));
+    }
+    changed
 }
 
 /// Merges the releases that have the same solution.

@@ -128,3 +128,15 @@ fn check_applies_a_safe_fix_although_an_unsafe_one_would_reach_its_client_too() 
     project.run_line("check --fix").assert_status(1);
     assert!(project.read(TILL).contains("450000") && !project.read(SHARED).contains("450000"));
 }
+
+#[test]
+fn the_report_of_a_fix_advises_the_value_that_is_written() {
+    for (flag, advised) in [("--fix", 450_000), ("--fix --save", 120_000), ("", 120_000)] {
+        let project = super::ledger(60_000);
+
+        let run = run_in(&project, &format!("producer.properties --pause 10s {flag}"));
+        assert!(run.out.contains(&format!("set transaction.timeout.ms={advised}")), "{}", run.out);
+        assert_eq!(project.read("producer.properties").contains(&advised.to_string()), !flag.is_empty());
+        assert_eq!(all_text(&run).contains("also suits the saved inputs"), advised == 450_000, "{}", run.out);
+    }
+}

@@ -43,12 +43,21 @@ pub(crate) struct EditPlan {
     pub(crate) withheld: HashMap<usize, Vec<Risk>>,
     /// A message for each other timeout that could not be written.
     pub(crate) refusals: Vec<String>,
+    /// The edit that each window gets, by its index. One edit may serve several.
+    edits: HashMap<usize, Rc<PlannedEdit>>,
 }
 
 impl EditPlan {
     /// Returns the new timeout of a plan for one window.
     pub(crate) fn first_timeout(&self) -> Option<Millis> {
         self.written.first().map(|setting| setting.timeout)
+    }
+
+    /// Returns the timeout that the window at an index gets. It differs from the advised one if another window shares its line.
+    #[cfg(feature = "system")]
+    pub(crate) fn timeout_of(&self, index: usize) -> Option<Millis> {
+        let edit = &self.edits.get(&index)?.edit;
+        self.files.contains_key(edit.source.name()).then_some(edit.timeout)
     }
 
     /// Applies an edit. Those that were applied since it was tried must come later in the file.
@@ -319,7 +328,8 @@ impl<'a> Planner<'a> {
         accepts_risk: bool,
         accepted: &mut Vec<(&'a CheckedWindow<'a>, Rc<PlannedEdit>)>,
     ) -> Result<bool, SizingError> {
-        if self.serving_edit(window).is_some() {
+        if let Some(planned) = self.serving_edit(window) {
+            self.plan.edits.insert(index, planned);
             return Ok(true);
         }
 
@@ -336,6 +346,7 @@ impl<'a> Planner<'a> {
                     return Ok(false);
                 }
                 self.record_served_clients(&planned);
+                self.plan.edits.insert(index, Rc::clone(&planned));
                 accepted.push((window, planned));
                 Ok(true)
             }

@@ -50,6 +50,8 @@ pub(crate) struct Query {
     pub(super) is_referrer: bool,
     /// The place of code that may replace the writer's timeout, and that the run does not size.
     pub(crate) unsized_code: Option<String>,
+    /// The timeout that an edit writes instead of the advised one, because it suits all windows of its line.
+    pub(crate) shared_timeout: Option<Millis>,
     /// The evidence that the writer gets the settings of its files.
     pub(super) evidence: EvidenceLevel,
     /// The values that the files supply, even if another source overrides them.
@@ -73,6 +75,7 @@ impl From<Request> for Query {
             is_one_of_several: false,
             is_referrer: false,
             unsized_code: None,
+            shared_timeout: None,
             evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),
             lower_bounds: Vec::new(),
@@ -248,6 +251,11 @@ impl Query {
             // The second step searches within the range that the first one allows.
             requirements::constrain_advice(&mut solution, owner);
             keep_client_running(&mut solution, owner, self.request.client);
+        }
+
+        if let Some(timeout) = self.shared_timeout {
+            solution.recommend_timeout(timeout);
+            solution.add_note(&Note::info(format!("{timeout} is advised because it also suits the saved inputs, and any other window of this line")));
         }
 
         // The limits and the notes depend on the final advice.
