@@ -174,6 +174,9 @@ fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Termina
     };
 
     let mut shown = without_planned_advice(proposal);
+    for finding in proposal.ended_findings()? {
+        shown.remove_note(&finding);
+    }
     for warning in warnings(proposal, objection) {
         shown.add_note(&Note::warning(warning));
     }

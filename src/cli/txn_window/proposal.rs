@@ -2,7 +2,7 @@
 
 use std::slice;
 
-use super::{answers::Answers, output, save};
+use super::{answers::Answers, output, save, solve::query_error};
 use crate::{
     analysis::finding::Severity,
     base::source::Source,
@@ -18,7 +18,11 @@ use crate::{
     render::txn_window::plan::LineToPaste,
     txn_window::{
         advice::{Advice, Solution},
+        inputs::InputName,
+        note::Note,
         pause::PauseLimit,
+        quantity::Quantity,
+        sources::Origin,
     },
 };
 
@@ -198,6 +202,30 @@ impl<'a> Proposal<'a> {
             changed.extend(self.saving.as_ref().map(|saving| &saving.config));
         }
         Ok(preview.objection(&changed)?)
+    }
+
+    /// Returns the findings among the solution's notes that the plan ends.
+    pub(super) fn ended_findings(&self) -> Result<Vec<Note>, CliError> {
+        let mut findings: Vec<_> =
+            self.solution.answer().notes.iter().filter(|note| note.rule.is_some()).cloned().collect();
+        let Some(timeout) = self.timeouts.first_timeout().filter(|_| !findings.is_empty()) else {
+            return Ok(Vec::new());
+        };
+
+        let edited = self.edited_files(self.all_parts());
+        let changed: Vec<_> = edited.values().map(|[_, new]| new).collect();
+        let ended_in_files = self.preview(&changed).ended_rules(&changed)?;
+
+        // A finding without a place is about the values of the inputs, which the files may not have.
+        let mut query = self.answers.query.clone();
+        query.request.sources.replace(InputName::Timeout, Quantity::Time(timeout), Origin::Prompt);
+        let after = query.solve_window().map_err(|error| query_error(&query, error))?;
+
+        findings.retain(|note| match note.place {
+            Some(_) => note.rule.is_some_and(|rule| ended_in_files.contains(&rule)),
+            None => after.answer().notes.iter().all(|other| other.rule != note.rule),
+        });
+        Ok(findings)
     }
 
     /// Writes the chosen parts and those that a flag asks for.

@@ -67,6 +67,15 @@ impl<'a> Preview<'a> {
         Ok(Some(SecretsCache::new(&after).file(finding.file).scrub(&text).into_owned()))
     }
 
+    /// Returns the rules that report something now, and nothing once the files are `changed`.
+    pub(crate) fn ended_rules(&self, changed: &[&Source]) -> Result<Vec<&'static str>, SizingError> {
+        let after = self.check(changed)?;
+        let mut rules = sorted_unique(self.check(&[])?.findings.iter().map(|finding| finding.rule));
+
+        rules.retain(|rule| after.findings.iter().all(|finding| finding.rule != *rule));
+        Ok(rules)
+    }
+
     /// Returns the errors and warnings that `check` reports for the clients of the `queries`, apart from those about
     /// their windows.
     pub(crate) fn findings_of(&self, queries: &[&Query]) -> Result<Vec<Note>, SizingError> {

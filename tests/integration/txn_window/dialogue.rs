@@ -197,3 +197,22 @@ fn enter_means_no_if_the_saved_window_would_fail_in_another_environment() {
         assert_eq!(misfits(&project.json("check")).len(), 0, "{output}");
     }
 }
+
+#[test]
+fn the_plan_shows_only_the_findings_that_it_does_not_end() {
+    let streams = "bootstrap.servers=k:9092\napplication.id=a\nprocessing.guarantee=exactly_once_v2\n";
+
+    for (text, rule, is_shown) in [
+        (format!("{streams}commit.interval.ms=30000\n"), "streams-commit-interval-too-long", false),
+        (streams.to_owned(), "streams-commit-interval-too-long", false),
+        (format!("{PRODUCER}acks=1\n"), "transactional-without-idempotence", true),
+    ] {
+        let project = Project::repository(&[("client.properties", &text)]);
+        let driver = if is_shown { "--for plain" } else { "" };
+
+        let (_, output) =
+            converse(&project, &format!("client.properties {driver} {INPUTS}"), &[PAUSE, (PLAN, "no")]);
+        let (plan, _) = output.split_once("change) [").unwrap();
+        assert_eq!(plan.contains(rule), is_shown, "{plan}");
+    }
+}
