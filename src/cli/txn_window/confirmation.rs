@@ -35,11 +35,16 @@ enum Reply {
     ChangeInputs,
 }
 
-/// Shows the result and the plan. Returns the parts to write, or `None` if the user wants to change an input.
-pub(super) fn confirm(
-    proposal: &Proposal<'_>,
-    prompter: &mut Prompter<'_>,
-) -> Result<Option<Parts>, CliError> {
+/// The user's decision about a plan.
+pub(super) enum Decision {
+    Write(Parts),
+    ChangeInputs,
+    /// The user pressed Escape.
+    Back,
+}
+
+/// Shows the result and the plan, and asks what to write.
+pub(super) fn confirm(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -> Result<Decision, CliError> {
     let args = proposal.answers.args;
     let planned = proposal.all_parts();
     let by_flags = proposal.parts_of_flags();
@@ -47,14 +52,17 @@ pub(super) fn confirm(
 
     show(proposal, objection.as_deref(), prompter.terminal)?;
     if planned == by_flags && args.edits_files() {
-        return Ok(Some(planned));
+        return Ok(Decision::Write(planned));
     }
 
     writeln!(prompter.terminal.err())?;
     // With nothing left to confirm, the only choice is to change an input.
     if planned == by_flags {
-        let reply = prompter.ask_yes_or_no("change an input? (no, yes)", false, CHANGE_HELP)?;
-        return Ok((reply == Some(false)).then_some(planned));
+        return Ok(match prompter.ask_yes_or_no("change an input? (no, yes)", false, CHANGE_HELP)? {
+            Some(false) => Decision::Write(planned),
+            Some(true) => Decision::ChangeInputs,
+            None => Decision::Back,
+        });
     }
 
     let open_parts = [planned.timeout != by_flags.timeout, planned.limits, planned.inputs != by_flags.inputs];
@@ -65,12 +73,13 @@ pub(super) fn confirm(
 
     loop {
         match prompter.ask(&question, Some(if is_proposed { "yes" } else { "no" }), parse_reply)? {
-            Some(Reply::All) => return Ok(Some(planned)),
-            Some(Reply::Nothing) => return Ok(Some(by_flags)),
-            Some(Reply::ChangeInputs) | None => return Ok(None),
+            Some(Reply::All) => return Ok(Decision::Write(planned)),
+            Some(Reply::Nothing) => return Ok(Decision::Write(by_flags)),
+            Some(Reply::ChangeInputs) => return Ok(Decision::ChangeInputs),
+            None => return Ok(Decision::Back),
             Some(Reply::InTurn) => {
                 if let Some(parts) = ask_in_turn(proposal, by_flags, prompter)? {
-                    return Ok(Some(parts));
+                    return Ok(Decision::Write(parts));
                 }
             }
         }

@@ -7,7 +7,9 @@ use super::{
     answers::Answers,
     args::WindowArgs,
     choices::{self, Reply},
-    closing, confirmation, output, prompt,
+    closing,
+    confirmation::{self, Decision},
+    output, prompt,
     proposal::{Parts, Proposal, Written},
     save,
     terminal_input::Prompter,
@@ -48,10 +50,14 @@ fn decide(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Statu
         return Ok(if needs_result { Status::Failed } else { Status::Clean });
     };
 
+    let mut before_choice = None;
     loop {
         if solution.answer().needs_other_inputs() {
             match choices::ask(&answers, &solution, prompter)? {
-                Reply::Changed(changed) => (answers.query, solution) = *changed,
+                Reply::Changed(changed) => {
+                    before_choice = Some((answers.query, solution));
+                    (answers.query, solution) = *changed;
+                }
                 Reply::OtherInput => {
                     solution = prompt::change_inputs(&mut answers.query, solution, prompter)?;
                 }
@@ -65,10 +71,13 @@ fn decide(mut answers: Answers<'_>, prompter: &mut Prompter<'_>) -> Result<Statu
         }
 
         let proposal = Proposal::new(&answers, &solution)?;
-        if let Some(parts) = confirmation::confirm(&proposal, prompter)? {
-            return finish(&proposal, parts, prompter);
+        match (confirmation::confirm(&proposal, prompter)?, before_choice.take()) {
+            (Decision::Write(parts), _) => return finish(&proposal, parts, prompter),
+            (Decision::Back, Some(earlier)) => (answers.query, solution) = earlier,
+            (Decision::Back | Decision::ChangeInputs, _) => {
+                solution = prompt::change_inputs(&mut answers.query, solution, prompter)?;
+            }
         }
-        solution = prompt::change_inputs(&mut answers.query, solution, prompter)?;
     }
 }
 

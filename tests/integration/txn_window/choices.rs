@@ -2,7 +2,7 @@
 
 use super::{
     flink_job,
-    prompt::{PLAN, WHICH, converse},
+    prompt::{PLAN, WHICH, converse, start_session},
     prompt_limits::{PAUSE, PRODUCER},
 };
 use crate::project::{Project, unwrapped};
@@ -124,4 +124,21 @@ fn a_short_poll_interval_is_shown_before_any_choice() {
 
     let (_, output) = converse(&producer(), &flags, &[PAUSE, (WHICH, "")]);
     assert!(unwrapped(&output).contains("the consumer leaves its group"), "{output}");
+}
+
+#[test]
+fn escape_after_a_choice_takes_it_back() {
+    let project = producer();
+    let mut session = start_session(&project, &TIGHT.split_whitespace().collect::<Vec<_>>());
+
+    for (question, keys) in
+        [(PAUSE.0, "3m\r"), (WHICH, "1\r"), (PLAN, "\u{1b}"), (WHICH, "2\r"), (PLAN, "\r")]
+    {
+        session.read_until(question);
+        session.send(keys);
+    }
+    session.read_to_end();
+
+    let saved = project.read("ackward.toml");
+    assert!(saved.contains("commit-interval = \"60s\"") && saved.contains("\"163s\""), "{saved}");
 }
