@@ -149,7 +149,8 @@ pub(crate) fn write_changes(plan: &PlanView, style: TextStyle, out: &mut dyn Wri
     Page::new(style, out).fill("", "", &plan.price, Style::new())
 }
 
-/// Writes the changes beside their files. If that is too wide, a client's file gets a row of its own.
+/// Writes the changes beside their files. If one column of files is too wide, each file gets its own width, or else a row
+/// of its own.
 fn write_rows(rows: &[(String, String)], style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
     let files = rows.iter().map(|(file, _)| width(file)).max().unwrap_or(0);
     let is_too_wide = rows.iter().any(|(_, change)| files + 2 + width(change) > style.width);
@@ -158,14 +159,11 @@ fn write_rows(rows: &[(String, String)], style: TextStyle, out: &mut dyn Write) 
         let file = of_file[0].0.as_str();
         let changes: Vec<_> = of_file.iter().map(|(_, change)| change).collect();
 
-        if !is_too_wide {
+        let column = if is_too_wide { width(file) } else { files };
+        if changes.iter().all(|change| column + 2 + width(change) <= style.width) {
             for (index, change) in changes.iter().enumerate() {
-                writeln!(out, "{:<files$}  {change}", if index == 0 { file } else { "" })?;
+                writeln!(out, "{:<column$}  {change}", if index == 0 { file } else { "" })?;
             }
-        } else if let [change] = changes[..]
-            && width(file) + 2 + width(change) <= style.width
-        {
-            writeln!(out, "{file}  {change}")?;
         } else {
             writeln!(out, "{file}")?;
             changes.iter().try_for_each(|change| writeln!(out, "  {change}"))?;

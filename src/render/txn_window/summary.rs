@@ -169,7 +169,12 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
 
 fn fitting_row(solution: &Solution) -> Option<SummaryRow> {
     let answer = solution.answer();
-    let [from, to] = solution.fitting_range()?;
+    let [lowest, to] = solution.fitting_range()?;
+    let from = if has_noisy_millis(lowest, answer.inputs.headroom) {
+        Millis::seconds((lowest.get() + 999) / 1000).min(to)
+    } else {
+        lowest
+    };
     let condition = if messages::poll_interval_problem(answer).is_some() {
         ", once the poll interval is raised"
     } else {
@@ -307,7 +312,16 @@ fn critical_interval_row(inputs: &Inputs, has_interval: bool, driver: Option<Dri
     let excess =
         if has_interval && over > Millis::ZERO { format!("yours is {over} over ") } else { String::new() };
     let reason = format!("{excess}the longest that keeps the {headroom}× headroom");
-    SummaryRow::new(format!("critical commit interval: {critical}"), reason)
+
+    // The interval is rounded down, but not to below the present one if that is short enough.
+    let rounded = Millis::seconds(critical.get() / 1000).max(inputs.commit_interval);
+    let shown = if has_noisy_millis(critical, headroom) { rounded.min(critical) } else { critical };
+    SummaryRow::new(format!("critical commit interval: {shown}"), reason)
+}
+
+/// Whether the milliseconds of a derived time say nothing, because it is long and a headroom such as 1.306 causes them.
+fn has_noisy_millis(time: Millis, headroom: Headroom) -> bool {
+    time >= Millis::seconds(10) && headroom.billionths() % Headroom::ONE.billionths() != 0
 }
 
 fn latency_and_restart(inputs: &Inputs) -> Millis {

@@ -100,3 +100,15 @@ fn without_a_file_the_screen_says_that_the_broker_rejects_the_default_of_flink()
         last_screen("flink", false, "480s").contains("the default of 3,600 s is above the broker's maximum")
     );
 }
+
+#[test]
+fn the_plan_after_a_choice_fits_one_screen_with_its_number_line() {
+    let (project, paths) = application("loop");
+    let flags = format!("{paths} --for loop --commit-interval 30s --commit-latency 12s --visibility 300s");
+
+    let text = transcript(&project, &flags, &[(")? ", "180s"), ("[none] ", "3"), ("change) [", "q")]);
+    let (before, _) = text.rsplit_once("] q").expect(&text);
+    let screen: Vec<_> = before.lines().rev().take(24).collect();
+    assert!(screen.iter().any(|row| row.contains("60 s") && row.contains("222 s")), "{text}");
+    assert!(text.contains("fitting range: 290 s to 290 s") && text.contains("interval: 30 s "), "{text}");
+}
