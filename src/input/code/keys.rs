@@ -16,6 +16,14 @@ pub(crate) fn is_delivery_key(key: &str) -> bool {
     prefixes.into_iter().any(|prefix| prefix.is_empty() || is_kafka_prefix(prefix))
 }
 
+/// Whether a key of a properties file is one of Kafka's, with or without a prefix.
+pub(super) fn is_kafka_key(key: &str) -> bool {
+    let prefix_ends = key.match_indices('.').map(|(dot, _)| dot + 1);
+    let mut starts = [0].into_iter().chain(prefix_ends.filter(|end| is_kafka_prefix(&key[..*end])));
+
+    starts.any(|start| KeyId::named(&key[start..]).is_some())
+}
+
 /// Whether a map's key or a Python keyword is the transactional id.
 pub(super) fn is_transactional_id(key: &str) -> bool {
     key.ends_with(TRANSACTIONAL_ID) || key == "transactional_id"

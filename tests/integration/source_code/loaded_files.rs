@@ -70,6 +70,9 @@ fn value_in_code(project: &Project, key: &str) -> (Value, String) {
     (report["files"][0]["clients"][0]["settings"][0]["value"].clone(), text)
 }
 
+const OWN_FILE: &str = "src/main/resources/own.properties";
+const LOAD_OWN: &str =
+    "var own = new Properties(); own.load(Dues.class.getResourceAsStream(\"/own.properties\"));";
 const DEFAULTS_OF_ANY_KEY: [&str; 3] = [
     "settings.put(\"KEY\", settings.getProperty(\"KEY\", \"450000\"));",
     "settings.putIfAbsent(\"KEY\", \"450000\");",
@@ -93,6 +96,34 @@ fn a_default_in_code_is_below_the_file_for_every_key() {
 }
 
 #[test]
+fn a_file_decides_a_kafka_key_under_a_prefix_but_no_key_of_the_application() {
+    for (key, is_known) in
+        [("kafka.max.block.ms", true), ("block.millis", false), ("cache.max.block.ms", false)]
+    {
+        let statement =
+            format!("{LOAD_OWN} settings.put(\"max.block.ms\", own.getProperty(\"{key}\", \"9\"));");
+        let project = loading_module("acks=all\n", &statement);
+        project.write(OWN_FILE, format!("{key}=5000\n"));
+
+        assert_eq!(value_in_code(&project, "max.block.ms").0 == "5000", is_known, "{key}");
+    }
+}
+
+#[test]
+fn a_switch_or_a_missing_secret_in_the_committed_file_hides_no_client() {
+    for guard in [
+        "if (!Boolean.parseBoolean(own.getProperty(\"kafka.enabled\", \"false\"))) return null;",
+        "if (!settings.containsKey(\"sasl.jaas.config\")) throw new IllegalStateException();",
+    ] {
+        let statement = format!("{LOAD_OWN} {guard} settings.put(\"acks\", \"1\");");
+        let project = loading_module("bootstrap.servers=k:9092\nenable.idempotence=true\n", &statement);
+        project.write(OWN_FILE, "kafka.enabled=false\n");
+
+        assert_eq!(failing(&project, "check"), ["idempotence-without-acks-all Dues.java:6"], "{guard}");
+    }
+}
+
+#[test]
 fn a_default_in_code_is_unknown_if_its_file_cannot_be_read() {
     const FILE: &str = "src/main/resources/producer.properties";
     let key = "transaction.timeout.ms";
@@ -111,10 +142,10 @@ fn a_default_in_code_is_unknown_if_its_file_cannot_be_read() {
 
 #[test]
 fn a_finding_does_not_show_the_line_that_a_secret_is_copied_from() {
-    let statement = "var own = new Properties(); own.load(Dues.class.getResourceAsStream(\"/own.properties\"));\n\
-        settings.put(\"sasl.jaas.config\", own.getProperty(\"login\", \"\"));";
-    let project = loading_module("bootstrap.servers=k:9092\nsecurity.protocol=SASL_SSL\n", statement);
-    project.write("src/main/resources/own.properties", "login=hunter2\n");
+    let statement =
+        format!("{LOAD_OWN} settings.put(\"sasl.jaas.config\", own.getProperty(\"kafka.client.id\", \"\"));");
+    let project = loading_module("bootstrap.servers=k:9092\nsecurity.protocol=SASL_SSL\n", &statement);
+    project.write(OWN_FILE, "kafka.client.id=hunter2\n");
 
     let run = project.run_line("check -v");
     assert!(run.out.contains("jaas-config") && !run.out.contains("hunter2"), "{}", run.out);

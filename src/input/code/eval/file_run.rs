@@ -133,12 +133,26 @@ impl FileRun<'_> {
             (false, false) => &mut self.fuel.callers,
         };
         let budget = STEPS_PER_ENTRY_POINT.min(*fuel);
-        let mut machine = Machine::new(self.resolver, &self.usage, &self.names, &entry.class, budget);
-        machine.context.is_shallow = is_shallow;
-        let returns = machine.run(entry);
+        let start = |reads_only_delivery_keys| {
+            let mut machine = Machine::new(self.resolver, &self.usage, &self.names, &entry.class, budget);
+            machine.context.is_shallow = is_shallow;
+            machine.context.reads_only_delivery_keys = reads_only_delivery_keys;
+            machine
+        };
+
+        let mut machine = start(false);
+        let mut returns = machine.run(entry);
         let mut clients = machine.finish(returns);
+
+        // Code may stop if its file lacks a key, such as a secret. The deployed file then differs from the committed one.
+        if clients.is_empty() && machine.output.has_read_other_keys {
+            machine = start(true);
+            returns = machine.run(entry);
+            clients = machine.finish(returns);
+        }
+
         if !is_shallow && has_fallback(&clients) {
-            let mut fixed = Machine::new(self.resolver, &self.usage, &self.names, &entry.class, budget);
+            let mut fixed = start(machine.context.reads_only_delivery_keys);
             fixed.context.fixes_defaults = true;
             let returns = fixed.run(entry);
             let real = fixed.finish(returns);

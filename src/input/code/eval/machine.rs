@@ -278,6 +278,8 @@ pub(super) struct EvalContext {
     pub assignments: Vec<Name>,
     /// Whether the defaults that nothing in the repository overrides are treated as constants.
     pub fixes_defaults: bool,
+    /// Whether the other keys of a loaded file are unknown to lookups.
+    pub reads_only_delivery_keys: bool,
     /// The keys that are being passed to a helper or copied from a map, with their original locations.
     pub key_origins: Vec<(Name, WritePlace)>,
     /// The map index and key location of the last `containsKey` call, if it was known to return true.
@@ -306,6 +308,8 @@ pub(super) struct EvalOutput {
     pub keywords: Vec<Location>,
     /// The functions whose clients were recorded.
     pub covered: HashSet<*const Function>,
+    /// Whether a lookup took a key that is no delivery setting from a loaded file.
+    pub has_read_other_keys: bool,
 }
 
 pub(super) struct ClientConstruction {

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::input::code::{
     ir::{Name, Passing},
-    keys::{is_delivery_key, is_transactional_id},
+    keys::{is_delivery_key, is_kafka_key, is_transactional_id},
     site::{ConfigStep, HOLE, KeyForm, Location, OpenReason, WritePlace, is_known},
 };
 use crate::{base::source::Source, input::properties};
@@ -315,7 +315,8 @@ impl Machine<'_> {
         let hidden = self.symbolic_result("get", &[SymbolicValue::Map(map)]);
         let Some(key) = key.known_text() else { return hidden };
 
-        // Below a source that is not read, a default is only one branch, and its guarantees stay unknown.
+        // An unread source splits the client into branches with and without the key. A test for a key that decides no
+        // guarantee is not worth that.
         let may_be_unset = match lookup {
             Lookup::Value => false,
             Lookup::ValueOrDefault => true,
@@ -335,7 +336,9 @@ impl Machine<'_> {
                     cases.push((self.guards.and(guard, is_set), hidden.clone()));
                 }
                 // A default is a layer below the file that it consults.
-                Operation::Other(ConfigStep::Resource(file)) if lookup != Lookup::Value => {
+                Operation::Other(ConfigStep::Resource(file))
+                    if lookup != Lookup::Value && self.reads_from_file(key) =>
+                {
                     cases.extend(self.value_in_file(&file.source, key, &hidden).map(|value| (guard, value)));
                 }
                 Operation::Other(_) => cases.push((guard, hidden.clone())),
@@ -343,6 +346,18 @@ impl Machine<'_> {
             }
         }
         self.merge_values(cases)
+    }
+
+    /// Whether a lookup takes `key` from a loaded file. An application's own key stays unknown, because it is often a switch
+    /// that differs between deployments.
+    fn reads_from_file(&mut self, key: &str) -> bool {
+        if is_delivery_key(key) {
+            return true;
+        }
+
+        let is_read = is_kafka_key(key) && !self.context.reads_only_delivery_keys;
+        self.output.has_read_other_keys |= is_read;
+        is_read
     }
 
     /// Returns the value of `key` in a properties file, if it has one. `unknown` stands for one that a build fills in, and
