@@ -73,7 +73,8 @@ fn value_in_code(project: &Project, key: &str) -> (Value, String) {
 const OWN_FILE: &str = "src/main/resources/own.properties";
 const LOAD_OWN: &str =
     "var own = new Properties(); own.load(Dues.class.getResourceAsStream(\"/own.properties\"));";
-const DEFAULTS_OF_ANY_KEY: [&str; 3] = [
+const DEFAULTS_OF_ANY_KEY: [&str; 4] = [
+    "settings.put(\"KEY\", Integer.parseInt(settings.getProperty(\"KEY\", \"450000\").trim()));",
     "settings.put(\"KEY\", settings.getProperty(\"KEY\", \"450000\"));",
     "settings.putIfAbsent(\"KEY\", \"450000\");",
     "if (!settings.containsKey(\"KEY\")) settings.put(\"KEY\", \"450000\");",

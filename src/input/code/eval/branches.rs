@@ -171,13 +171,17 @@ impl Machine<'_> {
 
     /// Returns the line of a loaded file that a value was read from or, for a delivery setting, the literal that defines it.
     fn definition_of(&self, key: &str, value: &SymbolicValue) -> Option<Location> {
-        let address = value.known_text()?.as_ptr();
-        if let Some((_, at)) = self.heap.file_values.get(&address) {
-            return Some(at.clone());
+        if let Some((_, at)) = value.known_text().and_then(|text| self.heap.literals.get(&text.as_ptr())) {
+            return is_delivery_key(key).then(|| at.clone());
         }
 
-        let (_, at) = self.heap.literals.get(&address)?;
-        is_delivery_key(key).then(|| at.clone())
+        // The value is compared as text, because code may trim or parse it on the way.
+        let written = value.to_java_string();
+        let lines = self.heap.file_values.iter().filter(|(name, (text, _))| {
+            let is_same_string = value.known_text().is_some_and(|own| own.as_ptr() == text.as_ptr());
+            is_same_string || (name.ends_with(key) && text.trim_ascii() == written)
+        });
+        lines.min_by_key(|(name, _)| *name).map(|(_, (_, at))| at.clone())
     }
 }
 

@@ -88,8 +88,8 @@ pub(super) struct Heap {
     pub configurations: Vec<TypedConfiguration>,
     /// The short string literals evaluated so far, keyed by string address.
     pub literals: HashMap<*const u8, (Name, Location)>,
-    /// The values that were read from a loaded properties file, keyed by string address.
-    pub file_values: HashMap<*const u8, (Name, Location)>,
+    /// The values that were read from a loaded properties file, by their keys.
+    pub file_values: HashMap<Name, (Name, Location)>,
     /// The property prefix of each instance that is nested in a configuration class.
     pub prefixes: HashMap<usize, String>,
     /// For each label, the paths that exited through it and their values.

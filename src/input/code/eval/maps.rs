@@ -376,7 +376,7 @@ impl Machine<'_> {
         let value = SymbolicValue::text(entry.value);
         if let Some(text) = value.known_text() {
             let at = Location { source: file.clone(), span: entry.value_span };
-            self.heap.file_values.insert(text.as_ptr(), (text.clone(), at));
+            self.heap.file_values.insert(key.into(), (text.clone(), at));
         }
         Some(value)
     }
