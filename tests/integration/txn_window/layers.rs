@@ -62,6 +62,24 @@ fn the_file_stays_a_client_if_its_timeout_may_reach_a_loader_unseen() {
 }
 
 #[test]
+fn a_window_guards_the_timeout_that_a_loader_passes_on() {
+    let read = "outSettings.getProperty(\"transaction.timeout.ms\")";
+
+    for value in
+        [format!("Integer.parseInt({read})"), format!("System.getenv().getOrDefault(\"TIMEOUT\", {read})")]
+    {
+        let statement = format!("outSettings.put(\"transaction.timeout.ms\", {value});");
+        let project = module(SHORT, &[("Till", &loader(&statement))]);
+
+        let text = all_text(&run_in(&project, &format!("{SHARED} {FITTING} --fix --save")));
+        assert!(project.read(SHARED).contains("=450000"), "{text}");
+
+        project.write(SHARED, project.read(SHARED).replace("=450000", "=5000"));
+        project.run_line("check").assert_status(1);
+    }
+}
+
+#[test]
 fn the_file_needs_no_window_once_its_writers_have_one() {
     for statement in ["", SETS_FITTING, UNREAD_CHANGES] {
         let lines = format!("{WITH_ID}transaction.timeout.ms=450000\n");

@@ -1,7 +1,7 @@
 //! Decides whether a plain file has a window of its own, or is only a layer of the writers in code that load it.
 
 use super::{
-    participant::{Participant, sets_timeout_in_code},
+    participant::{Participant, TimeoutSource},
     transactional::{TransactionUse, participants_of},
 };
 use crate::{
@@ -13,7 +13,10 @@ use crate::{
 /// Whether the writers that load a plain file stand for it, so that it is not a further client.
 pub(crate) fn is_only_layer(file: &DeployedClient, producers: &DeployedClients) -> bool {
     let writers = loading_writers(file, producers);
-    !writers.is_empty() && !writers.iter().any(|writer| may_hide_timeout_of(writer, file))
+    let has_plain_user =
+        writers.iter().any(|writer| main_participant(writer).timeout_source() == TimeoutSource::Files);
+
+    !writers.is_empty() && !writers.iter().any(|writer| may_hide_timeout_of(writer, file, has_plain_user))
 }
 
 /// Returns the writers in code that load a plain file. It is empty if a further loader may or may not be a writer.
@@ -41,15 +44,18 @@ pub(super) fn loading_writers<'a>(
 }
 
 /// Whether a writer may run with the timeout of its `file`, although its own is uncertain. Only the file's window can then
-/// check and fix that value.
-fn may_hide_timeout_of(writer: &DeployedClient, file: &DeployedClient) -> bool {
+/// check and fix that value. `has_plain_user` says that some writer or branch leaves the value alone, so that its window checks it.
+fn may_hide_timeout_of(writer: &DeployedClient, file: &DeployedClient, has_plain_user: bool) -> bool {
     let Some(release) = writer.listed.releases.newest() else { return true };
     let writer = main_participant(writer);
 
-    if sets_timeout_in_code(&writer.document) {
-        let setting = writer.timeout_entry(release).and_then(|entry| entry.setting());
-        let has_unknown_condition = setting.is_some_and(|setting| setting.may_be_absent);
-        return has_unknown_condition && main_participant(file).timeout_entry(release).is_some();
+    match writer.timeout_source() {
+        TimeoutSource::Code => return false,
+        // An unknown value may come from the file, as in `parseInt(getProperty(key))`.
+        TimeoutSource::UnknownInCode => {
+            return !has_plain_user && main_participant(file).timeout_entry(release).is_some();
+        }
+        TimeoutSource::Files => {}
     }
 
     let certainty =
