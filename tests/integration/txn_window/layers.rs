@@ -91,6 +91,19 @@ fn the_file_needs_no_window_once_its_writers_have_one() {
 }
 
 #[test]
+fn check_suggests_no_sizing_for_the_file_of_a_writer_with_a_window() {
+    let project = module(&format!("{WITH_ID}transaction.timeout.ms=450000\n"), &[("Till", &loader(""))]);
+    assert!(project.run_line("check").out.contains("txn-window"));
+
+    for file in [SHARED, TILL] {
+        project.write("ackward.toml", saved_window("till", file));
+
+        let run = project.run_line("check");
+        assert!(!run.out.contains("txn-window"), "{file}: {}", run.out);
+    }
+}
+
+#[test]
 fn the_saved_maximum_of_a_writer_also_counts_for_the_file_that_it_loads() {
     let project = module(&format!("{WITH_ID}transaction.timeout.ms=1200000\n"), &[("Till", &loader(""))]);
 

@@ -237,6 +237,13 @@ impl WindowResults {
             self.fits.clients.insert(Arc::clone(identity), fit.clone());
         }
 
+        // The window of a writer also stands for the files that it loads.
+        for id in &client.loaded_files {
+            let path = inventory.cache.path(inventory.files[id.file].document.source());
+            let file = producers.reading(&path).find(|other| other.id == *id);
+            self.sized.extend(file.map(|file| file.listed.id()));
+        }
+
         for DeployedClient { listed, .. } in file_and_only_loader(located, producers) {
             let fit = ClientFit { is_only_loader: listed.call.is_some(), ..fit.clone() };
             self.sized.insert(listed.id());
