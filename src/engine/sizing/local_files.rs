@@ -19,7 +19,7 @@ use crate::{
 pub(super) struct LocalFiles {
     /// The roles of the participants whose files are left out.
     pub(super) roles: Vec<Role>,
-    pub(super) has_measurements: bool,
+    pub(super) includes_measurements: bool,
     pub(super) figures: Vec<(InputName, Quantity)>,
     pub(super) warnings: Vec<String>,
 }
@@ -71,7 +71,7 @@ impl Sizing {
         if let Some(sample) = &query.request.sample
             && let Some(reason) = self.why_local(&self.absolute(&sample.path), config)
         {
-            local.has_measurements = true;
+            local.includes_measurements = true;
             local
                 .figures
                 .extend(InputName::FLOOR.into_iter().filter_map(|input| measured_figure(query, input)));

@@ -9,7 +9,7 @@ use crate::{
         Listing, NoNotices, Notices, ReleaseSpec,
         files::InputSource,
         window::{
-            self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_only_layer,
+            self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_merely_a_layer,
         },
     },
     kafka::Role,
@@ -31,14 +31,13 @@ impl Sizing {
             }
         }
 
-        let Some(writer) = participants.iter().find(|participant| participant.has_timeouts_of_loaders())
-        else {
+        let Some(writer) = participants.iter().find(|participant| participant.needs_loaders_sized()) else {
             return self.size_participants(located, participants, sizer, notices);
         };
         let loaders = self.size_readers(located, Path::new(&writer.input.shown), sizer)?;
 
-        // Code with an uncertain timeout only gets a warning here, because these runs have always passed with it.
-        let is_picked = |query: &Query| query.writer().is_some_and(|loader| loader.is_branch_like(writer));
+        // The user asked about the file, so a further loader with an uncertain timeout is a warning and not a failure.
+        let is_picked = |query: &Query| query.writer().is_some_and(|loader| loader.is_same_branch(writer));
         let (mut windows, uncertain): (Vec<_>, Vec<_>) = loaders.into_iter().partition(|queries| {
             queries.iter().all(|query| !query.has_uncertain_timeout() || is_picked(query))
         });
@@ -58,7 +57,7 @@ impl Sizing {
 
         let place = uncertain.iter().flatten().find_map(Query::place_of_timeout_in_code);
         for query in windows.iter_mut().flatten() {
-            query.unsized_code.clone_from(&place);
+            query.unsized_code_place.clone_from(&place);
         }
         Ok(windows)
     }
@@ -106,10 +105,9 @@ impl Sizing {
     ) -> Result<Vec<Vec<Query>>, SizingError> {
         let listing = Listing::of_file(file.into(), &sizer.lookup)?;
         let path = normalize_path(self.here.join(file));
-        let clients = listing
-            .producers
-            .reading(&path)
-            .filter(|client| client.listed.unread.is_none() && !is_only_layer(client, &listing.producers));
+        let clients = listing.producers.reading(&path).filter(|client| {
+            client.listed.unread.is_none() && !is_merely_a_layer(client, &listing.producers)
+        });
         let (transactional, others): (Vec<_>, Vec<_>) =
             clients.partition(|client| TransactionUse::of(client) == TransactionUse::Configured);
         let clients = if transactional.is_empty() { others } else { transactional };

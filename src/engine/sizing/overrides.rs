@@ -58,7 +58,7 @@ impl Sizing {
 
         let overrides = self.timeout_overrides(&queries, &[])?;
         let places = overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line()));
-        let in_code = queries.iter().filter_map(|query| query.unsized_code.clone());
+        let in_code = queries.iter().filter_map(|query| query.unsized_code_place.clone());
         Ok(places.chain(in_code).min().map(|place| format!("{place} may override the timeout")))
     }
 

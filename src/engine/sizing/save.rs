@@ -304,7 +304,7 @@ impl Sizing {
             ),
             ("latency-unit", flags.latency_unit.map(|unit| <&str>::from(unit).into())),
         ];
-        if !local.has_measurements {
+        if !local.includes_measurements {
             keys.extend(measured.into_iter().filter(|(_, value)| value.is_some()));
             return keys;
         }

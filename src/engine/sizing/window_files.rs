@@ -26,7 +26,7 @@ pub(super) struct WindowFiles<'a> {
     /// Whether the user chose an environment, so that the others must not get these inputs.
     has_profile: bool,
     /// The loaded files whose window would cover only writers that get a new one in this run.
-    of_sized_writers: HashSet<PathBuf>,
+    covering_only_sized: HashSet<PathBuf>,
     /// The source files whose window would also cover a writer that only refers to them.
     with_referrers: HashSet<PathBuf>,
 }
@@ -38,7 +38,7 @@ impl<'a> WindowFiles<'a> {
         has_profile: bool,
     ) -> Result<Self, SizingError> {
         let mut found =
-            Self { sizing, has_profile, of_sized_writers: HashSet::new(), with_referrers: HashSet::new() };
+            Self { sizing, has_profile, covering_only_sized: HashSet::new(), with_referrers: HashSet::new() };
 
         let unsaved = clients.iter().filter(|query| query.pipeline.is_none());
         let sized: HashSet<_> = unsaved.clone().filter_map(|query| query.client_id()).collect();
@@ -66,7 +66,7 @@ impl<'a> WindowFiles<'a> {
                 .iter()
                 .all(|client| sized.contains(&stable_id(&client.listed)))
             {
-                found.of_sized_writers.insert(file);
+                found.covering_only_sized.insert(file);
             }
         }
         for client in producers.all.iter().filter(|client| classes.contains(&client.path)) {
@@ -83,18 +83,18 @@ impl<'a> WindowFiles<'a> {
         let own = self.own_file(writer);
         let loaded = writer.always_loaded_files().rev().map(|file| self.sizing.absolute(file.name()));
 
-        let mut better = Vec::new();
-        let mut worse = Vec::new();
-        for file in loaded.filter(|file| self.of_sized_writers.contains(file)) {
+        let mut before_own = Vec::new();
+        let mut after_own = Vec::new();
+        for file in loaded.filter(|file| self.covering_only_sized.contains(file)) {
             // A file that avoids an `id` is better, because renaming a method or a variable changes the id.
             let is_wanted = self.requested().any(|path| path == file) || self.with_referrers.contains(&own);
             if is_wanted && !self.role_would_change(writer, &file)? {
-                better.push(file);
+                before_own.push(file);
             } else {
-                worse.push(file);
+                after_own.push(file);
             }
         }
-        Ok([better, vec![own], worse].concat())
+        Ok([before_own, vec![own], after_own].concat())
     }
 
     /// Returns the `id` that keeps a window for `file` from covering others than the writer of `query`, if it needs one.
@@ -106,7 +106,7 @@ impl<'a> WindowFiles<'a> {
         is_listed: bool,
     ) -> Result<Option<String>, SizingError> {
         let Some(writer) = query.writer() else { return Ok(None) };
-        if writer.is_in_main_code() && self.of_sized_writers.contains(file) {
+        if writer.is_in_main_code() && self.covering_only_sized.contains(file) {
             return Ok(None);
         }
 

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
-    loaded_files::is_only_layer,
+    loaded_files::is_merely_a_layer,
     participant::sets_timeout_in_code,
     pipeline::LocatedPipeline,
     transactional::{TransactionUse, may_write, writes},
@@ -30,7 +30,7 @@ pub(crate) fn covered_clients<'a>(
         }
         candidates.retain(|client| has_id(client, id));
     } else {
-        candidates.retain(|client| !is_only_layer(client, producers));
+        candidates.retain(|client| !is_merely_a_layer(client, producers));
     }
     if candidates.iter().any(|client| client.listed.evidence != EvidenceLevel::Test) {
         candidates.retain(|client| client.listed.evidence != EvidenceLevel::Test);
@@ -110,7 +110,7 @@ pub(crate) fn writers_left_out(parts: &[&LocatedPipeline], producers: &DeployedC
         client.listed.evidence != EvidenceLevel::Test
             && !covered.contains(&client.listed.id())
             && writes(client)
-            && !is_only_layer(client, producers)
+            && !is_merely_a_layer(client, producers)
     });
     sorted_unique(writers.iter().map(|client| client.listed.location()))
 }

@@ -11,12 +11,12 @@ use crate::{
 };
 
 /// Whether the writers that load a plain file stand for it, so that it is not a further client.
-pub(crate) fn is_only_layer(file: &DeployedClient, producers: &DeployedClients) -> bool {
+pub(crate) fn is_merely_a_layer(file: &DeployedClient, producers: &DeployedClients) -> bool {
     let writers = loading_writers(file, producers);
     let has_plain_user =
         writers.iter().any(|writer| main_participant(writer).timeout_source() == TimeoutSource::Files);
 
-    !writers.is_empty() && !writers.iter().any(|writer| may_hide_timeout_of(writer, file, has_plain_user))
+    !writers.is_empty() && !writers.iter().any(|writer| may_use_timeout_of_file(writer, file, has_plain_user))
 }
 
 /// Returns the writers in code that load a plain file. It is empty if a further loader may or may not be a writer.
@@ -45,7 +45,7 @@ pub(super) fn loading_writers<'a>(
 
 /// Whether a writer may run with the timeout of its `file`, although its own is uncertain. Only the file's window can then
 /// check and fix that value. `has_plain_user` says that some writer or branch leaves the value alone, so that its window checks it.
-fn may_hide_timeout_of(writer: &DeployedClient, file: &DeployedClient, has_plain_user: bool) -> bool {
+fn may_use_timeout_of_file(writer: &DeployedClient, file: &DeployedClient, has_plain_user: bool) -> bool {
     let Some(release) = writer.listed.releases.newest() else { return true };
     let writer = main_participant(writer);
 

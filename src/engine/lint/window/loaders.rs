@@ -114,7 +114,7 @@ impl Participant {
 
     /// Whether this writer was found through a plain file, but cannot stand for the code that loads that file. Either it is
     /// only one of the loaders, or it is the file and a loader replaces its timeout.
-    pub(crate) fn has_timeouts_of_loaders(&self) -> bool {
+    pub(crate) fn needs_loaders_sized(&self) -> bool {
         if !matches!(self.role, Role::Producer | Role::Streams) {
             return false;
         }
@@ -127,7 +127,7 @@ impl Participant {
     }
 
     /// Whether both are the same client, and have their timeout from the same kind of place.
-    pub(crate) fn is_branch_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_same_branch(&self, other: &Self) -> bool {
         self.key() == other.key() && self.timeout_source() == other.timeout_source()
     }
 

@@ -60,7 +60,7 @@ pub(crate) use {
     check::WindowResults,
     covered_clients::writers_left_out,
     fit::{ClientFit, Fit, WindowFits},
-    loaded_files::is_only_layer,
+    loaded_files::is_merely_a_layer,
     pipeline::LocatedPipeline,
     query::Query,
     rejection::WindowViolation,

@@ -363,6 +363,7 @@ pub(super) fn sets_timeout_in_code(loader: &Document) -> bool {
     timeout_in_code(loader).is_some()
 }
 
+/// Returns the last timeout that code writes, even if a file that it loads later may replace it.
 pub(super) fn timeout_in_code(client: &Document) -> Option<Entry<'_>> {
     // In Streams, the key may have a prefix.
     let mut timeouts =
@@ -431,7 +432,7 @@ pub(crate) fn select_for_role(
     // The clients that load a file are not alternatives to it, or to each other: all of them are sized.
     let is_alternative = |candidate: &&Participant| {
         let loads_file = picked.document.is_loaded_by(&candidate.document)
-            || (picked.has_timeouts_of_loaders() && !Arc::ptr_eq(&picked.document, &candidate.document));
+            || (picked.needs_loaders_sized() && !Arc::ptr_eq(&picked.document, &candidate.document));
         !loads_file && !only_refers_to(&candidate.document, picked.document.source())
     };
     let count = candidates.clone().filter(is_alternative).count();

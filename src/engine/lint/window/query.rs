@@ -49,7 +49,7 @@ pub(crate) struct Query {
     /// Whether the window covers the writer only because its code refers to the pipeline's class.
     pub(super) is_referrer: bool,
     /// The place of code that may replace the writer's timeout, and that the run does not size.
-    pub(crate) unsized_code: Option<String>,
+    pub(crate) unsized_code_place: Option<String>,
     /// The timeout that an edit writes instead of the advised one, because it suits all windows of its line.
     pub(crate) shared_timeout: Option<Millis>,
     /// The evidence that the writer gets the settings of its files.
@@ -74,7 +74,7 @@ impl From<Request> for Query {
             is_covered: false,
             is_one_of_several: false,
             is_referrer: false,
-            unsized_code: None,
+            unsized_code_place: None,
             shared_timeout: None,
             evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),

@@ -5,7 +5,7 @@ use std::{collections::HashSet, path::PathBuf, sync::Arc};
 use super::{
     covered_clients::{candidates, covered_clients, file_and_only_loader, has_id, stable_id},
     error::SizingError,
-    loaded_files::{is_only_layer, loading_writers},
+    loaded_files::{is_merely_a_layer, loading_writers},
     participant::timeout_owner,
     pipeline::LocatedPipeline,
     query::Query,
@@ -171,7 +171,7 @@ impl Selected {
             let loaders = loading_writers(client, producers);
             let has_sized_loaders =
                 !loaders.is_empty() && loaders.iter().all(|loader| covered.contains(&loader.id));
-            if has_sized_loaders || is_only_layer(client, producers) {
+            if has_sized_loaders || is_merely_a_layer(client, producers) {
                 continue;
             }
 
