@@ -3,6 +3,8 @@
 #[cfg(feature = "system")]
 mod history;
 #[cfg(feature = "system")]
+mod listing;
+#[cfg(feature = "system")]
 mod objects;
 mod repository;
 #[cfg(feature = "system")]

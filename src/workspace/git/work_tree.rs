@@ -11,6 +11,7 @@ use super::{
     Git, GitError,
     history::run_git,
     is_repository_root,
+    listing::{Change, LINK, SUBMODULE, changes, fields, record, to_path},
     objects::{Objects, StoredFile, read_error},
     snapshot::{Entry, Snapshot},
 };
@@ -18,9 +19,6 @@ use crate::{
     base::vfs::{Disk, DiskCase},
     base::{source::normalize_path, vfs::FileSystem},
 };
-
-const LINK: &str = "120000";
-const SUBMODULE: &str = "160000";
 
 /// A repository with its index and its untracked paths. Paths in the fields are relative to its root.
 pub(crate) struct WorkTree {
@@ -213,36 +211,48 @@ impl WorkTree {
         self.undo_local_state(revision);
         let options = ["--raw", "-z", "--no-abbrev", "-M", "-l10000", "--no-ext-diff", "--ignore-submodules"];
         let listing = run_git(self.git.top(), [&["diff"], &options[..], &[commit, "--"]].concat())?;
-        let mut changed = fields(&listing).map(to_path).chain(self.untracked.iter().cloned());
-        let has_other_attributes = changed.any(|path| path.ends_with(".gitattributes"));
+        let changes = changes(&listing);
+
+        let paths = changes.iter().flat_map(|change| [&change.path].into_iter().chain(&change.renamed_to));
+        let has_other_attributes = paths.chain(&self.untracked).any(|path| path.ends_with(".gitattributes"));
         let objects = Objects::new(self.git.top(), has_other_attributes.then_some(commit));
-        let mut fields = fields(&listing);
+
+        self.undo(&changes, &objects, revision)?;
+        self.restore_submodules(commit, self.git.top(), revision)
+    }
+
+    /// Shows the old state of each changed path.
+    fn undo(
+        &self,
+        changes: &[Change],
+        objects: &Arc<Objects>,
+        revision: &mut Revision,
+    ) -> Result<(), GitError> {
         let mut added = HashSet::new();
         let mut restored = Vec::new();
-        // The format is `:<old mode> <mode> <old object> <object> <status>`, then one path, or two for a rename.
-        while let (Some(header), Some(old)) = (fields.next(), fields.next().map(to_path)) {
-            let [mode, _, id, _, status] = words(&header[1..]);
-            let new = if status.starts_with('R') { fields.next().map(to_path) } else { None };
-            if self.is_left_out(new.as_ref().unwrap_or(&old)) {
+        for Change { mode, id, path: old, renamed_to, is_deleted } in changes {
+            if self.is_left_out(renamed_to.as_ref().unwrap_or(old)) {
                 continue;
             }
+
             // A name that is gone keeps its case, because the change may be a rename to another case.
-            let is_gone = status.starts_with(['D', 'R']);
-            let path = if is_gone { normalize_path(self.git.top().join(&old)) } else { self.absolute(&old) };
-            if let Some(new) = new {
-                revision.renames.insert(path.clone(), self.absolute(&new));
-                added.insert(new);
+            let is_gone = *is_deleted || renamed_to.is_some();
+            let path = if is_gone { normalize_path(self.git.top().join(old)) } else { self.absolute(old) };
+            if let Some(new) = renamed_to {
+                revision.renames.insert(path.clone(), self.absolute(new));
+                added.insert(new.clone());
             }
-            match mode {
-                "000000" | SUBMODULE => drop(added.insert(old)),
-                _ => restored.push((stored(&objects, mode, id, &old, &path)?, path)),
+            match mode.as_str() {
+                "000000" | SUBMODULE => drop(added.insert(old.clone())),
+                _ => restored.push((stored(objects, mode, id, old, &path)?, path)),
             }
         }
+
         self.hide_added(&added, revision);
         for (entry, path) in restored {
             revision.replace(path, entry);
         }
-        self.restore_submodules(commit, self.git.top(), revision)
+        Ok(())
     }
 
     /// Restores a commit of a submodule at `old_root`, from where it has moved.
@@ -348,29 +358,4 @@ fn stored(
 
 fn link(path: &Path, target: &Path) -> Entry {
     Entry::Link(normalize_path(path.parent().unwrap_or(path).join(target)))
-}
-
-fn fields(listing: &[u8]) -> impl Iterator<Item = &[u8]> {
-    listing.split(|byte| *byte == 0).filter(|field| !field.is_empty())
-}
-
-/// Splits a line of `ls-files` or `ls-tree` into its first three words and its path.
-fn record(line: &[u8]) -> Option<([&str; 3], PathBuf)> {
-    let tab = line.iter().position(|byte| *byte == b'\t')?;
-    Some((words(&line[..tab]), to_path(&line[tab + 1..])))
-}
-
-fn words<const N: usize>(header: &[u8]) -> [&str; N] {
-    let mut words = std::str::from_utf8(header).unwrap_or_default().split(' ');
-    std::array::from_fn(|_| words.next().unwrap_or_default())
-}
-
-#[cfg(unix)]
-fn to_path(bytes: &[u8]) -> PathBuf {
-    <std::ffi::OsStr as std::os::unix::ffi::OsStrExt>::from_bytes(bytes).into()
-}
-
-#[cfg(not(unix))]
-fn to_path(bytes: &[u8]) -> PathBuf {
-    String::from_utf8_lossy(bytes).into_owned().into()
 }
