@@ -107,7 +107,7 @@ _ackward() {
 
     case "${cmd}" in
         ackward)
-            opts="-o -q -v -h -V --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --tracked --baseline --no-baseline --write-baseline --show-settings --color --help --version check guarantees effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
+            opts="-o -q -v -h -V --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --tracked --staged --baseline --no-baseline --write-baseline --show-settings --color --help --version check guarantees effective upgrade diff explain simulate rules schema txn-window init lsp completions help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 1 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -305,7 +305,7 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__check)
-            opts="-o -q -v -h --color --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --tracked --baseline --no-baseline --write-baseline --show-settings --help"
+            opts="-o -q -v -h --color --exclude --kafka-version --client-version --client --role --complete --profile --stdin-filename --config --isolated --render --format --output --fail-on --fail-on-unchecked --statistics --show-info --show-suppressed --code-scanning --quiet --verbose --require --as-written --select --ignore --preview --broker --broker-set --broker-version --fix --unsafe-fixes --diff --add-suppressions --diff-base --tracked --staged --baseline --no-baseline --write-baseline --show-settings --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0

@@ -1,6 +1,6 @@
 # Print an optspec for argparse to handle cmd's options that are independent of any subcommand.
 function __fish_ackward_global_optspecs
-    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= as-written select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked baseline= no-baseline write-baseline= show-settings= color= h/help V/version
+    string join \n exclude= client= role= complete profile= stdin-filename= config= isolated render format= o/output= fail-on= fail-on-unchecked statistics show-info show-suppressed code-scanning q/quiet v/verbose require= as-written select= ignore= preview broker= broker-set= broker-version= fix unsafe-fixes diff add-suppressions= diff-base= tracked staged baseline= no-baseline write-baseline= show-settings= color= h/help V/version
 end
 
 function __fish_ackward_needs_command
@@ -867,6 +867,7 @@ complete -c ackward -n "__fish_ackward_needs_command" -l fix -d 'Apply safe fixe
 complete -c ackward -n "__fish_ackward_needs_command" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_needs_command" -l diff -d 'Print the fixes as a diff instead of applying them'
 complete -c ackward -n "__fish_ackward_needs_command" -l tracked -d 'Ignore files that are not tracked by git'
+complete -c ackward -n "__fish_ackward_needs_command" -l staged -d 'Check the files as git would commit them; implies --tracked'
 complete -c ackward -n "__fish_ackward_needs_command" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_needs_command" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_needs_command" -s V -l version -d 'Print version'
@@ -1727,6 +1728,7 @@ complete -c ackward -n "__fish_ackward_using_subcommand check" -l fix -d 'Apply 
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l unsafe-fixes -d 'With --fix or --diff, include fixes that may change the client\'s behaviour'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff -d 'Print the fixes as a diff instead of applying them'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l tracked -d 'Ignore files that are not tracked by git'
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l staged -d 'Check the files as git would commit them; implies --tracked'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l no-baseline -d 'Also report the findings in the baseline of ackward.toml'
 complete -c ackward -n "__fish_ackward_using_subcommand check" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_using_subcommand guarantees" -l color -d 'Colour the output' -r -f -a "auto\t''

@@ -4,6 +4,7 @@ use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::{
     CliError, Status, Terminal,
+    check::BaselineArgs,
     reading::{ReadingArgs, current_dir},
 };
 use crate::{
@@ -16,13 +17,13 @@ use crate::{
     engine::lint::{
         Error, FileSettings, Lookup, NoNotices, Overrides, ReleaseOrigin, ReleaseSelection, Task,
         files::{self, Input},
-        load_clients, why_not_found,
+        load_clients, open_work_tree, why_not_found,
     },
     input::{document::Document, reader},
     kafka::{KeyId, Role},
     model::classify::{Classification, Kind},
     render::{escaped, table},
-    workspace::{git::WorkTree, project::SettingSource},
+    workspace::project::SettingSource,
 };
 
 /// Returns the role of an existing file, and the reason for it.
@@ -130,9 +131,14 @@ fn describe_client(client: &Document, found: &Classification) -> String {
 }
 
 /// Returns the files that `--tracked` reads if `file` is named, and whether only that makes it one of them.
-fn tracked_view(args: &ReadingArgs, file: &Path, here: &Path) -> Result<(Arc<dyn FileSystem>, bool), Error> {
+fn tracked_view(
+    args: &ReadingArgs,
+    file: &Path,
+    here: &Path,
+    reads_index: bool,
+) -> Result<(Arc<dyn FileSystem>, bool), Error> {
     let config = args.project.config.iter().map(|path| here.join(path));
-    let work_tree = WorkTree::at(here)?;
+    let work_tree = open_work_tree(here, reads_index)?;
     let path = normalize_path(here.join(file));
     let is_untracked = work_tree.tracked_files(config.clone())?.kind(&path).is_none();
     Ok((Arc::new(work_tree.tracked_files(config.chain([path]))?), is_untracked))
@@ -143,12 +149,15 @@ pub(super) fn run(
     args: &ReadingArgs,
     overrides: Overrides,
     file: &Path,
-    only_tracked: bool,
+    git: &BaselineArgs,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let working_dir = current_dir();
-    let (file_system, is_untracked) =
-        if only_tracked { tracked_view(args, file, &working_dir)? } else { (Arc::new(Disk) as _, false) };
+    let (file_system, is_untracked) = if git.ignores_untracked() {
+        tracked_view(args, file, &working_dir, git.staged)?
+    } else {
+        (Arc::new(Disk) as _, false)
+    };
     let lookup = Lookup::new_in(
         file_system,
         &working_dir,

@@ -1,4 +1,4 @@
-//! Tells the author of a blocked change how to accept its findings.
+//! Tells the author of a blocked change how to accept its findings, and which files they may have forgotten to stage.
 
 use std::path::Path;
 
@@ -7,10 +7,12 @@ use crate::{
     analysis::finding::{Finding, Outcome},
     base::{
         sort::sorted_unique,
-        source::slash_path,
+        source::{normalize_path, slash_path},
         text::{join_and, shell_word},
     },
-    engine::lint::Run,
+    cli::Terminal,
+    engine::lint::{Error, Run},
+    workspace::git::unstaged_files,
 };
 
 /// The flags that cannot be combined with `--add-suppressions`.
@@ -33,7 +35,7 @@ pub(super) fn how_to_accept(
         return Vec::new();
     }
 
-    let typed = &with_compared_base(args, typed);
+    let typed = &for_work_tree(with_compared_base(args, typed));
     if let Some(stale) = stale {
         let lead = format!("To accept these old findings again, run this and stage {}:", slash_path(stale));
         return vec![lead, write_baseline_command(typed, stale)];
@@ -57,6 +59,37 @@ pub(super) fn how_to_accept(
 
     let command = command_with(typed, &FIXING_FLAGS, &[], "--add-suppressions=\"REASON\"");
     vec![format!("{condition}, run this and stage its comments:"), command]
+}
+
+/// Names the files that have a blocking finding and unstaged changes, because the user may have corrected them already.
+pub(super) fn note_unstaged_changes(run: &Run, here: &Path, terminal: &mut Terminal) -> Result<(), Error> {
+    let blocking = run.report.findings.iter().filter(|finding| run.is_failed_by(finding));
+    let names = sorted_unique(blocking.map(|finding| run.report.file(finding.file).source().name()));
+    if names.is_empty() {
+        return Ok(());
+    }
+
+    let unstaged = unstaged_files(here)?;
+    for name in names {
+        if unstaged.contains(&normalize_path(here.join(name))) {
+            terminal.notice(&format!(
+                "{name} has unstaged changes, which were not checked; if they are the correction, stage them"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Replaces `--staged` with `--tracked`, because a command that writes files has to read them from the work tree.
+fn for_work_tree(mut words: Vec<String>) -> Vec<String> {
+    let Some(index) = words.iter().position(|word| word == "--staged") else { return words };
+
+    if words.iter().any(|word| word == "--tracked") {
+        words.remove(index);
+    } else {
+        words[index] = "--tracked".into();
+    }
+    words
 }
 
 /// Puts the revision that was compared into the `typed` arguments, because pre-commit's base is unknown in a shell.

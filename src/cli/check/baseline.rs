@@ -18,6 +18,10 @@ pub struct BaselineArgs {
     #[arg(long)]
     pub(crate) tracked: bool,
 
+    /// Check the files as git would commit them; implies --tracked
+    #[arg(long, conflicts_with_all = ["fix", "add_suppressions", "write_baseline"])]
+    pub(crate) staged: bool,
+
     /// Report only findings that are not in this baseline [default: `baseline` in ackward.toml]
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub baseline: Option<PathBuf>,
@@ -34,6 +38,10 @@ pub struct BaselineArgs {
 }
 
 impl BaselineArgs {
+    pub(crate) const fn ignores_untracked(&self) -> bool {
+        self.tracked || self.staged
+    }
+
     /// Returns the revision to compare with. The base of `pre-commit run --from-ref` replaces `HEAD`, because its changes are
     /// committed, so `HEAD` has them.
     pub(super) fn compared_base(&self) -> Option<String> {

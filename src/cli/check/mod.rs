@@ -44,7 +44,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
     let overrides = overrides(args);
     overrides.check_names(terminal)?;
     if let Some(file) = &args.show_settings {
-        return settings::run(&args.reading, overrides, file, args.known.tracked, terminal);
+        return settings::run(&args.reading, overrides, file, &args.known, terminal);
     }
 
     // Reject invalid arguments before any file is checked or edited.
@@ -72,6 +72,9 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         notice.is_hidden &= !args.verbose;
     }
     output::write(args, &targets, &mut run, &result, terminal)?;
+    if args.known.staged {
+        acceptance::note_unstaged_changes(&run, &check.scope.here, terminal)?;
+    }
 
     let status = exit_status(&run);
     // The process is about to exit, so skip freeing the memory of thousands of files.
@@ -134,7 +137,8 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         purpose: Purpose::Findings,
         fails_on_unchecked: args.fail_on_unchecked,
-        tracked_only: args.known.tracked,
+        tracked_only: args.known.ignores_untracked(),
+        reads_index: args.known.staged,
         renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
         finds_deciding_lines: args.known.diff_base.is_some(),
         ignores_baseline: args.known.no_baseline,

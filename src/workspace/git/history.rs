@@ -11,7 +11,10 @@ use std::{
 
 use thiserror::Error;
 
-use super::repository::{is_repository_root, repository};
+use super::{
+    listing::{fields, to_path},
+    repository::{is_repository_root, repository},
+};
 use crate::base::source::normalize_path;
 
 /// The maximum size of a file to read from the history, in bytes.
@@ -170,6 +173,12 @@ pub(crate) fn tracked_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> 
         .split_terminator('\0')
         .map(|path| normalize_path(directory.join(path)))
         .collect())
+}
+
+/// Returns the absolute paths of the files with unstaged changes in the repository around `directory`.
+pub(crate) fn unstaged_files(directory: &Path) -> Result<Vec<PathBuf>, GitError> {
+    let listing = run_git(directory, ["ls-files", "-z", "--modified", "--", ":/"])?;
+    Ok(fields(&listing).map(|path| normalize_path(directory.join(to_path(path)))).collect())
 }
 
 /// Whether `other` was in the last commit that had the missing file `old`, and so is not its new name.

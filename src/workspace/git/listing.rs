@@ -13,6 +13,7 @@ pub(super) struct Change {
     pub(super) path: PathBuf,
     pub(super) renamed_to: Option<PathBuf>,
     pub(super) is_deleted: bool,
+    pub(super) is_unmerged: bool,
 }
 
 /// Parses the output of `diff --raw`.
@@ -30,6 +31,7 @@ pub(super) fn changes(listing: &[u8]) -> Vec<Change> {
             path,
             renamed_to,
             is_deleted: status == "D",
+            is_unmerged: status == "U",
         });
     }
     changes

@@ -18,7 +18,7 @@ pub use crate::compat::renamed::git::*;
 pub use history::{Blob, Git, GitError};
 #[cfg(feature = "system")]
 pub(crate) use history::{
-    existed_together, git_command, is_outside_sparse_checkout, spawn_error, tracked_files,
+    existed_together, git_command, is_outside_sparse_checkout, spawn_error, tracked_files, unstaged_files,
 };
 pub use repository::{display_path, is_repository_root, repository};
 pub(crate) use repository::{display_path_in, repository_root_in};

@@ -1,4 +1,4 @@
-//! Finds where a work tree differs from a commit or from the tracked files, and builds snapshots of those.
+//! Finds where a work tree differs from a commit, the index or the tracked files, and builds snapshots of those.
 
 use std::{
     cell::LazyCell,
@@ -17,7 +17,10 @@ use super::{
 };
 use crate::{
     base::vfs::{Disk, DiskCase},
-    base::{source::normalize_path, vfs::FileSystem},
+    base::{
+        source::{normalize_path, slash_path},
+        vfs::FileSystem,
+    },
 };
 
 /// A repository with its index and its untracked paths. Paths in the fields are relative to its root.
@@ -32,6 +35,8 @@ pub(crate) struct WorkTree {
     unwatched: BTreeMap<PathBuf, String>,
     /// The submodules that are checked out, each with its staged commit.
     submodules: Vec<(WorkTree, String)>,
+    /// The changes that are not staged. They are only read if the index stands for the current files.
+    unstaged: Option<Vec<Change>>,
     case: DiskCase,
 }
 
@@ -95,6 +100,19 @@ impl WorkTree {
         Self::open(normalize_path(root.unwrap_or(git.top())))
     }
 
+    /// Makes the index stand for the current files, as if the unstaged changes were stashed.
+    pub(crate) fn into_staged(self) -> Result<Self, GitError> {
+        // A file of `git add -N` is not committed, so it has to count as added and not as empty.
+        let options = ["--raw", "-z", "--no-abbrev", "--ignore-submodules", "--ita-invisible-in-index"];
+        let listing = run_git(self.git.top(), [&["diff-files"], &options[..]].concat())?;
+        let unstaged = changes(&listing);
+
+        if let Some(Change { path, .. }) = unstaged.iter().find(|change| change.is_unmerged) {
+            return Err(GitError(format!("{} has a conflict; resolve and stage it first", slash_path(path))));
+        }
+        Ok(Self { unstaged: Some(unstaged), ..self })
+    }
+
     fn open(root: PathBuf) -> Result<Self, GitError> {
         let others = run_git(&root, ["ls-files", "-z", "--others", "--directory"])?;
         let mut tracked = Vec::new();
@@ -124,6 +142,7 @@ impl WorkTree {
             links,
             unwatched,
             submodules,
+            unstaged: None,
             case: DiskCase::default(),
         })
     }
@@ -162,7 +181,7 @@ impl WorkTree {
         requested: impl Iterator<Item = PathBuf>,
     ) -> Result<Snapshot, GitError> {
         let mut revision = Revision::new(self.git.top());
-        self.undo_local_state(&mut revision);
+        self.undo_local_state(&mut revision)?;
         for (submodule, staged) in &self.submodules {
             submodule.restore(submodule.commit_or_head(staged), &mut revision)?;
         }
@@ -192,7 +211,7 @@ impl WorkTree {
         self.unwatched.contains_key(path) && !self.absolute(path).exists()
     }
 
-    fn undo_local_state(&self, revision: &mut Revision) {
+    fn undo_local_state(&self, revision: &mut Revision) -> Result<(), GitError> {
         for path in &self.untracked {
             revision.replace(self.absolute(path), Entry::Hidden);
         }
@@ -205,12 +224,14 @@ impl WorkTree {
                 revision.files.set(&path, link(&path, &target));
             }
         }
+        self.undo(self.unstaged.as_deref().unwrap_or_default(), &self.objects, revision)
     }
 
     fn restore(&self, commit: &str, revision: &mut Revision) -> Result<(), GitError> {
-        self.undo_local_state(revision);
+        self.undo_local_state(revision)?;
         let options = ["--raw", "-z", "--no-abbrev", "-M", "-l10000", "--no-ext-diff", "--ignore-submodules"];
-        let listing = run_git(self.git.top(), [&["diff"], &options[..], &[commit, "--"]].concat())?;
+        let command: &[_] = if self.unstaged.is_some() { &["diff", "--cached"] } else { &["diff"] };
+        let listing = run_git(self.git.top(), [command, &options[..], &[commit, "--"]].concat())?;
         let changes = changes(&listing);
 
         let paths = changes.iter().flat_map(|change| [&change.path].into_iter().chain(&change.renamed_to));
@@ -230,7 +251,7 @@ impl WorkTree {
     ) -> Result<(), GitError> {
         let mut added = HashSet::new();
         let mut restored = Vec::new();
-        for Change { mode, id, path: old, renamed_to, is_deleted } in changes {
+        for Change { mode, id, path: old, renamed_to, is_deleted, .. } in changes {
             if self.is_left_out(renamed_to.as_ref().unwrap_or(old)) {
                 continue;
             }

@@ -18,6 +18,7 @@ pub(crate) mod review;
 mod several_clients;
 mod shared_ids;
 mod split_files;
+mod staged;
 mod weaker_lines;
 mod written_losses;
 

@@ -152,7 +152,8 @@ impl Baselines {
         for path in baselines.iter().filter(|_| lookup.gate.tracked_only) {
             let file = normalize_path(working_dir.join(path));
             if Disk.is_file(&file) && !file_system.is_file(&file) {
-                notices.note(&format!("--tracked hides {}; add it to git", slash_path(path)));
+                let flag = if lookup.gate.reads_index { "--staged" } else { "--tracked" };
+                notices.note(&format!("{flag} hides {}; add it to git", slash_path(path)));
             }
         }
         let files = BaselineFiles { file_system, working_dir };

@@ -1,6 +1,6 @@
 //! Compares a pass with an earlier revision or a baseline, so that only what is new fails. This is the last step of a run.
 //!
-//! The *hook* is `check --tracked --diff-base HEAD`. It keeps one law: if the base passes a plain run and the hook passes, a
+//! The *hook* is `check --staged --diff-base HEAD`. It keeps one law: if the base passes a plain run and the hook passes, a
 //! plain run passes afterwards. The exceptions are a weaker copy for a stage before production, and a change that only
 //! declares files or names a guessed release. Beyond that law, the hook blocks only if it can show that this change is the
 //! cause. `docs/reference/hook.md` has the rules, and `ACKWARD_LOG=debug` prints each pair and verdict.

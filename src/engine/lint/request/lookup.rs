@@ -74,6 +74,8 @@ pub(crate) struct GateOptions {
     pub(crate) ignores_baseline: bool,
     /// Whether to disregard the files that git does not track.
     pub(crate) tracked_only: bool,
+    /// Whether to read those that it tracks from the index.
+    pub(crate) reads_index: bool,
     /// Whether to resolve the guarantees of every client.
     pub(crate) lists_clients: bool,
     /// Whether only the findings that a base revision lacks are reported. Only then do rows and findings carry the

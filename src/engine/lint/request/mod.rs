@@ -17,3 +17,5 @@ pub(super) mod rendering;
 pub(super) mod scope;
 pub(super) mod task;
 pub(super) mod walk;
+#[cfg(feature = "system")]
+pub(super) mod work_tree;
