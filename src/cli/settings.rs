@@ -16,8 +16,9 @@ use crate::{
     },
     engine::lint::{
         Error, FileSettings, Lookup, NoNotices, Overrides, ReleaseOrigin, ReleaseSelection, Task,
+        WorkTreeOptions,
         files::{self, Input},
-        load_clients, open_work_tree, why_not_found,
+        load_clients, why_not_found,
     },
     input::{document::Document, reader},
     kafka::{KeyId, Role},
@@ -138,7 +139,9 @@ fn tracked_view(
     reads_index: bool,
 ) -> Result<(Arc<dyn FileSystem>, bool), Error> {
     let config = args.project.config.iter().map(|path| here.join(path));
-    let work_tree = open_work_tree(here, reads_index)?;
+    let work_tree =
+        WorkTreeOptions { here, reads_index, config: args.project.config.as_deref(), baseline: None }
+            .open()?;
     let path = normalize_path(here.join(file));
     let is_untracked = work_tree.tracked_files(config.clone())?.kind(&path).is_none();
     Ok((Arc::new(work_tree.tracked_files(config.chain([path]))?), is_untracked))

@@ -18,7 +18,7 @@ use super::{
     pass::run::{Pass, Run},
     request::{
         applied::ReleaseProblem, file_request::FileRequest, lookup::GateOptions,
-        rendering::built_dependencies::reveal_downloads, work_tree::open_work_tree,
+        rendering::built_dependencies::reveal_downloads, work_tree::WorkTreeOptions,
     },
     rules::context::Context,
 };
@@ -102,8 +102,13 @@ impl Check {
 
     /// Finds the files to check, on the disk or among those that git tracks.
     fn find_files(&self, gate: GateOptions, notices: &mut dyn Notices) -> Result<FileRequest, Error> {
-        let open = || open_work_tree(&self.scope.here, gate.reads_index).map(Arc::new);
-        let work_tree = gate.tracked_only.then(open).transpose()?;
+        let options = WorkTreeOptions {
+            here: &self.scope.here,
+            reads_index: gate.reads_index,
+            config: self.scope.config.as_deref(),
+            baseline: self.baselines.known.as_deref(),
+        };
+        let work_tree = if gate.tracked_only { Some(Arc::new(options.open()?)) } else { None };
         let file_system: Arc<dyn FileSystem> = match &work_tree {
             Some(work_tree) => self.tracked_files(work_tree, &gate)?,
             None => Arc::new(Disk),

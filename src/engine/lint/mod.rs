@@ -65,7 +65,7 @@ pub use request::release_spec::ReleaseSpec;
 pub use request::scope::{Overrides, Scope};
 pub use request::task::Task;
 #[cfg(feature = "system")]
-pub(crate) use request::{ignore_rules::is_ignored_by_git, walk::why_not_found, work_tree::open_work_tree};
+pub(crate) use request::{ignore_rules::is_ignored_by_git, walk::why_not_found, work_tree::WorkTreeOptions};
 pub use rules::context::Context;
 pub(crate) use rules::context::{ClientFindings, FileCheckResult};
 pub(crate) use rules::groups::ClientGroup;

@@ -33,6 +33,8 @@ pub(crate) struct WorkTree {
     links: Vec<PathBuf>,
     /// The staged objects of files with `skip-worktree` or `assume-unchanged`, whose edits git does not report.
     unwatched: BTreeMap<PathBuf, String>,
+    /// The files that snapshots take from git although a sparse checkout leaves them out.
+    included: HashSet<PathBuf>,
     /// The submodules that are checked out, each with its staged commit.
     submodules: Vec<(WorkTree, String)>,
     /// The changes that are not staged. They are only read if the index stands for the current files.
@@ -141,6 +143,7 @@ impl WorkTree {
             untracked,
             links,
             unwatched,
+            included: HashSet::new(),
             submodules,
             unstaged: None,
             case: DiskCase::default(),
@@ -194,6 +197,27 @@ impl WorkTree {
         Ok(revision.files)
     }
 
+    /// Returns the current files and those that a sparse checkout leaves out, or `None` if it leaves out none.
+    pub(crate) fn with_left_out_files(&self) -> Result<Option<Snapshot>, GitError> {
+        if !self.unwatched.keys().any(|path| self.is_left_out(path)) {
+            return Ok(None);
+        }
+
+        let mut revision = Revision::new(self.git.top());
+        self.undo_local_state(&mut revision)?;
+        for (path, id) in &self.unwatched {
+            revision
+                .files
+                .set(&self.git.top().join(path), Entry::File(StoredFile::new(&self.objects, id, path)));
+        }
+        Ok(Some(revision.files))
+    }
+
+    /// Makes later snapshots have the file at an absolute path, even if a sparse checkout leaves it out.
+    pub(crate) fn include(&mut self, file: &Path) {
+        self.included.extend(file.strip_prefix(self.git.top()).map(Path::to_owned));
+    }
+
     /// Returns the files of a commit, except those that a sparse checkout leaves out.
     pub(crate) fn revision(&self, commit: &str) -> Result<Revision, GitError> {
         let mut revision = Revision::new(self.git.top());
@@ -208,14 +232,15 @@ impl WorkTree {
 
     /// Whether a sparse checkout leaves out a tracked file.
     fn is_left_out(&self, path: &Path) -> bool {
-        self.unwatched.contains_key(path) && !self.absolute(path).exists()
+        self.unwatched.contains_key(path) && !self.included.contains(path) && !self.absolute(path).exists()
     }
 
     fn undo_local_state(&self, revision: &mut Revision) -> Result<(), GitError> {
         for path in &self.untracked {
             revision.replace(self.absolute(path), Entry::Hidden);
         }
-        for (path, id) in self.unwatched.iter().filter(|(path, _)| self.absolute(path).is_file()) {
+        let is_shown = |path: &Path| self.included.contains(path) || self.absolute(path).is_file();
+        for (path, id) in self.unwatched.iter().filter(|(path, _)| is_shown(path)) {
             revision.replace(self.absolute(path), Entry::File(StoredFile::new(&self.objects, id, path)));
         }
         // An unchanged link can lead to a changed file.

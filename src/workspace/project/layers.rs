@@ -229,6 +229,12 @@ fn index_pipelines(pipelines: &[Spanned<Pipeline>], directory: &Path) -> HashMap
 }
 
 impl Layer {
+    /// Returns the file's absolute path.
+    #[cfg(feature = "system")]
+    pub(crate) fn path(&self) -> PathBuf {
+        self.folder.join(self.shown.rsplit('/').next().unwrap_or_default())
+    }
+
     fn read(file_system: &dyn FileSystem, path: &Path, working_dir: &Path) -> Result<Self, ProjectError> {
         let name = display_path_in(file_system, path, working_dir);
         let bytes = read_unrestricted(file_system, path).map_err(|error| match error.kind() {

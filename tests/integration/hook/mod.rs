@@ -17,6 +17,7 @@ mod property;
 pub(crate) mod review;
 mod several_clients;
 mod shared_ids;
+mod sparse_checkout;
 mod split_files;
 mod staged;
 mod weaker_lines;

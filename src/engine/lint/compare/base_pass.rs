@@ -26,7 +26,7 @@ use crate::{
     input::layout::is_copy,
     input::reader::is_candidate,
     workspace::git::{Git, Revision, Snapshot, WorkTree, display_path},
-    workspace::project::FILE_NAME,
+    workspace::project::{FILE_NAME, Layer},
 };
 
 /// The extensions of documents and images. No reader looks for them in a directory listing.
@@ -295,7 +295,7 @@ fn is_document(path: &Path) -> bool {
 /// Returns the configuration files that apply to the files of a run.
 fn config_files(run: &Run) -> HashSet<PathBuf> {
     let layers = run.tasks.iter().flat_map(|task| &task.applied.project.layers);
-    layers.map(|layer| layer.folder.join(layer.shown.rsplit('/').next().unwrap_or(FILE_NAME))).collect()
+    layers.map(Layer::path).collect()
 }
 
 /// Adds the commit's files that the search skipped as ignored, because git no longer tracks them.

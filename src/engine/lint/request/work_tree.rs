@@ -1,11 +1,64 @@
 //! Opens the repository for `--tracked` and `--staged`.
 
-use std::path::Path;
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
-use crate::{engine::lint::Error, workspace::git::WorkTree};
+use super::{lookup::Lookup, scope::Overrides};
+use crate::{
+    base::source::normalize_path,
+    engine::lint::Error,
+    workspace::{
+        git::{Snapshot, WorkTree},
+        project::{FILE_NAME, Layer},
+    },
+};
 
-/// Opens the repository around `here`. With `reads_index`, its current files are the staged ones.
-pub(crate) fn open_work_tree(here: &Path, reads_index: bool) -> Result<WorkTree, Error> {
-    let work_tree = WorkTree::at(here)?;
-    Ok(if reads_index { work_tree.into_staged()? } else { work_tree })
+/// The options that decide which files of a repository a run gets. Their paths are relative to `here`.
+pub(crate) struct WorkTreeOptions<'a> {
+    pub(crate) here: &'a Path,
+    /// Whether the current files are the staged ones.
+    pub(crate) reads_index: bool,
+    pub(crate) config: Option<&'a Path>,
+    pub(crate) baseline: Option<&'a Path>,
+}
+
+impl WorkTreeOptions<'_> {
+    /// Opens the repository. Its snapshots have the policy files and baselines that a sparse checkout leaves out.
+    pub(crate) fn open(&self) -> Result<WorkTree, Error> {
+        let mut work_tree = WorkTree::at(self.here)?;
+        if self.reads_index {
+            work_tree = work_tree.into_staged()?;
+        }
+
+        if let Some(all_files) = work_tree.with_left_out_files()? {
+            for file in self.policy_files(&work_tree, all_files) {
+                work_tree.include(&file);
+            }
+        }
+        Ok(work_tree)
+    }
+
+    /// Returns the absolute paths of the configuration files and baselines of the directories that are checked out.
+    fn policy_files(&self, work_tree: &WorkTree, all_files: Snapshot) -> Vec<PathBuf> {
+        let named = [self.config, self.baseline].into_iter().flatten();
+        let mut files: Vec<_> = named.map(|path| normalize_path(self.here.join(path))).collect();
+
+        // The check itself reports an invalid configuration.
+        let lookup = Lookup::new_in(Arc::new(all_files), self.here, self.config, false, Overrides::default());
+        let Ok(lookup) = lookup else { return files };
+
+        let directories =
+            work_tree.files_named(FILE_NAME).filter_map(|file| file.parent().map(Path::to_owned));
+        for directory in directories.filter(|directory| directory.is_dir()).chain([self.here.to_owned()]) {
+            let Ok(project) = lookup.project(&directory) else {
+                files.push(directory.join(FILE_NAME));
+                continue;
+            };
+            files.extend(project.layers.iter().map(Layer::path));
+            files.extend(project.baseline().map(Path::to_owned));
+        }
+        files
+    }
 }
