@@ -25,4 +25,4 @@ pub(crate) use repository::{display_path_in, repository_root_in};
 #[cfg(feature = "system")]
 pub(crate) use snapshot::Snapshot;
 #[cfg(feature = "system")]
-pub(crate) use work_tree::{Head, Revision, WorkTree};
+pub(crate) use work_tree::{Head, Revision, WorkTree, paths_not_checked_out};

@@ -382,6 +382,23 @@ impl WorkTree {
     }
 }
 
+/// Returns the absolute paths that the repository around `directory` tracks but has not checked out: the files outside a sparse
+/// checkout, and submodules.
+pub(crate) fn paths_not_checked_out(directory: &Path) -> HashSet<PathBuf> {
+    let listing = run_git(directory, ["ls-files", "-z", "-t", "--stage", "--", ":/"]).unwrap_or_default();
+
+    let mut paths = HashSet::new();
+    for ([tag, mode, _], path) in fields(&listing).filter_map(record) {
+        let path = normalize_path(directory.join(path));
+        let is_missing =
+            if mode == SUBMODULE { !is_checked_out(&path) } else { tag == "S" && !path.exists() };
+        if is_missing {
+            paths.insert(path);
+        }
+    }
+    paths
+}
+
 /// Whether a submodule has a valid repository. Without one, git would answer for the superproject.
 fn is_checked_out(submodule: &Path) -> bool {
     is_repository_root(submodule) && run_git(submodule, ["rev-parse", "--resolve-git-dir", ".git"]).is_ok()

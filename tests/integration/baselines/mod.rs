@@ -3,3 +3,4 @@
 mod accepting;
 mod files;
 mod old_findings;
+mod unchecked_files;

@@ -1,7 +1,7 @@
 //! The line-independent identity of a finding: its file, rule, role, keys and values.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::{BTreeMap, BTreeSet, HashSet},
     fmt,
     path::{Path, PathBuf},
     sync::Arc,
@@ -80,6 +80,8 @@ pub struct BaselineRoot {
     working_dir: PathBuf,
     directory: PathBuf,
     file_system: Arc<dyn FileSystem>,
+    /// The absolute paths of the files and directories that are not checked out, and so are missing but not deleted.
+    not_checked_out: HashSet<PathBuf>,
 }
 
 impl BaselineRoot {
@@ -91,7 +93,17 @@ impl BaselineRoot {
     pub(crate) fn in_file_system(file_system: Arc<dyn FileSystem>, file: &Path, working_dir: &Path) -> Self {
         let mut directory = normalize_path(working_dir.join(file));
         directory.pop();
-        Self { working_dir: normalize_path(working_dir), directory, file_system }
+        Self {
+            working_dir: normalize_path(working_dir),
+            directory,
+            file_system,
+            not_checked_out: HashSet::new(),
+        }
+    }
+
+    #[cfg(feature = "system")]
+    pub(crate) fn with_paths_not_checked_out(self, not_checked_out: HashSet<PathBuf>) -> Self {
+        Self { not_checked_out, ..self }
     }
 
     /// Returns the path of a file relative to the baseline's directory.
@@ -103,11 +115,16 @@ impl BaselineRoot {
     /// declared clients, or nothing. An entry of a deleted file counts as checked.
     pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> {
         let reported = self.reported_paths(report);
+        let broken = report.files.iter().filter(|file| file.document.has_parse_error());
+        let unparsed: BTreeSet<_> = broken.map(|file| self.relative_path(file.source().name())).collect();
         let partly_checked: BTreeMap<_, _> = report
             .partly_checked_files()
             .map(|(name, clients)| (self.relative_path(name), clients))
             .collect();
         move |entry| {
+            if unparsed.contains(&entry.path) {
+                return Some(entry.clone());
+            }
             let Some(checked) = partly_checked.get(&entry.path) else {
                 return (!reported.contains(&entry.path) && self.file_exists(entry)).then(|| entry.clone());
             };
@@ -127,9 +144,11 @@ impl BaselineRoot {
         report.files.iter().map(|file| self.relative_path(file.source().name())).collect()
     }
 
-    /// Whether the file that an entry refers to exists.
+    /// Whether the file that an entry refers to exists, even if it is not checked out.
     pub(super) fn file_exists(&self, entry: &Known) -> bool {
-        self.file_system.kind(&normalize_path(self.directory.join(&entry.path))).is_some()
+        let file = normalize_path(self.directory.join(&entry.path));
+        self.file_system.kind(&file).is_some()
+            || file.ancestors().any(|path| self.not_checked_out.contains(path))
     }
 }
 

@@ -158,6 +158,12 @@ impl Baseline {
         stale
     }
 
+    /// Whether the file of any entry is missing.
+    #[cfg(feature = "system")]
+    pub(crate) fn has_missing_files(&self, base: &BaselineRoot) -> bool {
+        self.entries.keys().any(|entry| !base.file_exists(entry))
+    }
+
     /// Returns the number of findings in the baseline.
     pub fn len(&self) -> usize {
         self.entries.values().sum()

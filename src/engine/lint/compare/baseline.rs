@@ -22,7 +22,7 @@ use crate::{
         pass::run::{Pass, Run},
         request::{file_request::FileRequest, lookup::Lookup},
     },
-    workspace::git::{display_path_in, is_outside_sparse_checkout},
+    workspace::git::display_path_in,
 };
 
 /// Options for reading and writing a baseline of accepted findings.
@@ -171,9 +171,9 @@ impl Baselines {
                 None if self.known.is_some() => return Err(not_found_error(path)),
                 None => return Err(not_written_error(path)),
             };
-            let comparison = baseline.compare(&run.report, &files.baseline_root(path), ran);
+            let comparison = baseline.compare(&run.report, &files.root_for_pruning(path, &baseline), ran);
             covered.iter_mut().zip(comparison.covered).for_each(|(by_any, by_this)| *by_any |= by_this);
-            if coverage != Coverage::NewFindings {
+            if coverage != Coverage::NewFindings && !run.incomplete {
                 report_stale(path, &comparison.stale, notices);
             }
         }
@@ -279,12 +279,16 @@ impl Baselines {
         let known =
             self.known.as_ref().map(|path| files.read(path).map(|known| (path, known))).transpose()?;
 
+        // An incomplete run may lack any finding, so it removes no entry.
+        let mut stale_entries = |known: &Baseline, path: &Path| {
+            let stale = known.apply(report, &files.root_for_pruning(path, known), ran);
+            if run.incomplete { Vec::new() } else { stale }
+        };
+
         match (known, update) {
-            (Some((path, Some(known))), None) => {
-                report_stale(path, &known.apply(report, &files.baseline_root(path), ran), notices);
-            }
+            (Some((path, Some(known))), None) => report_stale(path, &stale_entries(&known, path), notices),
             (Some((path, Some(known))), Some(update)) => {
-                let stale = known.apply(report, &files.baseline_root(path), ran);
+                let stale = stale_entries(&known, path);
                 let remaining = known.without(&stale);
                 update.write(&remaining)?;
 
@@ -292,14 +296,14 @@ impl Baselines {
                 notices.note(&format!("{}: {left} left, {} dropped", slash_path(&update.path), stale.len()));
             }
             (_, Some(update)) => {
-                let base = files.baseline_root(&update.path);
-                let mut found = Baseline::of(report, &base);
-                if let Some(earlier) = files.read(&update.path)? {
-                    let (of_checked_rules, of_other_rules) =
-                        earlier.split_by_rule(|id| coverage == Coverage::All || ran(id));
-                    found =
-                        found.with_unchecked_files(&of_checked_rules, report, &base).union(of_other_rules);
-                }
+                let earlier = files.read(&update.path)?.unwrap_or_default();
+                let base = files.root_for_pruning(&update.path, &earlier);
+                let is_checked = |id: &str| !run.incomplete && (coverage == Coverage::All || ran(id));
+                let (of_checked_rules, of_other_rules) = earlier.split_by_rule(is_checked);
+
+                let found =
+                    Baseline::of(report, &base).with_unchecked_files(&of_checked_rules, report, &base);
+                let found = found.union(of_other_rules);
                 update.write_and_note(&found, notices)?;
                 found.apply(report, &base, ran);
             }
@@ -326,21 +330,17 @@ fn add_blocking_findings(
     }
 
     let report = &mut run.report;
-    let root = files.baseline_root(&update.path);
+    let mut baseline = files.read(&update.path)?.unwrap_or_default();
+    let root = files.root_for_pruning(&update.path, &baseline);
     let mut added = Baseline::default();
     added.add(report, &root, &is_accepted);
-    let mut baseline = files.read(&update.path)?.unwrap_or_default();
     baseline.add(report, &root, &is_accepted);
 
     // An entry is still needed if any finding matches it, including one that this run does not show.
     let hidden = report.suppressed.iter().map(|one| &one.finding).chain(unaffected);
     report.findings.extend(hidden.cloned());
-    let mut replaced = baseline.replaced_by(&added, report, &root);
+    let replaced = if run.incomplete { Vec::new() } else { baseline.replaced_by(&added, report, &root) };
     report.findings.truncate(is_accepted.len());
-    replaced.retain(|entry| {
-        let file = normalize_path(files.working_dir.join(&update.path).with_file_name(entry.path()));
-        files.file_system.is_file(&file) || !is_outside_sparse_checkout(files.working_dir, &file)
-    });
 
     update.write_and_note(&baseline.without(&replaced), notices)?;
     name_accepted_findings(report, &is_accepted, notices);

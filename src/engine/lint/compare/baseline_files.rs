@@ -14,6 +14,7 @@ use crate::{
     base::text::pluralize,
     base::vfs::{FileSystem, read_unrestricted},
     engine::lint::{Error, Notices},
+    workspace::git::paths_not_checked_out,
 };
 
 /// The baseline files, by their paths relative to the working directory.
@@ -35,6 +36,15 @@ impl BaselineFiles<'_> {
         BaselineRoot::in_file_system(Arc::clone(&self.file_system), path, self.working_dir)
     }
 
+    /// Returns a root that tells which missing files of `baseline` were deleted. Only this one may decide that an entry is stale.
+    pub(super) fn root_for_pruning(&self, path: &Path, baseline: &Baseline) -> BaselineRoot {
+        let root = self.baseline_root(path);
+        if self.file_system.is_on_disk() && baseline.has_missing_files(&root) {
+            return root.with_paths_not_checked_out(paths_not_checked_out(self.working_dir));
+        }
+        root
+    }
+
     /// Reads a baseline, or returns `None` if the file does not exist.
     pub(super) fn read(&self, path: &Path) -> Result<Option<Baseline>, Error> {
         let display_name = slash_path(path);
@@ -52,6 +62,11 @@ impl BaselineFiles<'_> {
         }
 
         let absolute = normalize_path(self.working_dir.join(&path));
+        if !absolute.exists() && paths_not_checked_out(self.working_dir).contains(&absolute) {
+            let error = io::Error::other("the sparse checkout leaves it out; check it out to update it");
+            return Err(Error::Write { path, error });
+        }
+
         let locks = lock_directories(&[absolute.clone()].into());
         Ok(BaselineUpdate { path, old_bytes: fs::read(&absolute).ok(), absolute, _locks: locks })
     }
