@@ -101,6 +101,11 @@ impl Git {
         ["MERGE_HEAD".to_owned()].into_iter().chain(in_hook).find_map(|name| self.commit_named(&name))
     }
 
+    /// Whether `revision` names the commit that is checked out.
+    pub(crate) fn is_head(&self, revision: &str) -> bool {
+        self.commit_named(revision).is_some_and(|commit| self.commit_named("HEAD") == Some(commit))
+    }
+
     fn commit_named(&self, revision: &str) -> Option<String> {
         let arguments =
             ["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{revision}^{{commit}}")];

@@ -166,6 +166,14 @@ impl WorkTree {
         Ok(Head { repository, commit: commit.into(), date: date.into(), is_modified })
     }
 
+    /// Whether the tracked files are those of `HEAD`.
+    pub(crate) fn is_unchanged(&self) -> bool {
+        if self.unstaged.is_some() {
+            return self.git.has_staged("HEAD");
+        }
+        run_git(self.git.top(), ["diff", "--quiet", "--no-ext-diff", "HEAD", "--"]).is_ok()
+    }
+
     /// Returns the absolute paths of the tracked files with this name.
     pub(crate) fn files_named(&self, name: &str) -> impl Iterator<Item = PathBuf> {
         self.tracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))

@@ -278,3 +278,28 @@ fn skipping_the_base_gives_the_result_of_a_full_comparison() {
     project.write("pom.xml", pom("3.9.1") + "\n");
     assert_eq!(skipped, run());
 }
+
+#[test]
+fn comparing_a_commit_with_itself_is_a_warning() {
+    let settings = "bootstrap.servers=k:9092\nacks=all\n";
+    let project = Project::with(&[super::CLIENT, ("producer.properties", settings)]);
+    project.commit();
+    let warns = |flags: &str| {
+        let run = project.run_line(&format!("--quiet {flags}"));
+        run.assert_status(0);
+        run.err.contains("warning: nothing was compared")
+    };
+
+    project.write("report.md", "");
+    assert!(warns("--diff-base main") && !warns("--diff-base HEAD"));
+
+    project.write("new/producer.properties", settings);
+    assert!(!warns("--diff-base main") && warns("--diff-base main --tracked"));
+
+    project.write("producer.properties", format!("{settings}linger.ms=5\n"));
+    assert!(!warns("--diff-base main --tracked") && warns("--diff-base main --staged"));
+
+    project.git(&["checkout", "-q", "-b", "topic"]);
+    project.commit();
+    assert!(!warns("--diff-base main"));
+}

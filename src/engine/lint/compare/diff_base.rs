@@ -47,6 +47,12 @@ pub(crate) fn apply(
 ) -> Result<Comparison, Error> {
     let history = History::open(scope, brokers, request)?;
     let commit = history.git.base(revision)?;
+    if compares_nothing(revision, &history, scope, &pass.run) {
+        notices.warning(&format!(
+            "nothing was compared, because `{revision}` is the commit that is checked out and no file differs"
+        ));
+    }
+
     let Some(old) = history.check_if_changed(&commit, &pass.run, notices)? else {
         accept_unchanged(&commit, pass, notices);
         return Ok(Comparison::default());
@@ -88,6 +94,17 @@ pub(crate) fn apply(
     let comparison = changes.report(&removed, &old, &lines, request, pass);
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
     Ok(Comparison { uncovered: old_findings.uncovered, bases, ..comparison })
+}
+
+/// Whether `revision` is the current commit by another name than `HEAD`, with the same files. Its user expected a change.
+fn compares_nothing(revision: &str, history: &History<'_>, scope: &Scope, run: &Run) -> bool {
+    if revision == "HEAD" || !scope.given.is_empty() || !history.git.is_head(revision) {
+        return false;
+    }
+
+    let work_tree = &history.work_tree;
+    work_tree.is_unchanged()
+        && !run.tasks.iter().any(|task| work_tree.is_untracked(&task.input.path(&scope.here)))
 }
 
 /// Removes the step about a new group from the fixes that restore a name of the base. `apply` comes too late for that,
