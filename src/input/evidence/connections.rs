@@ -69,6 +69,15 @@ impl Connections {
         found
     }
 
+    /// Returns the lines of `source` with an address, a group or a topic.
+    #[cfg(feature = "system")]
+    pub(crate) fn lines(&self, source: &Source) -> Vec<String> {
+        self.names
+            .iter()
+            .map(|offset| source.text(source.whole_line(*offset)).trim_end().to_owned())
+            .collect()
+    }
+
     pub(crate) fn has_any(&self) -> bool {
         !self.names.is_empty()
     }

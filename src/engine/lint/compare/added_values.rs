@@ -97,6 +97,12 @@ pub(super) fn report_added_values(
             if value.needs_reader && !users.may_read(value, &text) {
                 continue;
             }
+            if value.has_own_prefix
+                && rows.has_only_other_roles(value)
+                && !text.gains_connection_near(value.span)
+            {
+                continue;
+            }
             if !users.is_first_client(value, &text) {
                 add_finding(value, report);
             }
@@ -151,6 +157,15 @@ impl<'a> OldRows<'a> {
             }
         }
         Self { all: rows, by_directory }
+    }
+
+    /// Whether the module of a value had clients, but no client or gap that may have the value's role.
+    fn has_only_other_roles(&self, value: &WeakValue) -> bool {
+        let scoped = value.scopes.iter().filter_map(|scope| self.by_directory.get(&**scope));
+        let rows: Vec<_> = scoped.flatten().collect();
+
+        rows.iter().any(|row| row.role.is_some())
+            && !rows.iter().any(|row| row.may_need(value.weakening.guarantee))
     }
 
     /// Whether a value may reach a client that had its guarantee, or may have had it. Otherwise it is for a new client.

@@ -9,7 +9,7 @@ use std::{
 use super::{base_pass::BasePass, old_files::OldFiles};
 use crate::{
     base::{
-        source::{Source, file_name},
+        source::{Source, Span, file_name},
         vfs::FileSystem,
     },
     engine::lint::load::coverage::WeakValue,
@@ -43,16 +43,28 @@ pub(super) struct ChangedText {
     /// Empty for a new file.
     old: Connections,
     now: Connections,
+    old_connection_lines: Vec<String>,
 }
 
 impl ChangedText {
     pub(super) fn new(path: PathBuf, old: Option<&Source>, now: &Source) -> Self {
-        Self {
-            path,
-            source: now.clone(),
-            old: old.map(Connections::of).unwrap_or_default(),
-            now: Connections::of(now),
-        }
+        let connections = old.map(Connections::of).unwrap_or_default();
+        let old_connection_lines = old.map(|old| connections.lines(old)).unwrap_or_default();
+
+        Self { path, source: now.clone(), old: connections, now: Connections::of(now), old_connection_lines }
+    }
+
+    /// Whether the change adds an address, a group or a topic that may be under the same prefix as the key at `span`.
+    pub(super) fn gains_connection_near(&self, span: Span) -> bool {
+        let own = self.source.text(self.source.whole_line(span.start));
+        let prefix = own.split('.').next().unwrap_or_default();
+
+        // An indented line does not show its prefix.
+        let is_indented = |line: &str| line.starts_with([' ', '\t']);
+        self.now.lines(&self.source).iter().any(|line| {
+            !self.old_connection_lines.contains(line)
+                && (is_indented(&own) || is_indented(line) || line.starts_with(prefix))
+        })
     }
 }
 

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::{accounting::is_inferred, listed::Listed};
 use crate::{
-    base::source::{Source, Span, file_name},
+    base::source::{Source, Span, file_name, slash_path},
     engine::lint::load::{
         inventory::Inventory,
         loaded::{Interest, LoadedFile},
@@ -13,13 +13,14 @@ use crate::{
         assembly::Files,
         document::Gap,
         evidence::{Evidence, SearchScope, Spelling, Subject, Weakening, search},
-        layout::is_source_code,
+        layout::{MAIN_RESOURCES, is_source_code},
         overlays::charts_around,
         ownership::{Owner, evidence_in},
     },
 };
 
 /// A line that takes a guarantee away from any client that gets it.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct WeakValue {
     /// The name of its file in reports.
     pub(crate) file: String,
@@ -34,6 +35,8 @@ pub(crate) struct WeakValue {
     pub(crate) needs_reader: bool,
     /// Whether it is an environment variable, which any program may read.
     pub(crate) is_variable: bool,
+    /// Whether it is a key under an application's own prefix, in one of its resource files.
+    pub(crate) has_own_prefix: bool,
 }
 
 /// Returns the weak values of a text, whether or not a reader understands them.
@@ -178,6 +181,9 @@ impl WeakValue {
             evidence.subject,
             Subject::Setting { spelling: Spelling::Variable | Spelling::FrameworkVariable, .. }
         );
+        let has_own_prefix = matches!(evidence.subject, Subject::Setting { spelling: Spelling::Other, .. })
+            && slash_path(&cache.path(source)).contains(MAIN_RESOURCES);
+
         Some(Self {
             file: source.name().into(),
             span: evidence.span,
@@ -186,6 +192,7 @@ impl WeakValue {
             has_row,
             needs_reader: false,
             is_variable,
+            has_own_prefix,
         })
     }
 }
