@@ -44,3 +44,25 @@ fn a_consumers_value_in_a_service_that_only_sends_is_a_notice() {
     let with_other_topic = format!("{weak}mail.topic=parcels\n");
     assert_eq!(outcome(&sends, &[(SETTINGS, &with_other_topic)]), "weaker-line");
 }
+
+#[test]
+fn an_upgrade_is_not_blocked_for_a_line_that_it_leaves_alone() {
+    let sender = SENDER
+        .1
+        .replace("org.springframework.kafka.core.KafkaTemplate", "com.example.kafka.TracedKafkaTemplate");
+    let sender = sender.replace("{ KafkaTemplate", "{ TracedKafkaTemplate");
+    let settings = |retries: u32| {
+        format!(
+            "{ADDRESS}spring.kafka.producer.batch-size=100\nkafka.producer.config.retries_config={retries}\n"
+        )
+    };
+    let upgraded = [(POM, &*boot_pom("3.2.5")), (SETTINGS, &*format!("{}server.port=8081\n", settings(0)))];
+
+    for (old_retries, blocks) in [(0, false), (3, true)] {
+        let before =
+            [(POM, &*boot_pom("2.2.6.RELEASE")), (SETTINGS, &*settings(old_retries)), (SENDER.0, &*sender)];
+
+        let result = outcome(&before, &upgraded);
+        assert_eq!(result.contains("guarantee-lost"), blocks, "{result}");
+    }
+}

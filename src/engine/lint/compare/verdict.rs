@@ -215,12 +215,20 @@ impl<'a> CellChange<'a> {
         added.retain(|line| !self.lines.base().splits.may_be_weaker(line.at.source.name()));
         // An override's value may be on another line. An old override starts to count once the client reads its name.
         let counts = |line: &WeakLine| {
-            self.lines.is_edited(&line.at.source)
+            (self.lines.is_edited(&line.at.source) && !self.is_old_value_in_upgrade(&line.at))
                 || self.lines.has_left_development(&line.at)
                 || self.own_answers().was_yes()
         };
         let reached = || added.iter().find(|line| line.is_override && counts(line));
         added.iter().find(|line| self.lines.is_new(&line.at)).or_else(reached).copied()
+    }
+
+    /// Whether the change replaces the release, and the file already had a weak value as often as now.
+    fn is_old_value_in_upgrade(&self, at: &FileSpan) -> bool {
+        let had_value = |base: &OldFiles<'_>| {
+            base.source(at.source.name()).is_some_and(|old| earlier_places(at, &old).is_some())
+        };
+        self.client.has_other_release() && self.lines.bases.iter().any(had_value)
     }
 
     /// Returns the old line that gave the guarantee, if the change deleted it or made its value unknown.
