@@ -41,7 +41,9 @@ pub(crate) fn write_patch(
     let bold = if style.color { Style::new().bold() } else { Style::new() };
     // `git apply` strips one directory, and `patch -p0` none.
     let dot = if Path::new(old.source().name()).is_relative() && !name.starts_with("./") { "./" } else { "" };
-    writeln!(out, "{bold}--- {dot}{name}{bold:#}\n{bold}+++ {dot}{name}{bold:#}")?;
+    // `patch` ends a name at its first space, unless a tab follows the name.
+    let end = if name.contains(' ') { "\t" } else { "" };
+    writeln!(out, "{bold}--- {dot}{name}{bold:#}{end}\n{bold}+++ {dot}{name}{bold:#}{end}")?;
     let mut is_verbatim = true;
     let mut lacks_context = false;
     for hunk in patch.hunks() {
@@ -256,12 +258,12 @@ mod tests {
                 b"acks=1\nacks=2\nacks=3\nacks=4\nacks=5\nacks=6\n",
                 b"acks=1\nacks=2\nacks=3\nacks=4\nacks=0\nacks=6\nacks=7"
             ),
-            "--- ./a b.properties\n+++ ./a b.properties\n@@ -2,5 +2,6 @@\n acks=2\n acks=3\n acks=4\n-acks=5\n+acks=0\n acks=6\n\
+            "--- ./a b.properties\t\n+++ ./a b.properties\t\n@@ -2,5 +2,6 @@\n acks=2\n acks=3\n acks=4\n-acks=5\n+acks=0\n acks=6\n\
              +acks=7\n\\ No newline at end of file\n"
         );
         assert_eq!(
             render_diff(b"", b"acks=1\n"),
-            "--- ./a b.properties\n+++ ./a b.properties\n@@ -0,0 +1 @@\n+acks=1\n"
+            "--- ./a b.properties\t\n+++ ./a b.properties\t\n@@ -0,0 +1 @@\n+acks=1\n"
         );
         assert_eq!(render_diff(b"acks=1\n", b"acks=1\n"), "");
     }
@@ -270,7 +272,7 @@ mod tests {
     fn preserves_line_endings_and_omits_control_characters() {
         assert_eq!(
             render_diff(b"\tx=\x1b\xe9\r\nacks=1\r\n", b"\tx=\x1b\xe9\r\nacks=2\r\n"),
-            "--- ./a b.properties\n+++ ./a b.properties\n@@ -2 +2 @@\n-acks=1\r\n+acks=2\r\n"
+            "--- ./a b.properties\t\n+++ ./a b.properties\t\n@@ -2 +2 @@\n-acks=1\r\n+acks=2\r\n"
         );
     }
 

@@ -402,3 +402,12 @@ fn help_for_a_misspelt_login_module_suggests_only_the_class_name() {
     let help = report["findings"][0]["help"].as_str().unwrap();
     assert_eq!(help, "use org.apache.kafka.common.security.plain.PlainLoginModule");
 }
+
+#[test]
+fn a_patch_ends_a_name_with_a_space_with_a_tab() {
+    let project = Project::with(&[("my app/producer.properties", "bootstrap.servers=k:9092\nacks=1\n")]);
+
+    let run = project.run_line("--client 3.9.1 --diff --unsafe-fixes");
+    let header = "--- ./my app/producer.properties\t\n+++ ./my app/producer.properties\t\n";
+    assert!(run.out.starts_with(header), "{}", run.out);
+}
