@@ -79,7 +79,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('rules', 'rules', [CompletionResultType]::ParameterValue, 'List the rules')
             [CompletionResult]::new('schema', 'schema', [CompletionResultType]::ParameterValue, 'Print the JSON schema of an output or an input')
             [CompletionResult]::new('txn-window', 'txn-window', [CompletionResultType]::ParameterValue, 'Calculate or check transaction.timeout.ms')
-            [CompletionResult]::new('init', 'init', [CompletionResultType]::ParameterValue, 'Create an ackward.toml for this repository')
+            [CompletionResult]::new('init', 'init', [CompletionResultType]::ParameterValue, 'Create an ackward.toml, and install the commit hook')
             [CompletionResult]::new('lsp', 'lsp', [CompletionResultType]::ParameterValue, 'Run the language server for editors')
             [CompletionResult]::new('completions', 'completions', [CompletionResultType]::ParameterValue, 'Print completions for a shell, or the manual page')
             [CompletionResult]::new('help', 'help', [CompletionResultType]::ParameterValue, 'Print this message or the help of the given subcommand(s)')
@@ -377,6 +377,8 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
         }
         'ackward;init' {
             [CompletionResult]::new('--color', '--color', [CompletionResultType]::ParameterName, 'Colour the output')
+            [CompletionResult]::new('--client', '--client', [CompletionResultType]::ParameterName, 'The client release, if no build file names it; takes the values of `check --client`')
+            [CompletionResult]::new('--hook', '--hook', [CompletionResultType]::ParameterName, 'Also install git''s pre-commit and pre-merge-commit hooks; keeps an existing ackward.toml')
             [CompletionResult]::new('-h', '-h', [CompletionResultType]::ParameterName, 'Print help')
             [CompletionResult]::new('--help', '--help', [CompletionResultType]::ParameterName, 'Print help')
             break
@@ -406,7 +408,7 @@ Register-ArgumentCompleter -Native -CommandName 'ackward' -ScriptBlock {
             [CompletionResult]::new('rules', 'rules', [CompletionResultType]::ParameterValue, 'List the rules')
             [CompletionResult]::new('schema', 'schema', [CompletionResultType]::ParameterValue, 'Print the JSON schema of an output or an input')
             [CompletionResult]::new('txn-window', 'txn-window', [CompletionResultType]::ParameterValue, 'Calculate or check transaction.timeout.ms')
-            [CompletionResult]::new('init', 'init', [CompletionResultType]::ParameterValue, 'Create an ackward.toml for this repository')
+            [CompletionResult]::new('init', 'init', [CompletionResultType]::ParameterValue, 'Create an ackward.toml, and install the commit hook')
             [CompletionResult]::new('lsp', 'lsp', [CompletionResultType]::ParameterValue, 'Run the language server for editors')
             [CompletionResult]::new('completions', 'completions', [CompletionResultType]::ParameterValue, 'Print completions for a shell, or the manual page')
             [CompletionResult]::new('help', 'help', [CompletionResultType]::ParameterValue, 'Print this message or the help of the given subcommand(s)')

@@ -1254,7 +1254,7 @@ _ackward() {
             return 0
             ;;
         ackward__subcmd__init)
-            opts="-h --color --help"
+            opts="-h --color --hook --client --help"
             if [[ ${cur} == -* || ${COMP_CWORD} -eq 2 ]] ; then
                 COMPREPLY=( $(compgen -W "${opts}" -- "${cur}") )
                 return 0
@@ -1262,6 +1262,10 @@ _ackward() {
             case "${prev}" in
                 --color)
                     COMPREPLY=($(compgen -W "auto always never" -- "${cur}"))
+                    return 0
+                    ;;
+                --client)
+                    COMPREPLY=($(compgen -W "0.9.0.0 0.9.0.1 0.10.0.0 0.10.0.1 0.10.1.0 0.10.1.1 0.10.2.0 0.10.2.1 0.10.2.2 0.11.0.0 0.11.0.1 0.11.0.2 0.11.0.3 1.0.0 1.0.1 1.0.2 1.1.0 1.1.1 2.0.0 2.0.1 2.1.0 2.1.1 2.2.0 2.2.1 2.2.2 2.3.0 2.3.1 2.4.0 2.4.1 2.5.0 2.5.1 2.6.0 2.6.1 2.6.2 2.6.3 2.7.0 2.7.1 2.7.2 2.8.0 2.8.1 2.8.2 3.0.0 3.0.1 3.0.2 3.1.0 3.1.1 3.1.2 3.2.0 3.2.1 3.2.2 3.2.3 3.3.0 3.3.1 3.3.2 3.4.0 3.4.1 3.5.0 3.5.1 3.5.2 3.6.0 3.6.1 3.6.2 3.7.0 3.7.1 3.7.2 3.8.0 3.8.1 3.9.0 3.9.1 3.9.2 4.0.0 4.0.1 4.0.2 4.1.0 4.1.1 4.1.2 4.2.0 4.2.1 4.2.2 4.3.0 4.3.1 4.3.2 4.4.0 librdkafka-0.11.6 librdkafka-1.0.1 librdkafka-1.1.0 librdkafka-1.2.0 librdkafka-1.3.0 librdkafka-1.4.2 librdkafka-1.5.0 librdkafka-1.6.1 librdkafka-1.7.0 librdkafka-1.8.2 librdkafka-1.9.2 librdkafka-2.0.2 librdkafka-2.1.1 librdkafka-2.2.0 librdkafka-2.3.0 librdkafka-2.4.0 librdkafka-2.5.3 librdkafka-2.6.1 librdkafka-2.8.0 librdkafka-2.10.1 librdkafka-2.11.1 librdkafka-2.12.1 librdkafka-2.13.2 librdkafka-2.14.2 librdkafka-2.15.1 librdkafka-2.16.0 kafka-python-1.4.7 kafka-python-2.0.2 kafka-python-2.0.6 kafka-python-2.1.0 kafka-python-2.1.6 kafka-python-2.2.0 kafka-python-2.2.15 kafka-python-2.2.21 kafka-python-2.3.0 kafka-python-2.3.3 kafka-python-3.0.0 kafka-python-3.0.13 aiokafka-0.10.0 aiokafka-0.11.0 aiokafka-0.12.0 aiokafka-0.13.0 aiokafka-0.14.0 aiokafka-0.15.0 sarama-1.25.0 sarama-1.27.0 sarama-1.27.1 sarama-1.36.0 sarama-1.37.2 sarama-1.38.1 sarama-1.41.0 sarama-1.43.3 sarama-1.50.2 sarama-1.50.3 sarama-1.60.0 sarama-1.60.1 sarama-1.62.0 kafka-go-0.4.8 kafka-go-0.4.20 kafka-go-0.4.32 kafka-go-0.4.47 kafka-go-0.4.51 franz-go-1.7.0 franz-go-1.13.6 franz-go-1.18.1 franz-go-1.20.0 franz-go-1.21.4 franz-go-1.22.4" -- "${cur}"))
                     return 0
                     ;;
                 *)

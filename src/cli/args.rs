@@ -170,8 +170,8 @@ pub enum Command {
     },
     /// Calculate or check transaction.timeout.ms
     TxnWindow(Box<txn_window::WindowArgs>),
-    /// Create an ackward.toml for this repository
-    Init,
+    /// Create an ackward.toml, and install the commit hook
+    Init(super::init::InitArgs),
     /// Run the language server for editors
     #[cfg(feature = "lsp")]
     Lsp(super::lsp::LspArgs),

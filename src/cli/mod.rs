@@ -91,7 +91,7 @@ fn run(cli: Cli, terminal: &mut Terminal) -> Result<Status, CliError> {
         }
         Command::Diff(args) => diff::run(&args, terminal),
         Command::Upgrade(args) => upgrade::run(&args, terminal),
-        Command::Init => init::run(terminal),
+        Command::Init(args) => init::run(&args, terminal),
         #[cfg(feature = "lsp")]
         Command::Lsp(args) => lsp::run(args, terminal),
         Command::Completions { target } => completions::run(target, Cli::command(), terminal),

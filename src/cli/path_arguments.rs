@@ -34,7 +34,7 @@ pub(super) fn respell(command: &mut Command) {
             let others = [&mut files.latencies, &mut files.project.config, &mut args.broker.broker];
             respell_paths(&mut files.paths, clients.into_iter().chain(others));
         }
-        Command::Rules(_) | Command::Schema { .. } | Command::Init | Command::Completions { .. } => {}
+        Command::Rules(_) | Command::Schema { .. } | Command::Init(_) | Command::Completions { .. } => {}
         #[cfg(feature = "lsp")]
         Command::Lsp(_) => {}
     }

@@ -60,6 +60,17 @@ impl Git {
         &self.root
     }
 
+    /// Returns the directory of the hooks, which linked worktrees share.
+    pub(crate) fn hooks_directory(&self) -> Result<PathBuf, GitError> {
+        let path = run_git(&self.root, ["rev-parse", "--git-path", "hooks"])?;
+        Ok(normalize_path(self.root.join(to_path(path.trim_ascii_end()))))
+    }
+
+    /// Whether any of git's configuration files moves the hooks.
+    pub(crate) fn has_hooks_path(&self) -> bool {
+        run_git(&self.root, ["config", "--get", "core.hooksPath"]).is_ok()
+    }
+
     /// Returns the merge base of `revision` and `HEAD`.
     pub fn base(&self, revision: &str) -> Result<String, GitError> {
         let commit = self.commit_named(revision);

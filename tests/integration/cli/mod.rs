@@ -15,6 +15,7 @@ mod fragments;
 mod generated;
 mod groups;
 mod ignored;
+mod init;
 mod input;
 mod neighbours;
 mod newer_releases;

@@ -42,11 +42,9 @@ fn help_for_a_replication_factor_names_the_variable() {
 }
 
 #[test]
-fn init_lists_the_roles_of_a_shared_file() {
+fn init_counts_a_shared_file_once() {
     let project = Project::with(&[("application.properties", BINDINGS)]);
     assert!(project.run(&["init"]).err.contains("1 client configuration found"));
-    let text = project.read("ackward.toml");
-    assert!(text.contains("application.properties  producer, consumer"), "{text}");
 }
 
 #[test]

@@ -16,6 +16,8 @@ mod own_prefixes;
 mod pasted_steps;
 mod property;
 pub(crate) mod review;
+#[cfg(unix)]
+mod set_up;
 mod several_clients;
 mod shared_ids;
 mod sparse_checkout;

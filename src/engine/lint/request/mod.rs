@@ -9,6 +9,8 @@ pub mod files;
 pub(crate) mod ignore_rules;
 pub(crate) mod logs;
 pub(super) mod lookup;
+#[cfg(feature = "system")]
+mod non_java_releases;
 pub(super) mod patches;
 pub(super) mod pipelines;
 mod project_info;

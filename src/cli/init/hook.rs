@@ -1,0 +1,125 @@
+//! Installs git's hooks, unless another tool manages them.
+
+use std::{
+    env, fs, io,
+    path::{Path, PathBuf},
+};
+
+use crate::{
+    base::{source::slash_path, text::join_and},
+    cli::{CliError, Terminal},
+    engine::lint::{Error, Notices},
+    workspace::git::{Git, display_path},
+};
+
+const HOOKS: [&str; 2] = ["pre-commit", "pre-merge-commit"];
+const COMMAND: &str = "ackward check --staged --diff-base HEAD --quiet";
+const PRE_COMMIT_CONFIG: &str = ".pre-commit-config.yaml";
+
+/// The text of a hook before and after the quoted path of the binary. Later versions must still recognise it as theirs.
+const SCRIPT: [&str; 2] = [
+    "#!/bin/sh
+# Written by `ackward init --hook`. Delete this file to remove the hook.
+# Editors often have another PATH, so the binary that wrote this file is the fallback.
+program=",
+    r#"
+if command -v ackward > /dev/null 2>&1; then
+  program=ackward
+elif [ ! -x "$program" ]; then
+  printf 'error: ackward was not found; install it, or delete %s\n' "$0" >&2
+  exit 1
+fi
+exec "$program" check --staged --diff-base HEAD --quiet
+"#,
+];
+
+/// The hooks of one repository.
+pub(super) struct Hooks<'a> {
+    git: Git,
+    directory: PathBuf,
+    working_dir: &'a Path,
+}
+
+impl<'a> Hooks<'a> {
+    /// Fails outside a repository.
+    pub(super) fn find(working_dir: &'a Path) -> Result<Self, Error> {
+        let git = Git::at(working_dir)?;
+        let directory = git.hooks_directory()?;
+        Ok(Self { git, directory, working_dir })
+    }
+
+    /// Writes both hooks, and returns their names. If another tool manages the hooks, prints the lines to add and fails.
+    pub(super) fn install(&self, terminal: &mut Terminal) -> Result<String, CliError> {
+        if self.git.top().join(PRE_COMMIT_CONFIG).exists() {
+            write!(terminal.out(), "{}", include_str!("pre-commit.yaml"))?;
+            return Err(CliError::Unread(format!(
+                "no hook was installed, because pre-commit manages them; merge the lines above into {PRE_COMMIT_CONFIG}, \
+                 unless it has them, and run `pre-commit install`"
+            )));
+        }
+        if let Some(reason) = self.why_managed_elsewhere() {
+            writeln!(terminal.out(), "{COMMAND} || exit")?;
+            return Err(CliError::Unread(format!(
+                "no hook was installed, because {reason}; add the line above to your {} hooks, before their other commands, unless they have it",
+                join_and(&HOOKS)
+            )));
+        }
+
+        let mut names = Vec::new();
+        for path in HOOKS.map(|name| self.directory.join(name)) {
+            let name = display_path(&path, self.working_dir);
+            write_script(&path).map_err(|error| CliError::Write { path: name.as_str().into(), error })?;
+            names.push(name);
+        }
+
+        let names = join_and(&names);
+        terminal.note(&format!("installed {names}"));
+        Ok(names)
+    }
+
+    fn why_managed_elsewhere(&self) -> Option<String> {
+        if self.git.has_hooks_path() {
+            return Some("core.hooksPath is set".into());
+        }
+        // Other repositories may share the target of a link.
+        if self.directory.is_symlink() {
+            return Some(format!("{} is a link", display_path(&self.directory, self.working_dir)));
+        }
+
+        let foreign =
+            HOOKS.map(|name| self.directory.join(name)).into_iter().find(|path| is_foreign(path))?;
+        Some(format!("{} has other contents", display_path(&foreign, self.working_dir)))
+    }
+}
+
+/// Whether a hook exists that is not ackward's, or that someone has edited.
+fn is_foreign(hook: &Path) -> bool {
+    if hook.is_symlink() {
+        return true;
+    }
+    if !hook.exists() {
+        return false;
+    }
+
+    let text = fs::read_to_string(hook).unwrap_or_default();
+    let program = text.strip_prefix(SCRIPT[0]).and_then(|rest| rest.strip_suffix(SCRIPT[1]));
+    program.is_none_or(|program| program.contains('\n'))
+}
+
+fn write_script(path: &Path) -> io::Result<()> {
+    // Git runs hooks with `sh` on Windows too, so the quotes are the same everywhere.
+    let program = slash_path(&env::current_exe()?).replace('\'', r"'\''");
+    let text = format!("{}'{program}'{}", SCRIPT[0], SCRIPT[1]);
+
+    if !fs::read_to_string(path).is_ok_and(|old| old == text) {
+        path.parent().map_or(Ok(()), fs::create_dir_all)?;
+        fs::write(path, text)?;
+    }
+
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::PermissionsExt as _;
+        fs::set_permissions(path, fs::Permissions::from_mode(0o755))?;
+    }
+    Ok(())
+}
