@@ -28,12 +28,13 @@ class Action(Hosted):
         super().setUp()
         self.start_project()
 
-    def job(self, path: Path, ref: str = "", inputs: dict | None = None) -> tuple[int, str]:
+    def job(self, path: Path, ref: str = "", inputs: dict | None = None, event: dict | None = None) -> tuple[int, str]:
         """Runs the action on a fresh runner. Only the cache outlives a job."""
         temp = Path(tempfile.mkdtemp(dir=self.root))
         inputs = {name: spec.get("default", "") for name, spec in ACTION["inputs"].items()} | (inputs or {})
         context = {f"inputs.{name}": value for name, value in inputs.items()}
         context |= {"github.action_path": str(path), "github.action_ref": ref, "github.action_repository": ref and REPOSITORY}
+        context |= event or {}
         env = {"RUNNER_TEMP": str(temp), "RUNNER_OS": "Linux", "RUNNER_ARCH": "X64", "GITHUB_SERVER_URL": self.server}
         env |= {name: str(temp / name) for name in ["GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STEP_SUMMARY"]}
         write(temp / "GITHUB_PATH", "")
@@ -113,11 +114,15 @@ class Action(Hosted):
         workflow = yaml.safe_load(recipe("GitHub Actions", "yaml", "pull-requests.md"))
         _, clone, action = workflow["jobs"]["ackward"]["steps"]
         self.shell(clone["run"], env={"ACKWARD_URL": self.url, "ACKWARD_REV": self.released})
+        self.shell("git commit -qm change --allow-empty")
         path = self.project / action["uses"]
-        inputs = {name: expand(value, {"github.base_ref": "main"}) for name, value in action["with"].items()}
-        self.expect(self.job(path, inputs=inputs), 0)
+        inputs = action["with"]
+        event = {"github.event_name": "pull_request", "github.base_ref": "main"}
+        # YAML 1.1 reads the key `on` as true.
+        self.assertEqual(set(workflow[True]), {"pull_request", "merge_group", "push"})
+        self.expect(self.job(path, inputs=inputs, event=event), 0)
         write(self.project / "producer.properties", "acks=0\n")
-        self.assert_ran(self.job(path, inputs=inputs), TARGET, builds=0)
+        self.assert_ran(self.job(path, inputs=inputs, event=event), TARGET, builds=0)
         # An edited clone is no longer the release.
         write(path / "src/main.rs", "// edited")
-        self.assert_ran(self.job(path, inputs=inputs), "built", builds=1)
+        self.assert_ran(self.job(path, inputs=inputs, event=event), "built", builds=1)
