@@ -67,11 +67,11 @@ fn the_commands_fix_ignore_and_size() {
 #[test]
 fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
     let project = follow(PAGE);
-    let config = project.read(".pre-commit-config.yaml");
-    let entry = config.lines().find_map(|line| line.trim().strip_prefix("entry: ")).unwrap();
+    let script = project.read(".git/hooks/pre-commit");
+    let entry = &script.lines().last().unwrap().replace("exec \"$program\"", "ackward");
     project.git(&["add", "."]);
     assert_status(&project, entry, 0);
-    project.commit();
+    project.git(&["commit", "-qnm", "first"]);
     assert_status(&project, entry, 0);
     let committed = project.read(PRODUCER_FILE);
     for (strong, weak) in [("acks=all", "acks=1"), ("=150000", "=60000")] {

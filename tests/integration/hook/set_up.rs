@@ -140,3 +140,15 @@ fn outside_a_repository_nothing_is_written() {
     project.run_line(SET_UP).assert_status(2);
     assert!(!project.path().join("ackward.toml").exists());
 }
+
+#[test]
+fn the_manual_has_the_entry_that_is_printed_for_pre_commit() {
+    let project = repository();
+    project.write(".pre-commit-config.yaml", "repos: []\n");
+
+    let entry = project.run_line(SET_UP).out;
+    assert!(
+        include_str!("../../../docs/reference/ci.md").contains(&format!("```yaml\n{entry}```")),
+        "{entry}"
+    );
+}
