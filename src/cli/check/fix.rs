@@ -83,6 +83,8 @@ fn report_counts(args: &FixArgs, run: &Run, terminal: &mut Terminal) {
     }
 
     if has_skipped_fixes && (args.fix || args.diff) {
-        terminal.note(&format!("--unsafe-fixes would fix {}", pluralize(remaining, "remaining finding")));
+        // The remaining findings would push an earlier note off the screen.
+        terminal
+            .closing_note(&format!("--unsafe-fixes would fix {}", pluralize(remaining, "remaining finding")));
     }
 }

@@ -411,3 +411,14 @@ fn a_patch_ends_a_name_with_a_space_with_a_tab() {
     let header = "--- ./my app/producer.properties\t\n+++ ./my app/producer.properties\t\n";
     assert!(run.out.starts_with(header), "{}", run.out);
 }
+
+#[test]
+fn the_hint_at_unsafe_fixes_follows_the_findings() {
+    let project = Project::with(&[("producer.properties", "bootstrap.servers=k:9092\nacks=1\n")]);
+    let screen = tempfile::NamedTempFile::new().unwrap();
+    let stream = || screen.as_file().try_clone().unwrap();
+
+    project.command(&["--client", "3.9.1", "--fix"]).stdout(stream()).stderr(stream()).status().unwrap();
+    let text = std::fs::read_to_string(screen.path()).unwrap();
+    assert!(text.ends_with("note: --unsafe-fixes would fix 1 remaining finding\n"), "{text}");
+}
