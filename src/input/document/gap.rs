@@ -29,6 +29,8 @@ pub(crate) struct Gap {
     pub(crate) is_address: bool,
     /// Whether it only says that its file is a template.
     pub(crate) is_whole_template: bool,
+    /// Whether its cause is source code that cannot be parsed.
+    pub(crate) is_syntax_error: bool,
 }
 
 impl Gap {
@@ -67,6 +69,7 @@ impl Gap {
             has_row: true,
             is_address: false,
             is_whole_template: false,
+            is_syntax_error: false,
         }
     }
 

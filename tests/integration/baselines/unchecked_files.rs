@@ -2,7 +2,10 @@
 
 use std::fs;
 
-use crate::{hook::CLIENT, project::Project};
+use crate::{
+    hook::{CLIENT, java},
+    project::Project,
+};
 
 const BASELINE: &str = "ackward-baseline.json";
 const WEAK: &str = "bootstrap.servers=k:9092\nacks=1\n";
@@ -82,4 +85,22 @@ fn a_baseline_outside_a_sparse_checkout_is_not_replaced() {
     let run = project.run_line("--write-baseline billing/known.json");
     run.assert_status(2);
     assert!(run.line().contains("sparse checkout"));
+}
+
+#[test]
+fn a_typo_in_code_or_in_a_build_file_keeps_the_entries() {
+    let pom = "<project><artifactId>a</artifactId><dependencies><dependency><groupId>org.apache.kafka</groupId>\
+        <artifactId>kafka-clients</artifactId><version>3.0.0</version></dependency></dependencies></project>";
+    let code = java("p.put(\"acks\", \"all\");");
+
+    for (file, correct, typo) in
+        [("pom.xml", "<dependencies>", "<dependencies"), ("src/main/java/A.java", "\"all\")", "\"all\"")]
+    {
+        let project = Project::repository(&[("pom.xml", pom), ("src/main/java/A.java", &code)]);
+        project.run_line("--write-baseline").assert_status(0);
+        project.write(file, project.read(file).replace(correct, typo));
+
+        let run = project.run_line(&format!("--baseline {BASELINE} --write-baseline"));
+        assert!(project.read(BASELINE).contains("idempotence-default-not-applied"), "{file}: {}", run.err);
+    }
 }

@@ -82,6 +82,8 @@ pub struct BaselineRoot {
     file_system: Arc<dyn FileSystem>,
     /// The absolute paths of the files and directories that are not checked out, and so are missing but not deleted.
     not_checked_out: HashSet<PathBuf>,
+    /// The names of the files whose release is assumed, because their build file cannot be parsed.
+    with_invalid_build: HashSet<String>,
 }
 
 impl BaselineRoot {
@@ -98,12 +100,18 @@ impl BaselineRoot {
             directory,
             file_system,
             not_checked_out: HashSet::new(),
+            with_invalid_build: HashSet::new(),
         }
     }
 
     #[cfg(feature = "system")]
     pub(crate) fn with_paths_not_checked_out(self, not_checked_out: HashSet<PathBuf>) -> Self {
         Self { not_checked_out, ..self }
+    }
+
+    #[cfg(feature = "system")]
+    pub(crate) fn with_invalid_builds(self, with_invalid_build: HashSet<String>) -> Self {
+        Self { with_invalid_build, ..self }
     }
 
     /// Returns the path of a file relative to the baseline's directory.
@@ -115,7 +123,11 @@ impl BaselineRoot {
     /// declared clients, or nothing. An entry of a deleted file counts as checked.
     pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> {
         let reported = self.reported_paths(report);
-        let broken = report.files.iter().filter(|file| file.document.has_parse_error());
+        let broken = report.files.iter().filter(|file| {
+            file.document.has_parse_error()
+                || file.document.gaps().iter().any(|gap| gap.is_syntax_error)
+                || self.with_invalid_build.contains(file.source().name())
+        });
         let unparsed: BTreeSet<_> = broken.map(|file| self.relative_path(file.source().name())).collect();
         let partly_checked: BTreeMap<_, _> = report
             .partly_checked_files()

@@ -171,7 +171,8 @@ impl Baselines {
                 None if self.known.is_some() => return Err(not_found_error(path)),
                 None => return Err(not_written_error(path)),
             };
-            let comparison = baseline.compare(&run.report, &files.root_for_pruning(path, &baseline), ran);
+            let comparison =
+                baseline.compare(&run.report, &files.root_for_pruning(path, &baseline, &run.tasks), ran);
             covered.iter_mut().zip(comparison.covered).for_each(|(by_any, by_this)| *by_any |= by_this);
             if coverage != Coverage::NewFindings && !run.incomplete {
                 report_stale(path, &comparison.stale, notices);
@@ -281,7 +282,7 @@ impl Baselines {
 
         // An incomplete run may lack any finding, so it removes no entry.
         let mut stale_entries = |known: &Baseline, path: &Path| {
-            let stale = known.apply(report, &files.root_for_pruning(path, known), ran);
+            let stale = known.apply(report, &files.root_for_pruning(path, known, &run.tasks), ran);
             if run.incomplete { Vec::new() } else { stale }
         };
 
@@ -297,7 +298,7 @@ impl Baselines {
             }
             (_, Some(update)) => {
                 let earlier = files.read(&update.path)?.unwrap_or_default();
-                let base = files.root_for_pruning(&update.path, &earlier);
+                let base = files.root_for_pruning(&update.path, &earlier, &run.tasks);
                 let is_checked = |id: &str| !run.incomplete && (coverage == Coverage::All || ran(id));
                 let (of_checked_rules, of_other_rules) = earlier.split_by_rule(is_checked);
 
@@ -331,7 +332,7 @@ fn add_blocking_findings(
 
     let report = &mut run.report;
     let mut baseline = files.read(&update.path)?.unwrap_or_default();
-    let root = files.root_for_pruning(&update.path, &baseline);
+    let root = files.root_for_pruning(&update.path, &baseline, &run.tasks);
     let mut added = Baseline::default();
     added.add(report, &root, &is_accepted);
     baseline.add(report, &root, &is_accepted);

@@ -13,7 +13,7 @@ use crate::{
     base::source::{Source, normalize_path, slash_path},
     base::text::pluralize,
     base::vfs::{FileSystem, read_unrestricted},
-    engine::lint::{Error, Notices},
+    engine::lint::{Error, Notices, Task},
     workspace::git::paths_not_checked_out,
 };
 
@@ -36,9 +36,19 @@ impl BaselineFiles<'_> {
         BaselineRoot::in_file_system(Arc::clone(&self.file_system), path, self.working_dir)
     }
 
-    /// Returns a root that tells which missing files of `baseline` were deleted. Only this one may decide that an entry is stale.
-    pub(super) fn root_for_pruning(&self, path: &Path, baseline: &Baseline) -> BaselineRoot {
-        let root = self.baseline_root(path);
+    /// Returns a root that tells which missing files of `baseline` were deleted, and which of the `tasks` lack their build. Only
+    /// this one may decide that an entry is stale.
+    pub(super) fn root_for_pruning(
+        &self,
+        path: &Path,
+        baseline: &Baseline,
+        tasks: &[Arc<Task>],
+    ) -> BaselineRoot {
+        let guessed = tasks.iter().filter(|task| task.applied.selection.build.is_invalid);
+        let root = self
+            .baseline_root(path)
+            .with_invalid_builds(guessed.map(|task| task.input.shown.clone()).collect());
+
         if self.file_system.is_on_disk() && baseline.has_missing_files(&root) {
             return root.with_paths_not_checked_out(paths_not_checked_out(self.working_dir));
         }

@@ -268,7 +268,7 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
         (None, Some(_)) => "in code that leads to no known client".into(),
         (None, None) => "in a form of code that is not evaluated".into(),
     };
-    match site.key {
+    let gap = match site.key {
         Some(key) => Gap {
             // Near a syntax error, the setting may be the only sign of any other client.
             role: role_of_setting(key).filter(|_| site.error.is_none()),
@@ -282,7 +282,8 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
             )
             .1
         }
-    }
+    };
+    Gap { is_syntax_error: site.error.is_some(), ..gap }
 }
 
 /// Returns the role of the only kind of client that reads a key.
