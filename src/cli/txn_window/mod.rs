@@ -274,11 +274,16 @@ fn solve_all(
         partial.extend(without_interval);
     }
 
-    // The report has to advise what is written. With `--save`, the plan can only be made once the new inputs count.
+    // The report has to advise what is written, and the plan depends on the saved inputs. So both come before it.
+    let mut saved = None;
+    if args.save && !windows.is_empty() {
+        saved = Some(save::write_for_flag(args, sizing, &windows));
+    }
     let mut plan = None;
-    if args.edits_timeout() && !args.save {
+    if args.edits_timeout() {
         plan = Some(sizing.plan_timeouts(&windows, args.plan_options())?);
     }
+
     let shared = plan.as_ref().map(|plan| with_shared_timeouts(&windows, plan)).unwrap_or_default();
     let judged_again: HashMap<_, _> =
         shared.iter().map(|(index, queries)| (*index, CheckedWindow::judge(queries))).collect();
@@ -288,8 +293,11 @@ fn solve_all(
     let distinct = reports::without_repeats(with_queries, |window| &window.status);
     output::print_windows(args, &distinct, &partial, reports, terminal)?;
 
+    if let Some(saved) = saved {
+        save::report_saving(saved, sizing, &windows, terminal)?;
+    }
     if args.edits_files() {
-        return write_files(args, sizing, &windows, &distinct, plan, terminal);
+        return finish_edits(args, sizing, &windows, &distinct, plan.as_ref(), terminal);
     }
     gate::exit_status(args, sizing, &windows, terminal)
 }
@@ -310,28 +318,19 @@ fn prompt_for_inputs(
     session::run(answers, &mut Prompter::new(terminal)?)?.ok_or(CliError::Cancelled)
 }
 
-/// Saves the inputs and writes the timeouts, as far as the flags ask for that. The closing line is about the `distinct`
-/// windows, which have a report. `plan` has the edits, if they are known already.
-fn write_files(
+/// Writes the timeouts, if a flag asked for a `plan`. The closing line is about the `distinct` windows, which have a report.
+fn finish_edits(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
     distinct: &[&CheckedWindow<'_>],
-    plan: Option<EditPlan>,
+    plan: Option<&EditPlan>,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    if args.save && !windows.is_empty() {
-        save::write_for_flag(args, sizing, windows, terminal)?;
-    }
-
     let mut status = Status::Clean;
-    if args.edits_timeout() {
+    if let Some(plan) = plan {
         terminal.flush()?;
-        let plan = match plan {
-            Some(plan) => plan,
-            None => sizing.plan_timeouts(windows, args.plan_options())?,
-        };
-        status = output::apply_plan(args, sizing, windows, &plan, &mut Vec::new(), terminal)?;
+        status = output::apply_plan(args, sizing, windows, plan, &mut Vec::new(), terminal)?;
     } else {
         save::suggest_fix(args, sizing, windows, terminal)?;
     }

@@ -208,9 +208,10 @@ impl<'a> Proposal<'a> {
     pub(super) fn ended_findings(&self) -> Result<Vec<Note>, CliError> {
         let mut findings: Vec<_> =
             self.solution.answer().notes.iter().filter(|note| note.rule.is_some()).cloned().collect();
-        let Some(timeout) = self.timeouts.first_timeout().filter(|_| !findings.is_empty()) else {
-            return Ok(Vec::new());
-        };
+        if findings.is_empty() {
+            return Ok(findings);
+        }
+        let Some(timeout) = self.timeouts.first_timeout() else { return Ok(Vec::new()) };
 
         let edited = self.edited_files(self.all_parts());
         let changed: Vec<_> = edited.values().map(|[_, new]| new).collect();

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use super::args::WindowArgs;
+use super::{args::WindowArgs, output::require_own_timeouts};
 use crate::{
     base::sort::{group_by_key, sorted_unique},
     base::text::pluralize,
@@ -59,9 +59,23 @@ pub(super) fn require_one_client(
     Ok(())
 }
 
-/// Writes the inputs of the windows for `--save`, and says what was written.
+/// Writes the inputs of the windows for `--save`, unless the run is about to fail for another reason.
 pub(super) fn write_for_flag(
     args: &WindowArgs,
+    sizing: &Sizing,
+    windows: &[CheckedWindow<'_>],
+) -> Result<(Vec<SavedPipeline>, Vec<String>), CliError> {
+    for window in windows {
+        require_own_timeouts(args, &window.solutions)?;
+    }
+    require_client(windows)?;
+
+    write(args, sizing, windows)
+}
+
+/// Says what [`write_for_flag`] wrote, or fails with its error.
+pub(super) fn report_saving(
+    outcome: Result<(Vec<SavedPipeline>, Vec<String>), CliError>,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
     terminal: &mut Terminal,
@@ -69,9 +83,8 @@ pub(super) fn write_for_flag(
     for shortage in windows.iter().filter_map(|window| describe_shortage(window.deciding()?.1)) {
         terminal.warning(&shortage);
     }
-    require_client(windows)?;
 
-    let (saved, warnings) = write(args, sizing, windows)?;
+    let (saved, warnings) = outcome?;
     for (path, names) in group_by_key(saved.iter().map(|pipeline| (&pipeline.path, &pipeline.name))) {
         let windows = if names.len() == 1 { "the window".into() } else { pluralize(names.len(), "window") };
         terminal.note(&format!("saved {windows} in {path}"));

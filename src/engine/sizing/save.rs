@@ -35,7 +35,7 @@ pub(crate) struct SavedPipeline {
 pub(crate) enum SaveOutcome<T> {
     /// The warnings name the files that other clones lack, and that were left out.
     Done { result: T, warnings: Vec<String> },
-    /// Nothing is saved, because other clones lack a writer's file. The text says why they do.
+    /// The windows are not saved, because other clones lack a writer's file. The text says why they lack it.
     Refused(String),
 }
 

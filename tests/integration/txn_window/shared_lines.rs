@@ -140,3 +140,26 @@ fn the_report_of_a_fix_advises_the_value_that_is_written() {
         assert_eq!(all_text(&run).contains("also suits the saved inputs"), advised == 450_000, "{}", run.out);
     }
 }
+
+#[test]
+fn the_report_of_a_fix_that_saves_advises_the_value_that_a_shared_line_gets() {
+    let project = two_writers(TOO_SHORT, WIDE);
+
+    let run = run_in(&project, "--pipeline audit --pause 2s --fix --save");
+    run.assert_status(0);
+    assert!(project.read(SHARED).ends_with("\ntransaction.timeout.ms=450000\n"), "{}", run.err);
+    assert!(run.out.contains("set transaction.timeout.ms=450000"), "{}", run.out);
+}
+
+#[test]
+fn a_fix_that_is_refused_for_a_given_timeout_saves_nothing() {
+    let project = Project::repository(&[(
+        "producer.properties",
+        "transactional.id=a\ntransaction.timeout.ms=${TIMEOUT}\n",
+    )]);
+    let saved = saved_window("till", "producer.properties") + "timeout = '5s'\n";
+    project.write("ackward.toml", &saved);
+
+    run_in(&project, "--pause 2m --fix --save").assert_status(2);
+    assert_eq!(project.read("ackward.toml"), saved);
+}
