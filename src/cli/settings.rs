@@ -28,10 +28,12 @@ use crate::{
 };
 
 /// Returns the role of an existing file, and the reason for it.
-fn describe_role(task: &Task, loaded: &LoadedClients) -> Result<(String, String), CliError> {
+fn describe_role(task: &Task, loaded: &LoadedClients, lookup: &Lookup) -> Result<(String, String), CliError> {
     let found = match &loaded.own {
         Some(found) => found.clone(),
-        None => task.classify(&reader::read(files::read(&task.input)?)),
+        None => {
+            task.classify(&reader::read(files::read_in(&*lookup.file_system, &task.input, &lookup.here)?))
+        }
     };
     if !loaded.clients.is_empty() && (loaded.own.is_none() || !found.is_checked()) {
         return Ok(("a layer".into(), "the clients below read it".into()));
@@ -152,12 +154,12 @@ pub(super) fn run(
     args: &ReadingArgs,
     overrides: Overrides,
     file: &Path,
-    git: &BaselineArgs,
+    baseline_args: &BaselineArgs,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let working_dir = current_dir();
-    let (file_system, is_untracked) = if git.ignores_untracked() {
-        tracked_view(args, file, &working_dir, git.staged)?
+    let (file_system, is_untracked) = if baseline_args.ignores_untracked() {
+        tracked_view(args, file, &working_dir, baseline_args.staged)?
     } else {
         (Arc::new(Disk) as _, false)
     };
@@ -171,8 +173,9 @@ pub(super) fn run(
     .with_roots(&[file.into()]);
     let input = files::named_input(file, &working_dir);
     let of_file = lookup.settings_for(&input, terminal)?;
+    let exists = lookup.file_system.is_file(&input.path(&working_dir));
     let mut loaded =
-        if file.is_file() { LoadedClients::of(&input, lookup.clone())? } else { LoadedClients::default() };
+        if exists { LoadedClients::of(&input, lookup.clone())? } else { LoadedClients::default() };
     let applied = loaded.declared.take().unwrap_or(of_file);
     let settings = &applied.settings;
     let mut rows: Vec<[String; 3]> = Vec::new();
@@ -196,7 +199,7 @@ pub(super) fn run(
     for [releases, origin] in loaded.releases.clone() {
         row("client", releases, origin);
     }
-    if file.is_file() {
+    if exists {
         let (action, reason) = match why_skipped(&task, &lookup, is_untracked) {
             Some(reason) if is_untracked => ("skipped", reason),
             Some(reason) => ("skipped", reason + "; another file's client may still load it"),
@@ -213,8 +216,8 @@ pub(super) fn run(
     let (is_test, origin) =
         if task.is_test(&working_dir) { ("yes", "its path or build task") } else { ("no", "") };
     row("test", is_test.into(), origin.into());
-    let (role, origin) = if file.is_file() {
-        describe_role(&task, &loaded)?
+    let (role, origin) = if exists {
+        describe_role(&task, &loaded, &lookup)?
     } else {
         (settings.role.value.map_or("by content", Role::name).into(), settings.role.by.to_string())
     };

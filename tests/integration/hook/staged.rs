@@ -195,6 +195,20 @@ fn a_policy_that_is_only_intended_to_be_added_does_not_count() {
 }
 
 #[test]
+fn the_settings_of_a_staged_file_are_shown_although_the_disk_lacks_it() {
+    let project = staged(&[CLIENT], &[(FILE, WEAK)]);
+    std::fs::remove_file(project.path().join(FILE)).unwrap();
+
+    let shown = project.run_line(&format!("--staged --show-settings {FILE}"));
+    assert!(
+        !shown.out.contains("not found") && shown.out.contains("producer\n"),
+        "{}{}",
+        shown.out,
+        shown.err
+    );
+}
+
+#[test]
 fn a_conflict_is_an_error() {
     let project = staged(&[CLIENT, (FILE, STRONG)], &[(FILE, WEAK)]);
     project.commit();
