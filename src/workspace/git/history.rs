@@ -6,7 +6,7 @@ use std::{
     ffi::OsStr,
     io,
     path::{Component, Path, PathBuf},
-    process::{Command, Stdio},
+    process::{Child, Command, Stdio},
 };
 
 use thiserror::Error;
@@ -242,11 +242,22 @@ pub(super) fn run_git<I: IntoIterator<Item = S>, S: AsRef<OsStr>>(
     directory: &Path,
     args: I,
 ) -> Result<Vec<u8>, GitError> {
-    let output = git_command(directory)
-        .args(args)
-        .stdin(Stdio::null())
-        .output()
-        .map_err(|error| spawn_error(&error))?;
+    finish_git(start_git(directory, args)?)
+}
+
+/// Starts git without waiting for it.
+pub(super) fn start_git<I: IntoIterator<Item = S>, S: AsRef<OsStr>>(
+    directory: &Path,
+    args: I,
+) -> Result<Child, GitError> {
+    let mut command = git_command(directory);
+    command.args(args).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.spawn().map_err(|error| spawn_error(&error))
+}
+
+/// Waits for a process of [`start_git`], and returns its standard output.
+pub(super) fn finish_git(git: Child) -> Result<Vec<u8>, GitError> {
+    let output = git.wait_with_output().map_err(|error| spawn_error(&error))?;
     if output.status.success() {
         return Ok(output.stdout);
     }

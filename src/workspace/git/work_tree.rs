@@ -9,7 +9,7 @@ use std::{
 
 use super::{
     Git, GitError,
-    history::run_git,
+    history::{finish_git, run_git, start_git},
     is_repository_root,
     listing::{Change, LINK, SUBMODULE, changes, fields, record, to_path},
     objects::{Objects, StoredFile, read_error},
@@ -96,23 +96,25 @@ impl Revision {
 impl WorkTree {
     /// Opens the repository that contains `directory`, and spells its root as `directory` does.
     pub(crate) fn at(directory: &Path) -> Result<Self, GitError> {
-        let git = Git::at(directory)?;
-        let real = git.top().canonicalize().ok();
-        let root = directory.ancestors().find(|root| root.is_absolute() && root.canonicalize().ok() == real);
-        Self::open(normalize_path(root.unwrap_or(git.top())))
+        Self::open(root_of(directory)?)
     }
 
-    /// Makes the index stand for the current files, as if the unstaged changes were stashed.
-    pub(crate) fn into_staged(self) -> Result<Self, GitError> {
+    /// Like [`Self::at`], but the index stands for the current files, as if the unstaged changes were stashed.
+    pub(crate) fn staged_at(directory: &Path) -> Result<Self, GitError> {
         // A file of `git add -N` is not committed, so it has to count as added and not as empty.
-        let options = ["--raw", "-z", "--no-abbrev", "--ignore-submodules", "--ita-invisible-in-index"];
-        let listing = run_git(self.git.top(), [&["diff-files"], &options[..]].concat())?;
-        let unstaged = changes(&listing);
+        const LIST_UNSTAGED: [&str; 6] =
+            ["diff-files", "--raw", "-z", "--no-abbrev", "--ignore-submodules", "--ita-invisible-in-index"];
+        let root = root_of(directory)?;
+
+        // In a small repository, the hook spends most of its time waiting for git, so this listing runs beside the others.
+        let listing = start_git(&root, LIST_UNSTAGED)?;
+        let work_tree = Self::open(root)?;
+        let unstaged = changes(&finish_git(listing)?);
 
         if let Some(Change { path, .. }) = unstaged.iter().find(|change| change.is_unmerged) {
             return Err(GitError(format!("{} has a conflict; resolve and stage it first", slash_path(path))));
         }
-        Ok(Self { unstaged: Some(unstaged), ..self })
+        Ok(Self { unstaged: Some(unstaged), ..work_tree })
     }
 
     fn open(root: PathBuf) -> Result<Self, GitError> {
@@ -388,6 +390,14 @@ impl WorkTree {
     fn commit_or_head<'a>(&self, commit: &'a str) -> &'a str {
         if self.has_commit(commit) { commit } else { "HEAD" }
     }
+}
+
+/// Returns the root of the repository that contains `directory`, spelt as `directory` is.
+fn root_of(directory: &Path) -> Result<PathBuf, GitError> {
+    let git = Git::at(directory)?;
+    let real = git.top().canonicalize().ok();
+    let root = directory.ancestors().find(|root| root.is_absolute() && root.canonicalize().ok() == real);
+    Ok(normalize_path(root.unwrap_or(git.top())))
 }
 
 /// Returns the absolute paths that the repository around `directory` tracks but has not checked out: the files outside a sparse

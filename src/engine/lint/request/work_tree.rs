@@ -27,10 +27,8 @@ pub(crate) struct WorkTreeOptions<'a> {
 impl WorkTreeOptions<'_> {
     /// Opens the repository. Its snapshots have the policy files and baselines that a sparse checkout leaves out.
     pub(crate) fn open(&self) -> Result<WorkTree, Error> {
-        let mut work_tree = WorkTree::at(self.here)?;
-        if self.reads_index {
-            work_tree = work_tree.into_staged()?;
-        }
+        let mut work_tree =
+            if self.reads_index { WorkTree::staged_at(self.here)? } else { WorkTree::at(self.here)? };
 
         if let Some(all_files) = work_tree.with_left_out_files()? {
             for file in self.policy_files(&work_tree, all_files) {
