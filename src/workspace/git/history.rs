@@ -208,15 +208,6 @@ pub(crate) fn existed_together(directory: &Path, old: &Path, other: &Path) -> bo
     has(&last, other)
 }
 
-/// Whether git tracks a missing file, and a sparse checkout leaves it out.
-pub(crate) fn is_outside_sparse_checkout(directory: &Path, missing: &Path) -> bool {
-    let arguments = ["--literal-pathspecs", "ls-files", "-t", "--"]
-        .map(OsStr::new)
-        .into_iter()
-        .chain([missing.as_os_str()]);
-    run_git(directory, arguments).is_ok_and(|listing| listing.starts_with(b"S "))
-}
-
 pub(crate) fn git_command(directory: &Path) -> Command {
     let mut command = Command::new("git");
     command.arg("-C").arg(directory).env("LC_ALL", "C").env("GIT_OPTIONAL_LOCKS", "0");

@@ -17,9 +17,7 @@ pub use crate::compat::renamed::git::*;
 #[cfg(feature = "system")]
 pub use history::{Blob, Git, GitError};
 #[cfg(feature = "system")]
-pub(crate) use history::{
-    existed_together, git_command, is_outside_sparse_checkout, spawn_error, tracked_files, unstaged_files,
-};
+pub(crate) use history::{existed_together, git_command, spawn_error, tracked_files, unstaged_files};
 pub use repository::{display_path, is_repository_root, repository};
 pub(crate) use repository::{display_path_in, repository_root_in};
 #[cfg(feature = "system")]

@@ -174,12 +174,14 @@ pub(crate) fn file_outside_checkout<'p>(
     lookup: &Lookup,
 ) -> Option<&'p Path> {
     #[cfg(feature = "system")]
-    use crate::workspace::git::is_outside_sparse_checkout;
+    use crate::workspace::git::paths_not_checked_out;
     #[cfg(not(feature = "system"))]
-    let is_outside_sparse_checkout = |_: &Path, _: &Path| false;
+    let paths_not_checked_out = |_: &Path| HashSet::<PathBuf>::new();
+
     let latencies = pipeline.transaction.as_ref().and_then(|saved| saved.latencies.as_deref());
-    let mut files = pipeline.files().map(|(_, path)| path).chain(latencies);
-    files.find(|path| !exists(directory, path, lookup) && is_outside_sparse_checkout(directory, path))
+    let files = pipeline.files().map(|(_, path)| path).chain(latencies);
+    let mut missing = files.filter(|path| !exists(directory, path, lookup));
+    missing.find(|path| paths_not_checked_out(directory).contains(&normalize_path(directory.join(path))))
 }
 
 /// Whether a pipeline's `path`, which is relative to `directory`, is a file.
