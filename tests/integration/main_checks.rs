@@ -390,3 +390,20 @@ fn has_finding_or_gap(report: &serde_json::Value, path: &str, line: usize) -> bo
     !in_file("not_checked").is_empty()
         || in_file("findings").iter().any(|one| one["line"] == line && one["severity"] != "info")
 }
+
+#[test]
+fn a_stray_group_id_does_not_hide_the_default_bug_in_a_producers_file() {
+    for (name, more, has_bug) in [
+        ("producer.properties", "", true),
+        ("producer.properties", "auto.offset.reset=earliest\n", false),
+        ("consumer.properties", "", false),
+        ("kafka.properties", "", false),
+    ] {
+        let project =
+            Project::with(&[(name, &format!("bootstrap.servers=k:9092\ngroup.id=invoices\n{more}"))]);
+
+        let expected = has_bug.then(|| format!("idempotence-default-not-applied {name}:1"));
+        assert_eq!(failing(&project, "check --client 3.0.0"), Vec::from_iter(expected), "{name} {more}");
+        assert_eq!(failing(&project, "check --client 3.9.1"), [""; 0], "{name} {more}");
+    }
+}

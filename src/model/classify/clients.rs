@@ -28,10 +28,13 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
         )
     };
     let is_stray_auto_commit = || name.client() == Some(Client::Producer) && has_only_auto_commit(tally);
+    let is_stray_group = || name.client() == Some(Client::Producer) && has_only_group_id(tally);
     match (tally.evidence_score(Client::Producer), tally.evidence_score(Client::Consumer)) {
         (0, 0) => infer_from_common_keys(tally, name),
         (_, 0) => (Kind::Role(Role::Producer), producer()),
-        (0, _) if is_stray_auto_commit() && !tally.is_under_prefix() => infer_from_common_keys(tally, name),
+        (0, _) if (is_stray_auto_commit() || is_stray_group()) && !tally.is_under_prefix() => {
+            infer_from_common_keys(tally, name)
+        }
         (0, _) => (Kind::Role(consumer_role(tally, name)), consumer()),
         _ if is_stray_auto_commit() || has_only_strays(tally, name, Client::Producer) => {
             (Kind::Role(Role::Producer), producer())
@@ -49,6 +52,11 @@ pub(super) fn has_only_auto_commit(tally: &Tally<'_>) -> bool {
     has(key::ENABLE_AUTO_COMMIT)
         && !tally.uses_prefix_for(Client::Consumer)
         && tally.evidence_score(Client::Consumer) == 1 + u32::from(has(key::AUTO_COMMIT_INTERVAL_MS))
+}
+
+/// Whether nothing but `group.id` suggests a consumer.
+fn has_only_group_id(tally: &Tally<'_>) -> bool {
+    tally.has(KeyMark::GroupId) && tally.evidence_score(Client::Consumer) == tally.count(KeyMark::GroupId)
 }
 
 /// Whether the file's name and its serializers or deserializers agree on `own`, and the keys of the other role are left over.
