@@ -10,6 +10,7 @@ mod hook_advice;
 mod projects;
 mod reference;
 mod remaining_steps;
+mod renames;
 mod slips;
 mod templates;
 mod trials;

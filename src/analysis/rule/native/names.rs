@@ -26,7 +26,7 @@ use crate::{
     input::document::{Change, Entry, Separator},
     kafka::{
         Client, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
-        prefix::PrefixKind, secret_in_key,
+        secret_in_key,
     },
     model::framework::FrameworkKey,
 };
@@ -332,9 +332,7 @@ fn report_misnamed_key<'c, 'a>(
     let Some(intended) = intended else { return report };
     let name = file.views.iter().find_map(|view| view.key_for_entry(entry.index)).unwrap_or(entry.key);
     let name = file.keys[entry.index].map(KeyId::name).filter(|key| name.ends_with(key)).unwrap_or(name);
-    // The name that the client receives may itself start with a client prefix.
-    let prefix = PrefixKind::Plain.split(name).map_or("", |(client, _)| client.prefix());
-    let renamed = format!("{}{prefix}{intended:?}", entry.key.strip_suffix(name).unwrap_or_default());
+    let renamed = format!("{}{intended:?}", entry.key.strip_suffix(name).unwrap_or_default());
     // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
     let keeps_value =
         Foreign::named(name).is_none_or(|foreign| foreign.takes_value) && !entry.value.starts_with("kafka.");
