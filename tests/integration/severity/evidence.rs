@@ -254,3 +254,25 @@ fn flat_yaml_is_inferred_if_half_its_keys_are_unrelated_to_kafka() {
     assert_eq!(found(kafka), ["error observed value-not-accepted fix"]);
     assert_eq!(found(&mixed), ["info inferred value-not-accepted"]);
 }
+
+#[test]
+fn an_applications_own_switch_for_idempotence_lowers_the_warning_about_order() {
+    let settings = "kafka.brokers=k:9092\nkafka.producer.acks=all\nkafka.producer.retries=10\n\
+                    kafka.producer.max.in.flight.requests.per.connection=3\n";
+
+    for (switch, warns) in [
+        ("", true),
+        ("kafka.producer.idempotence=false", true),
+        ("kafka.producer.disable.idempotence=true", true),
+        ("kafka.producer.idempotence=true", false),
+    ] {
+        let project = Project::with(&[("relay.properties", &format!("{settings}{switch}"))]);
+
+        let warnings = crate::project::failing(&project, "check --client 2.8.2");
+        assert_eq!(
+            warnings,
+            Vec::from_iter(warns.then_some("reordering-possible relay.properties:4")),
+            "{switch}"
+        );
+    }
+}

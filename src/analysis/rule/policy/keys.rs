@@ -5,7 +5,7 @@ use crate::{
     analysis::rule::{
         advice::{Advice, Removal},
         completeness::unprefixed_key,
-        definition::{KeyRef, NativeRule, PolicyFlag, rule},
+        definition::{GuaranteeRef, KeyRef, NativeRule, PolicyFlag, rule},
         display::display_key,
     },
     base::{rule_id, version::Version},
@@ -89,6 +89,14 @@ pub(super) fn tested_keys(finding: &Finding) -> impl Iterator<Item = KeyId> {
         KeyRef::Own(key) | KeyRef::Written(key) => Some(*key),
         _ => None,
     })
+}
+
+/// Whether the conditions of a finding's rule test a guarantee that idempotence provides.
+pub(super) fn tests_idempotence(finding: &Finding) -> bool {
+    use GuaranteeRef::{DuplicatesOnRetry, Idempotent, Ordered};
+
+    let mut conditions = rule(finding.rule).into_iter().flat_map(|rule| rule.when);
+    conditions.any(|(key, _)| matches!(key, KeyRef::Guarantee(Idempotent | Ordered | DuplicatesOnRetry)))
 }
 
 /// Whether a finding is about a missing key, or depends on the absence of a key that has no default.

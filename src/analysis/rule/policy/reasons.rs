@@ -2,7 +2,10 @@
 
 use super::{
     evidence::{assumes_overridable_key_is_unset, inference_for_finding},
-    keys::{absent_keys, depends_on_absent_key, entries, entry, is_about_client_behaviour, tested_keys},
+    keys::{
+        absent_keys, depends_on_absent_key, entries, entry, is_about_client_behaviour, tested_keys,
+        tests_idempotence,
+    },
 };
 use crate::{
     analysis::finding::{Finding, Outcome},
@@ -80,17 +83,32 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
             input.document.entries().filter_map(|entry| Some((entry.key, input.keys[entry.index]?)));
         known.any(|(written, key)| name.starts_with(written.strip_suffix(key.name()).unwrap_or_default()))
     };
-    let has_alias = |absent: &str| {
-        let Some(key) = unprefixed_key(absent) else { return false };
+    let alias_of = |key: KeyId| {
         let stem = letters(key.name().trim_start_matches("enable."));
         let mut custom = input.document.entries().filter(|entry| input.keys[entry.index].is_none());
-        custom.any(|entry| {
+        custom.find(|entry| {
             letters(entry.key).trim_end_matches("enabled").ends_with(&stem) && is_below_prefix(entry.key)
         })
     };
-    is_about_client_behaviour(finding)
-        && inference_for_finding(input, finding).is_some()
-        && absent_keys(finding, input.document).any(has_alias)
+    if !is_about_client_behaviour(finding) || inference_for_finding(input, finding).is_none() {
+        return false;
+    }
+
+    let mut absent = absent_keys(finding, input.document).filter_map(unprefixed_key);
+    if absent.any(|key| alias_of(key).is_some()) {
+        return true;
+    }
+
+    // A finding about a missing guarantee does not list the key that would provide it.
+    tests_idempotence(finding)
+        && !input.sets_key(key::ENABLE_IDEMPOTENCE)
+        && alias_of(key::ENABLE_IDEMPOTENCE).is_some_and(may_switch_on)
+}
+
+/// Whether an application's own switch may be on. Its name may negate it, as that of `disable.idempotence` does.
+fn may_switch_on(switch: Entry<'_>) -> bool {
+    let off = if switch.key.to_lowercase().contains("disable") { "true" } else { "false" };
+    !java_trim(switch.value).eq_ignore_ascii_case(off)
 }
 
 /// Whether one of the main checks misses a key in a section that code must pass on key by key, as it does with
