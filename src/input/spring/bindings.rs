@@ -15,6 +15,9 @@ pub(super) const STREAM: &str = "spring.cloud.stream";
 pub(super) const KAFKA: &str = "spring.cloud.stream.kafka";
 pub(super) const REACTIVE_BINDER: &str = "kafka-reactive";
 pub(super) const BINDERS: &str = "spring.cloud.stream.binders";
+/// The name under which the producer of dynamic destinations is listed. Spring binds each destination under its own name, so no
+/// property applies under this one.
+pub(super) const DYNAMIC_OUTPUT: &str = "StreamBridge";
 
 /// An input or output binding of Spring Cloud Stream.
 pub(super) struct Binding<'a> {
@@ -24,6 +27,8 @@ pub(super) struct Binding<'a> {
     pub(super) declared: PropertyDefinition<'a>,
     /// Whether the binding is configured, but no code declares it.
     pub(super) is_unused: bool,
+    /// Whether this stands for the destinations whose names code computes.
+    pub(super) is_dynamic: bool,
 }
 
 impl Binding<'_> {
@@ -91,10 +96,12 @@ pub(super) fn group_by_binder<'a>(
             let binder = binder.filter(|binder| {
                 !environment.definitions_under(&format!("{BINDERS}.{binder}.environment")).is_empty()
             });
+            let is_dynamic = in_code.has_dynamic_output && name == DYNAMIC_OUTPUT;
             binders.entry(binder).or_default().push(Binding {
+                is_dynamic,
                 is_unused: in_code.lacks(&name)
                     && !definitions.iter().any(|one| environment.levels[one.rank].is_from_library),
-                name: Some(name),
+                name: (!is_dynamic).then_some(name),
                 role,
                 declared: definitions[0],
             });
@@ -222,7 +229,7 @@ fn named_bindings<'a>(
         .iter()
         .any(|((role, name), _)| *role == ClientKind::Producer && in_code.role_of(name).is_none());
     let dynamic = (in_code.has_dynamic_output && !has_spare_output)
-        .then(|| (ClientKind::Producer, "StreamBridge".to_owned()));
+        .then(|| (ClientKind::Producer, DYNAMIC_OUTPUT.to_owned()));
     for (role, name) in in_code.channels.iter().cloned().chain(dynamic) {
         if !found.iter().any(|((known_role, known), _)| *known_role == role && is_same_binding(known, &name))
         {
@@ -312,7 +319,7 @@ fn unnamed_bindings<'a>(environment: &'a Environment, named: &[ClientKind]) -> V
     roles.retain(|role, _| !(named.contains(role) || *role == ClientKind::Clients && is_specific));
     roles
         .into_iter()
-        .map(|(role, declared)| Binding { name: None, role, declared, is_unused: false })
+        .map(|(role, declared)| Binding { name: None, role, declared, is_unused: false, is_dynamic: false })
         .collect()
 }
 

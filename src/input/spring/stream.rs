@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{
     binder::Binder,
     binder_acks::{releases_defaulting_to_acks_1, undecided_default_caveats},
-    bindings::{Binding, KAFKA, REACTIVE_BINDER, STREAM},
+    bindings::{Binding, DYNAMIC_OUTPUT, KAFKA, REACTIVE_BINDER, STREAM},
     boot::{self, BOOTSTRAP_SERVERS},
     keys::SpringType,
 };
@@ -39,9 +39,9 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
         None => format!("{BINDER}.{side}-properties"),
     };
     let mut draft = ClientDraft::new(Host::Spring, binding.role, &map, binding.declared);
-    draft.name =
-        Some(binding.name.as_ref().map_or_else(|| "binder".into(), |name| format!("binding {name}")));
-    draft.is_binding = binding.name.is_some();
+    let name = if binding.is_dynamic { Some(DYNAMIC_OUTPUT) } else { binding.name.as_deref() };
+    draft.name = Some(name.map_or_else(|| "binder".into(), |name| format!("binding {name}")));
+    draft.is_binding = name.is_some();
     draft.is_unused = binding.is_unused;
     let manager = binding.option(binder.environment, "transaction-manager");
     if binding.role == ClientKind::Producer && manager.is_some_and(|(_, name)| name.as_deref() != Some("")) {
@@ -87,7 +87,7 @@ pub(super) fn dead_letter_client(binder: &Binder<'_>, input: &Binding<'_>) -> Op
         return Some(draft);
     }
     draft.settings = merged_settings(binder, role, "producer");
-    let output = Binding { name: None, role, declared, is_unused: input.is_unused };
+    let output = Binding { name: None, role, declared, is_unused: input.is_unused, is_dynamic: false };
     configure_producer(binder, &output, &scopes, &mut draft);
     Some(finish(binder, draft))
 }
@@ -258,7 +258,7 @@ fn flag_double_encoding(binder: &Binder<'_>, binding: &Binding<'_>, draft: &mut 
     let native = scopes.into_iter().find_map(|scope| {
         binder.environment.property(&format!("{STREAM}.{scope}.producer.use-native-encoding"))
     });
-    let is_converted = binding.name.is_some()
+    let is_converted = draft.is_binding
         && !binder.environment.has_only_variables()
         && native.is_none_or(|flag| known_text(&flag) == Some("false"));
     let serializer = draft.settings.iter_mut().rfind(|setting| setting.key == "value.serializer");

@@ -1,6 +1,7 @@
 //! Tests the settings that Spring Boot, Quarkus, Micronaut and Camel pass to their Kafka clients.
 
 pub(crate) mod boot_module;
+mod bridges;
 mod custom_blocks;
 mod examples;
 mod false_errors;
