@@ -108,6 +108,29 @@ impl KeyId {
         self.counterpart(Family::Java).unwrap_or(self)
     }
 
+    /// Whether a value that may have been written for another library means the same to this key in `family`.
+    pub(crate) fn takes_value_in(self, family: Family, value: &str) -> bool {
+        match self.java_or_self() {
+            // The Java client takes a class, and librdkafka a word. Python and Go take an object, which no text can give.
+            key::PARTITIONER_CLASS | key::PARTITION_ASSIGNMENT_STRATEGY => match family {
+                Family::Java => value.split(',').all(|name| name.contains('.')),
+                Family::Librdkafka => !value.contains('.'),
+                _ => false,
+            },
+            // In librdkafka, 0 stands for no limit or for the system's default. The others take it literally.
+            key::CONNECTIONS_MAX_IDLE_MS
+            | key::DELIVERY_TIMEOUT_MS
+            | key::METADATA_MAX_AGE_MS
+            | key::RECEIVE_BUFFER_BYTES
+            | key::REQUEST_TIMEOUT_MS
+            | key::SEND_BUFFER_BYTES => family == Family::Librdkafka || value.trim() != "0",
+            // Java disables the check with an empty value, and does not know OpenSSL's names for cipher suites.
+            key::SSL_ENDPOINT_IDENTIFICATION_ALGORITHM => family != Family::Java || value != "none",
+            key::SSL_CIPHER_SUITES => family != Family::Java || !value.contains('-'),
+            _ => true,
+        }
+    }
+
     /// Returns the keys with this name or alias in every client family.
     pub(crate) fn named_in_any_family(name: &str) -> impl Iterator<Item = Self> {
         Family::ALL.iter().filter_map(move |family| Self::named_in(*family, name))

@@ -131,6 +131,11 @@ impl<'a> Effective<'a> {
         self.value(key).filter(|_| self.certainty(key) == Certainty::Certain)
     }
 
+    /// Returns the number of reasons why the client is known not to start.
+    pub(crate) fn count_failures(&self) -> usize {
+        self.refusals.iter().filter(|refusal| refusal.certain).count()
+    }
+
     /// Whether unread settings are the only thing that could prevent the client from starting.
     pub(crate) fn may_fail_only_on_unread_settings(&self) -> bool {
         !self.open_reasons.is_empty() && self.refusals.len() == 1

@@ -32,7 +32,7 @@ use crate::{
         assembly::{ConfigServer, DeclaredService},
         document::ParsedEntry,
     },
-    kafka::{Client, DeliveryGuarantee, KeyId, is_secret_key},
+    kafka::{Client, DeliveryGuarantee, KeyId, family::property, is_secret_key},
 };
 
 #[derive(Debug, Default, Deserialize, JsonSchema)]
@@ -328,11 +328,14 @@ pub(crate) fn parse_guarantee(name: &str) -> Result<DeliveryGuarantee, String> {
 
 fn parse_allowed_values(name: &str, values: &RequiredValues) -> Result<(KeyId, ValueConstraint), String> {
     let is_client_key = |key: &KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
-    let Some(key) = KeyId::named_in_any_family(name).find(is_client_key).map(KeyId::java_or_self) else {
+    let Some(key) = KeyId::named_in_any_family(name).find(is_client_key) else {
         let suggestion = nearest::closest_name(name, KeyId::all().map(KeyId::name));
         let hint = suggestion.map(|suggestion| format!("; did you mean `{suggestion}`?")).unwrap_or_default();
         return Err(format!("unknown client setting `{name}`{hint}"));
     };
+
+    // A requirement applies to every library under the Java client's key. The partitioners of librdkafka have no class in Java.
+    let key = if key == property::PARTITIONER { key } else { key.java_or_self() };
     Ok((key, parse_constraint(name, values)?))
 }
 

@@ -18,6 +18,7 @@ mod inventory;
 mod libraries;
 mod micronaut;
 mod one_finding;
+mod other_libraries;
 mod outside_sources;
 mod overrides;
 mod policy_column;

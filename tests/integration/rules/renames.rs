@@ -64,3 +64,23 @@ fn a_fix_writes_no_key_that_the_client_ignores() {
         );
     }
 }
+
+#[test]
+fn a_fix_does_not_carry_a_zero_that_means_no_limit() {
+    let project = project_with_every_name("0");
+    project.run_line("check --client 3.9.1 --fix --unsafe-fixes");
+
+    // In librdkafka, 0 is no limit or the system's default. The Java client takes it literally.
+    let is_literal = |key: &str| {
+        key.ends_with("timeout.ms")
+            || key.ends_with("buffer.bytes")
+            || key.ends_with("max.age.ms")
+            || key.ends_with("max.idle.ms")
+    };
+    for (name, _) in renames().filter(|(_, replacement)| is_literal(replacement)) {
+        let fixed = project.read(&format!("{name}/producer.properties"));
+        let is_for_transactions = name.starts_with("transaction");
+        assert!(is_for_transactions || fixed.ends_with(&format!("\n{name}=0\n")), "{fixed}");
+    }
+    assert!(project.read("queue.buffering.max.ms/producer.properties").ends_with("\nlinger.ms=0\n"));
+}

@@ -7,7 +7,7 @@ use crate::{
     base::version::{Family, Version, VersionSet},
     input::client::Correction,
     input::document::Host,
-    kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
+    kafka::{DeliveryGuarantee, KeyId, Role, Value, family::property, key},
     model::{
         effective::{Effective, StartupVerdict},
         resolve::{ClientConfig, GuaranteeStatus, ResolvedClient},
@@ -27,7 +27,7 @@ impl RequiredCondition<'_> {
     pub(super) fn demand(self) -> &'static str {
         match self {
             Self::Guarantee(guarantee) => guarantee.name(),
-            Self::Setting(key, _) => key.name(),
+            Self::Setting(key, _) => key.java_or_self().name(),
             Self::Processing(_) => PROCESSING_GUARANTEE,
         }
     }
@@ -39,7 +39,9 @@ impl RequiredCondition<'_> {
     pub(super) fn applies_to(self, role: Role) -> bool {
         match self {
             Self::Guarantee(guarantee) => guarantee.role() == role,
-            Self::Setting(key, _) => role.client().is_some_and(|client| key.is_known_to(client)),
+            Self::Setting(key, _) => {
+                role.client().is_some_and(|client| key.java_or_self().is_known_to(client))
+            }
             Self::Processing(_) => role == Role::Streams,
         }
     }
@@ -50,6 +52,7 @@ impl RequiredCondition<'_> {
         let families = [Family::Java, client.version.family()];
         match self {
             Self::Processing(_) => self.applies_to(config.role) && client.role == Role::Producer,
+            Self::Setting(property::PARTITIONER, _) if client.version.family() != Family::Librdkafka => false,
             Self::Setting(key, _) if families.iter().all(|family| key.counterpart(*family).is_none()) => {
                 false
             }
@@ -141,9 +144,13 @@ impl RequiredCondition<'_> {
             Self::Guarantee(guarantee) => {
                 guarantee.remedies().iter().map(|(key, value)| (*key, (*value).to_owned())).collect()
             }
-            Self::Setting(key, allowed) => Vec::from_iter(
-                allowed.nearest_value(client.value(key).and_then(Value::as_number)).map(|to| (key, to)),
-            ),
+            Self::Setting(key, allowed) => {
+                let current = client.value(key).and_then(Value::as_number);
+                match allowed.nearest_value(current) {
+                    Some(value) if key.takes_value_in(client.version.family(), &value) => vec![(key, value)],
+                    _ => Vec::new(),
+                }
+            }
             Self::Processing(_) => Vec::new(),
         }
     }

@@ -10,7 +10,7 @@ use crate::{
     input::document::NewEntry,
     kafka::{Client, DeliveryGuarantee, KeyId, Role, Value, key, prefix::PrefixKind},
     model::{
-        effective::{Certainty, Effective, SetBy},
+        effective::{Certainty, SetBy},
         resolve::{ClientConfig, ResolvedClient},
     },
 };
@@ -65,6 +65,17 @@ pub(super) fn explicit_setting(
         return format!("{name} explicitly");
     };
     let prefix = prefix_for_new_keys(config, client);
+
+    // The required value may be another library's word for it.
+    if let RequiredCondition::Setting(..) = condition {
+        let lines = [(format!("{prefix}{name}"), value.clone())];
+        let changed = config.with_changes(&lines, &[], &prefix);
+        let after = changed.resolve_one(client.inner, client.effective.version);
+        if after.is_some_and(|after| after.count_failures() > client.effective.count_failures()) {
+            return format!("{name} explicitly");
+        }
+    }
+
     let assignment = |name: &str, value: &str| {
         required_edit::assignment(client.document, None, &format!("{prefix}{name}"), value)
     };
@@ -168,7 +179,6 @@ fn remedy_for_client(
         _ => {}
     }
     let prefix = prefix_for_new_keys(config, client);
-    let failures = |client: &Effective<'_>| client.refusals.iter().filter(|refusal| refusal.certain).count();
     let candidates = condition.remedies(effective).into_iter().filter_map(|(key, value)| {
         let setting = effective.setting(key)?;
         let entry = match setting.by {
@@ -189,7 +199,7 @@ fn remedy_for_client(
             let caveat = condition.guarantee().and_then(|own| after.deciding_caveat(own));
             let holds =
                 condition.is_met_by(&after) == Some(true) || caveat.is_some_and(|one| one.remedy.is_some());
-            holds && failures(&after) <= failures(effective)
+            holds && after.count_failures() <= effective.count_failures()
         })
     };
     let Some((key, entry, name, value)) =

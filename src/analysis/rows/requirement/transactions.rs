@@ -5,10 +5,7 @@ use crate::{
     base::version::release,
     input::document::Host,
     kafka::{Role, key},
-    model::{
-        effective::Effective,
-        resolve::{ClientConfig, ResolvedClient},
-    },
+    model::resolve::{ClientConfig, ResolvedClient},
 };
 
 const FLINK_SINK: &str = "the sink's delivery guarantee to exactly-once, with checkpoints, a transactional id prefix and a \
@@ -60,13 +57,12 @@ fn becomes_transactional(
     key: &str,
     value: &str,
 ) -> bool {
-    let failures = |client: &Effective<'_>| client.refusals.iter().filter(|refusal| refusal.certain).count();
     let lines = [(key.to_owned(), value.to_owned())];
     let changed = config.with_changes(&lines, &[], "");
 
     let after = changed.resolve_known_settings(client.inner, client.effective.version).pop();
     after.is_some_and(|ResolvedClient { effective, .. }| {
         effective.guarantees.transactional == Some(true)
-            && failures(&effective) <= failures(&client.effective)
+            && effective.count_failures() <= client.effective.count_failures()
     })
 }

@@ -20,7 +20,7 @@ use crate::{
     base::{
         source::Span,
         text::is_digits,
-        version::{Version, VersionSet, releases},
+        version::{Family, Version, VersionSet, releases},
     },
     input::client::Correction,
     input::document::{Change, Entry, Separator},
@@ -334,8 +334,9 @@ fn report_misnamed_key<'c, 'a>(
     let name = file.keys[entry.index].map(KeyId::name).filter(|key| name.ends_with(key)).unwrap_or(name);
     let renamed = format!("{}{intended:?}", entry.key.strip_suffix(name).unwrap_or_default());
     // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
-    let keeps_value =
-        Foreign::named(name).is_none_or(|foreign| foreign.takes_value) && !entry.value.starts_with("kafka.");
+    let keeps_value = Foreign::named(name)
+        .is_none_or(|foreign| foreign.takes_value && intended.takes_value_in(Family::Java, entry.value))
+        && !entry.value.starts_with("kafka.");
     if file.sets_key(intended) {
         return report.variant(Variant::AlreadySet).arg(Argument::Meant, renamed);
     }
