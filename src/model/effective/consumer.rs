@@ -16,6 +16,9 @@ use crate::{
 /// The first release with `KafkaShareConsumer`.
 pub(super) const FIRST_SHARE_CONSUMER: Version = release!("3.9.0");
 
+/// The settings of the classic group protocol that the broker controls under the others.
+pub(crate) const SESSION_KEYS: [KeyId; 2] = [key::SESSION_TIMEOUT_MS, key::HEARTBEAT_INTERVAL_MS];
+
 /// Runs the construction steps in the same order as the consumer.
 pub(super) fn run(config: &mut Resolution<'_>) {
     let share = config.role == Role::ShareConsumer;
@@ -83,7 +86,23 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     }
     check_assignors(config, may_use_new_protocol);
     check_heartbeat(config, &group, may_use_new_protocol);
+    if may_use_new_protocol {
+        leave_session_to_broker(config, config.version >= release!("4.0.0"));
+    }
     derive_guarantees(config, share);
+}
+
+/// Marks the session's settings as the broker's. If the release `rejects_own` ones under the consumer protocol, a client that
+/// sets one only starts with the classic protocol, and keeps it.
+pub(super) fn leave_session_to_broker(config: &mut Resolution<'_>, rejects_own: bool) {
+    for key in SESSION_KEYS {
+        let key = key.counterpart(config.version.family()).unwrap_or(key);
+        if !(rejects_own && config.is_set(key))
+            && let Some(setting) = config.setting_mut(key)
+        {
+            setting.leave_to_broker();
+        }
+    }
 }
 
 /// Checks that `ConsumerNetworkThread` has time to start. From 4.2.0 the constructor waits at most

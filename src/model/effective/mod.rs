@@ -56,6 +56,7 @@ mod tls;
 pub use addresses::is_endpoint;
 pub use classes::missing_class;
 pub use construction::{Construction, Reason, Refusal, StartupVerdict};
+pub(crate) use consumer::SESSION_KEYS;
 pub use era::Era;
 pub use guarantees::{Acknowledged, GroupProtocol, Guarantees, Reads};
 pub(crate) use placeholder::is_unknown;

@@ -127,7 +127,7 @@ impl<'a> Resolution<'a> {
         self.position(key).map(|position| &self.settings[position])
     }
 
-    fn setting_mut(&mut self, key: KeyId) -> Option<&mut Setting<'a>> {
+    pub(super) fn setting_mut(&mut self, key: KeyId) -> Option<&mut Setting<'a>> {
         self.position(key).map(|position| &mut self.settings[position])
     }
 

@@ -97,6 +97,31 @@ impl Setting<'_> {
     /// The explanation for a transactional id that code might not supply, and for the values derived from it.
     pub(crate) const OPTIONAL_ID: &'static str = "the transactional id may be missing at run time";
 
+    /// The explanation for a setting of the classic group protocol in a client that may use another one.
+    pub(crate) const CONTROLLED_BY_BROKER: &'static str =
+        "the broker controls it unless group.protocol is classic";
+
+    /// Makes the value unknown, because the broker has one for the whole group (KIP-848). The log still has the client's value.
+    pub(crate) fn leave_to_broker(&mut self) {
+        let own = std::mem::replace(&mut self.value, Value::Unknown);
+        self.declared = (own != Value::Unknown).then_some(own);
+        self.origin = ValueOrigin::Override;
+        self.because = Some(Self::CONTROLLED_BY_BROKER);
+    }
+
+    pub(crate) fn is_controlled_by_broker(&self) -> bool {
+        self.because == Some(Self::CONTROLLED_BY_BROKER)
+    }
+
+    /// Returns the number that the client runs with, if its group protocol is classic.
+    pub(crate) fn number_under_classic_protocol(&self) -> Option<i64> {
+        if self.is_controlled_by_broker() {
+            self.declared.as_ref()?.as_number()
+        } else {
+            self.value.as_number()
+        }
+    }
+
     /// Whether the value is unknown because the client was only partly read.
     pub(crate) fn is_unread(&self) -> bool {
         self.because == Some(Self::NOT_READ)

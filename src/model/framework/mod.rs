@@ -33,7 +33,9 @@ pub use crate::compat::renamed::framework::*;
 use crate::{
     base::version::{Version, VersionSet},
     kafka::{KeyId, Role, java_trim, prefix::PrefixKind},
-    model::effective::{Effective, RawSetting, Refusal, SetBy, is_unknown, provider_refusals, resolve},
+    model::effective::{
+        Effective, RawSetting, Refusal, SESSION_KEYS, SetBy, Setting, is_unknown, provider_refusals, resolve,
+    },
 };
 use config::{ExpandedTemplate, Flow, UNKNOWN_VALUE};
 use merge::SettingsMerger;
@@ -56,6 +58,7 @@ pub struct FrameworkInstance<'f> {
     framework: Framework,
     version: Version,
     complete: bool,
+    may_use_streams_protocol: bool,
 }
 
 impl Framework {
@@ -243,7 +246,9 @@ impl<'a> FrameworkConfig<'a> {
                 clients.push(self.build_client(client, version, state, complete));
             }
         }
-        Some(FrameworkInstance { refusals, clients, framework, version, complete })
+        let may_use_streams_protocol =
+            framework == Framework::Streams && streams::may_use_own_protocol(self, version, complete);
+        Some(FrameworkInstance { refusals, clients, framework, version, complete, may_use_streams_protocol })
     }
 
     /// Returns the config provider failures of all the framework's configuration objects, from 2.3.0.
@@ -359,6 +364,14 @@ impl<'f> FrameworkInstance<'f> {
             resolve(client.role, self.version, &client.settings, complete)?
         };
         effective.is_assigned = ASSIGNED_CONSUMERS.contains(&client.name);
+
+        if self.may_use_streams_protocol && !effective.is_assigned {
+            let session = effective
+                .settings
+                .iter_mut()
+                .filter(|setting| SESSION_KEYS.contains(&setting.definition.key));
+            session.for_each(Setting::leave_to_broker);
+        }
         Some(effective.with_earlier_refusals(client.refusals.iter()))
     }
 }

@@ -71,6 +71,13 @@ fn check_rack_tags(file: &FrameworkConfig<'_>, version: Version, complete: bool)
     is_invalid.then(|| keys::config_error(Reason::FrameworkValueRefused, "rack.aware.assignment.tags"))
 }
 
+/// Whether the application may use the Streams group protocol (KIP-1071, 4.1.0).
+pub(super) fn may_use_own_protocol(file: &FrameworkConfig<'_>, version: Version, complete: bool) -> bool {
+    let Some(protocol) = file.last_setting("group.protocol") else { return false };
+    version >= release!("4.1.0")
+        && (java_trim(protocol.value).eq_ignore_ascii_case("streams") || is_unknown(protocol.value, complete))
+}
+
 /// Rejects static membership with the Streams group protocol
 /// (`StreamsConfig.verifyStreamsProtocolCompatibility`, 4.1.0 to 4.3.1).
 fn check_static_membership(file: &FrameworkConfig<'_>, version: Version) -> Option<Refusal> {

@@ -293,6 +293,7 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
         (Certainty::Overridable, ..) if !is_decided => {
             other(format!("{name} may be set elsewhere ({})", client.open_reasons.join("; ")))
         }
+        (Certainty::Unknown, _, Some(because @ Setting::CONTROLLED_BY_BROKER)) => other(because.into()),
         (Certainty::Unknown, _, Some(Setting::SET_AT_RUN_TIME)) => {
             other(format!("{name} is set at run time"))
         }

@@ -96,3 +96,39 @@ fn help_uses_the_spelling_of_the_file() {
         assert_eq!(outcome(setting, name, text), format!("not-met: set {expected}"));
     }
 }
+
+#[test]
+fn a_setting_that_the_broker_controls_proves_nothing() {
+    for (client, name, id, new_protocol) in [
+        ("4.4.0", "consumer.properties", "group.id=g", "consumer"),
+        (
+            "3.9.1",
+            "consumer.properties",
+            "group.id=g\nsession.timeout.ms=20000\nheartbeat.interval.ms=900",
+            "consumer",
+        ),
+        ("4.4.0", "streams.properties", "application.id=a", "streams"),
+        ("librdkafka-2.15.1", "rdkafka-consumer.properties", "group.id=g", "consumer"),
+    ] {
+        for key in ["session.timeout.ms", "heartbeat.interval.ms"] {
+            let policy =
+                format!("client = '{client}'\n[[require]]\nsettings = {{ '{key}' = {{ max = 45000 }} }}");
+            let with_protocol = |protocol: &str| {
+                let settings = format!("bootstrap.servers=k:9092\n{id}\ngroup.protocol={protocol}\n");
+                Project::repository(&[("ackward.toml", &policy), (name, &settings)])
+            };
+            with_protocol("classic").run_line("check").assert_status(0);
+
+            // Setting the key could stop this client, so the help must not advise it.
+            for protocol in [new_protocol, "${PROTOCOL}"] {
+                let report = with_protocol(protocol).json("check --select requirement-not-proved");
+                let finding = &report["findings"][0];
+                assert!(
+                    finding["message"].to_string().contains("the broker controls it"),
+                    "{name} {protocol}: {report}"
+                );
+                assert!(finding["help"].as_str().unwrap().starts_with("review the client"), "{report}");
+            }
+        }
+    }
+}

@@ -5,7 +5,7 @@ use crate::{
     input::client::Inference,
     kafka::KeyId,
     model::{
-        effective::{Certainty, StartupVerdict},
+        effective::{Certainty, Setting, StartupVerdict},
         resolve::ResolvedClient,
     },
 };
@@ -17,6 +17,15 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
     {
         return Variant::Start;
     }
+
+    // Setting a key that the broker controls has no effect, or stops the client. So only a review is left.
+    let effective = &client.effective;
+    let as_read =
+        effective.setting(key).map(|setting| effective.provisional_setting(setting).unwrap_or(setting));
+    if as_read.is_some_and(Setting::is_controlled_by_broker) {
+        return Variant::Missing;
+    }
+
     let Some(layered) = client.document.client() else { return Variant::Unknown };
     let last_open = layered.layers.iter().rposition(|layer| {
         client.is_limited_by(layer)

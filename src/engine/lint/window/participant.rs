@@ -242,7 +242,7 @@ impl Participant {
     /// Returns a setting in milliseconds of the client of `role` that handles the application's records.
     pub(super) fn duration(&self, release: Version, role: Role, key: KeyId) -> Option<Millis> {
         self.read_as_written(release, role, |_, client| {
-            client.effective.value(key)?.as_number().map(Millis::new)
+            client.effective.setting(key)?.number_under_classic_protocol().map(Millis::new)
         })
     }
 

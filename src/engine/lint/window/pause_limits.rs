@@ -510,7 +510,11 @@ impl<'a> LimitSearch<'a> {
         };
 
         owner.read_as_written(release, role, |config, client| {
-            let mut limit = self.limit(role, key, Millis::new(client.effective.value(key)?.as_number()?));
+            let mut limit = self.limit(
+                role,
+                key,
+                Millis::new(client.effective.setting(key)?.number_under_classic_protocol()?),
+            );
             let entry = client.entry(key);
             let source = entry.map_or(owner.document.source(), |entry| entry.source());
             limit.path = Some(source.name().into());

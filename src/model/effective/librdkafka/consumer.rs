@@ -1,6 +1,9 @@
 //! Models the consumer part of `rd_kafka_conf_finalize`, and `rd_kafka_assignors_init`.
 
-use super::{super::resolution::Resolution, parse::FAILS};
+use super::{
+    super::{consumer::leave_session_to_broker, resolution::Resolution},
+    parse::FAILS,
+};
 use crate::{
     kafka::{
         Value,
@@ -49,6 +52,10 @@ fn check_group_protocol(config: &mut Resolution<'_>) {
             }
         }
         None => {}
+    }
+
+    if config.text(GROUP_PROTOCOL) != Some("classic") {
+        leave_session_to_broker(config, true);
     }
 }
 
