@@ -184,3 +184,34 @@ fn a_file_beside_the_modules_has_the_release_of_those_that_use_kafka() {
         assert_eq!(project.json("check docker")["files"][0]["clients"], serde_json::json!([release]));
     }
 }
+
+#[test]
+fn the_modules_of_a_default_profile_count() {
+    let clients = |version: &str| {
+        format!(
+            "<dependencies><dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId>\
+             <version>{version}</version></dependency></dependencies>"
+        )
+    };
+    let with_module = |name: &str, is_default: bool| {
+        format!(
+            "<profiles><profile><activation><activeByDefault>{is_default}</activeByDefault></activation>\
+             <modules><module>{name}</module></modules></profile></profiles>"
+        )
+    };
+
+    for (in_root, in_services, release) in
+        [(true, true, "3.0.0"), (true, false, "3.9.1"), (false, true, "3.9.1")]
+    {
+        let project = crate::project::Project::repository(&[
+            (
+                "pom.xml",
+                &format!("<project>{}{}</project>", clients("3.9.1"), with_module("services", in_root)),
+            ),
+            ("services/pom.xml", &format!("<project>{}</project>", with_module("orders", in_services))),
+            ("services/orders/pom.xml", &format!("<project>{}</project>", clients("3.0.0"))),
+            ("docker/producer.properties", "bootstrap.servers=k:9092\nacks=all\n"),
+        ]);
+        assert_eq!(project.json("check docker")["files"][0]["clients"], serde_json::json!([release]));
+    }
+}

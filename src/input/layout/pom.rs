@@ -173,6 +173,7 @@ impl Pom {
             properties: self.properties.iter().chain(&profile.properties).cloned().collect(),
             dependencies: concat(&profile.dependencies, &self.dependencies),
             managed: concat(&profile.managed, &self.managed),
+            modules: [&self.modules[..], &profile.modules].concat(),
             ..self.clone()
         }
     }

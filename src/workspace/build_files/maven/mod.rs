@@ -2,7 +2,11 @@
 
 mod resolve;
 
-use std::{collections::VecDeque, iter, path::Path};
+use std::{
+    collections::VecDeque,
+    iter,
+    path::{Path, PathBuf},
+};
 
 use super::{
     evidence::{ArtifactKind, DeclaredRelease, Evidence},
@@ -37,15 +41,19 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     Evidence::first_understood(groups.into_iter().map(releases_of))
 }
 
-/// Returns the modules of the project in a directory, and theirs.
+/// Returns the modules of the project in a directory, including those of its default profiles, and theirs.
 fn modules_of(project: &MavenProject, directory: &Path, files: &Files) -> Vec<MavenProject> {
-    let mut pending: VecDeque<_> = project.chain[0].modules.iter().map(|name| directory.join(name)).collect();
+    let listed_in = |project: &MavenProject, directory: &Path| -> Vec<PathBuf> {
+        project.with_default_profiles().chain[0].modules.iter().map(|name| directory.join(name)).collect()
+    };
+
+    let mut pending = VecDeque::from(listed_in(project, directory));
     let mut modules = Vec::new();
     while modules.len() < MAX_MODULES
         && let Some(directory) = pending.pop_front()
     {
         let Some(module) = MavenProject::read(&directory, files) else { continue };
-        pending.extend(module.chain[0].modules.iter().map(|name| directory.join(name)));
+        pending.extend(listed_in(&module, &directory));
         modules.push(module);
     }
     modules
@@ -80,8 +88,6 @@ pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<Evidence> {
 
 #[cfg(test)]
 mod tests {
-    use std::path::PathBuf;
-
     use super::*;
     use crate::workspace::build_files::files::BuildFileCache;
 
