@@ -263,6 +263,25 @@ fn the_go_binding_rejects_some_types_and_understands_the_topic_prefix() {
         producer(r#""acks": 1, "default.topic.config": kafka.ConfigMap{"message.timeout.ms": 9000}"#, "");
     let report = nested.json("effective --client librdkafka-2.6.1");
     assert!(report["files"][0]["clients"][0]["guarantees"]["acknowledged_by"].is_null(), "{report}");
+
+    let nested = r#""default.topic.config": kafka.ConfigMap{"acks": "all"}"#;
+    for (entries, is_known) in [
+        (nested.to_owned(), true),
+        (format!(r#""acks": "all", {nested}"#), true),
+        (format!(r#"{nested}, "acks": "all""#), true),
+        (nested.replace("{\"acks", "{/* {} */ \"acks"), true),
+        (format!(r#""acks": "1", {nested}"#), false),
+        (format!(r#""request.required.acks": "1", {nested}"#), false),
+        (format!(r#"{nested}, "acks": "1""#), false),
+        (format!(r#"{}, "acks": "all""#, nested.replace("all", "1")), false),
+    ] {
+        let rows = producer(&entries, "").json("guarantees --client librdkafka-2.6.1");
+        assert_eq!(
+            rows["clients"][0]["guarantees"]["acks-all"].as_bool(),
+            is_known.then_some(true),
+            "{entries}"
+        );
+    }
 }
 
 #[test]

@@ -9,11 +9,11 @@ use crate::{
         ClientLayer, ClientLibrary, Explicit, FileSpan, LayerSetting, LayerValue, LayeredClient, Problem,
     },
     input::code::{
-        bindings::{SIZED_NUMBERS, TOPIC_SETTINGS},
+        bindings::{NESTED_KEY_MARK, SIZED_NUMBERS, TOPIC_SETTINGS},
         site::{CodeClient, OpenReason, RuntimeType, Write},
         target::Conversion,
     },
-    kafka::Role,
+    kafka::{KeyId, Role},
 };
 
 /// Turns a setting's value into the text that the library's resolver expects.
@@ -82,9 +82,13 @@ pub(super) fn apply_binding(client: LayeredClient, code: &CodeClient) -> Layered
     client
 }
 
-/// Strips the `{topic}.` prefix from a key passed to `SetKey` or `Set`, as those methods do. Returns `None`
-/// for other keys, including those in map literals.
+/// Strips the `{topic}.` prefix from a key passed to `SetKey` or `Set`, as those methods do, and the mark from a key
+/// of the nested map. Returns `None` for other keys, including those at the top level of a map literal.
 fn topic_key(write: &Write) -> Option<&str> {
+    if let Some(key) = write.key.strip_prefix(NESTED_KEY_MARK) {
+        return Some(key);
+    }
+
     let key = write.key.strip_prefix("{topic}.")?;
     let before = write.place.key.source.bytes()[..write.place.key.span.start].trim_ascii_end();
     (before.ends_with(b"SetKey(") || before.ends_with(b"Set(")).then_some(key)
@@ -112,9 +116,29 @@ fn mark_topic_settings_unknown(client: &mut LayeredClient, code: &CodeClient) {
     ];
     let nested: Vec<_> =
         code.writes().filter(|write| is_in_topic_map(write)).map(|write| write.place.value).collect();
+    if nested.is_empty() {
+        return;
+    }
+
+    let (inside, outside): (Vec<_>, Vec<_>) = client
+        .settings()
+        .filter(|setting| TOPIC_KEYS.contains(&&*setting.key))
+        .filter_map(|setting| Some((setting.location()?.value_span, setting)))
+        .partition(|(span, _)| nested.contains(span));
+
+    // A top-level setting that is applied after the map replaces the map's value. The order does not matter if both agree.
+    let mut unknown = Vec::new();
+    for (span, setting) in outside {
+        let key_of = |setting: &LayerSetting| KeyId::named_in(Family::Librdkafka, &setting.key);
+        let rival = inside.iter().rfind(|(_, other)| key_of(other) == key_of(setting));
+        if rival.is_none_or(|(_, other)| other.value != setting.value) {
+            unknown.push(span);
+            unknown.extend(rival.map(|(span, _)| *span));
+        }
+    }
+
     for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
-        let is_outside = setting.location().is_some_and(|at| !nested.contains(&at.value_span));
-        if is_outside && !nested.is_empty() && TOPIC_KEYS.contains(&&*setting.key) {
+        if setting.location().is_some_and(|at| unknown.contains(&at.value_span)) {
             setting.value = LayerValue::Unknown;
         }
     }

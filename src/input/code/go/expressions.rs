@@ -2,7 +2,7 @@
 
 use super::declarations::{CONFLUENT_GO, declared_type, is_option_slice};
 use crate::input::code::{
-    bindings::{SIZED_NUMBERS, map_entry},
+    bindings::{SIZED_NUMBERS, go_map_entry},
     ir::{CallArgument, Expr, ExprKind, LiteralValue, Passing},
     site::RANDOM,
     syntax::{Lowering, Node, child, children, decoded_string, number_literal, span},
@@ -43,7 +43,7 @@ pub(super) fn lower_expression(lowering: &mut Lowering<'_>, node: Node<'_>) -> O
         "composite_literal" if is_map(lowering, node.child_by_field_name("type")?) => {
             let entries = children(node.child_by_field_name("body")?).into_iter();
             let entries = entries.map(|entry| {
-                Some(map_entry(lowering.lower_child(entry, "key")?, lowering.lower_child(entry, "value")?))
+                Some(go_map_entry(lowering.lower_child(entry, "key")?, lowering.lower_child(entry, "value")?))
             });
             ExprKind::Map(entries.collect::<Option<_>>()?).at(at)
         }
