@@ -31,7 +31,7 @@ struct Deployed<'a> {
 pub(crate) struct ClientsInContainers<'a>(OnceLock<HashMap<&'a Path, Vec<Deployed<'a>>>>);
 
 /// Lowers a finding of `part` to an info if every production workload with its profile sets a protocol. It also
-/// does so if the protocol is only a fallback, unless such a workload is seen to run with it.
+/// does so if the protocol is only a fallback, unless such a workload, or a Compose file for production, is seen to run with it.
 pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     violation: &mut Violation,
     part: &Document,
@@ -71,9 +71,8 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
             && !copy.has_early_profiles()
     });
     let in_production: Vec<_> = in_production.collect();
-    let runs_with_fallback = in_production
-        .iter()
-        .any(|copy| has_fallback_protocol(copy.part) && !may_get_unread_variables(copy.client));
+    let runs_with_fallback = in_production.iter().any(|copy| copy.runs_with_fallback())
+        || production_is_composed_with_fallback(&deployed, inventory);
 
     let sets_protocol = |copy: &&Deployed<'_>| match copy.protocol() {
         Some("SASL_PLAINTEXT" | "SASL_SSL") => true,
@@ -87,6 +86,22 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     } else if has_fallback_protocol(part) && !runs_with_fallback {
         violation.downgrade(DowngradeReason::ProtocolIsFallback);
     }
+}
+
+/// Whether a Compose file whose path names production runs the client with its fallback. Such a file may be merged with one
+/// that names no stage, so that one must not set the protocol either.
+fn production_is_composed_with_fallback(deployed: &[Deployed<'_>], inventory: &Inventory) -> bool {
+    let composed_for = |stage: Stage| {
+        deployed.iter().filter(move |copy| {
+            inventory.named(&copy.container.manifest).is_some_and(|file| {
+                is_compose(file.document.source())
+                    && file.task.stage(&file.task.applied.project.here) == stage
+            })
+        })
+    };
+
+    composed_for(Stage::Production).any(Deployed::runs_with_fallback)
+        && composed_for(Stage::Unnamed).all(Deployed::runs_with_fallback)
 }
 
 fn may_get_unread_variables(client: &LayeredClient) -> bool {
@@ -162,6 +177,10 @@ fn may_be_production_workload(container: &ContainerId, inventory: &Inventory) ->
 impl Deployed<'_> {
     fn protocol(&self) -> Option<&str> {
         Some(self.part.last(key::SECURITY_PROTOCOL.name())?.known_value()?.trim())
+    }
+
+    fn runs_with_fallback(&self) -> bool {
+        has_fallback_protocol(self.part) && !may_get_unread_variables(self.client)
     }
 
     fn profiles(&self) -> impl Iterator<Item = &str> {
