@@ -36,6 +36,15 @@ pub(super) fn evaluate_conditions(
         }
         return state;
     }
+    // A distributed worker accepts such a connector only if its tasks write in transactions. A standalone one ignores the key.
+    let asked_for = file.last_setting("exactly.once.support").map(|support| java_trim(support.value));
+    if file.framework == Framework::SourceConnector
+        && asked_for.is_some_and(|text| text.eq_ignore_ascii_case("required"))
+    {
+        state.unknown = Conditions::EXACTLY_ONCE_SOURCE;
+        return state;
+    }
+
     let both = Conditions::FENCING.union(Conditions::EXACTLY_ONCE_SOURCE);
     let Some(support) = file.last_setting("exactly.once.source.support") else { return state };
     if keys::find(file.framework.validating_framework(), version, support.key).is_none() {

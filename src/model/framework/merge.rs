@@ -131,9 +131,23 @@ impl<'f> SettingsMerger<'f> {
             if met == Some(false) {
                 continue;
             }
+
+            let (value, of) = match row.value {
+                ValueSpec::Plain(text) => (text, None),
+                ValueSpec::Template(index) => {
+                    (file.expanded[index].text.as_str(), file.expanded[index].source_entry)
+                }
+            };
+            let is_written =
+                self.user_setting(row.key).is_some_and(|line| line.value.eq_ignore_ascii_case(value));
+            if precedence == Precedence::Ensured && is_written {
+                continue;
+            }
+
             if met.is_none() {
                 let because = match client.framework {
                     Framework::Streams => "it depends on processing.guarantee",
+                    Framework::SourceConnector => "it depends on the worker's exactly.once.source.support",
                     _ => row.because,
                 };
                 self.make_unknown(row.key, because, precedence);
@@ -149,22 +163,11 @@ impl<'f> SettingsMerger<'f> {
                 self.discard_user_setting(row.key, row.because);
                 continue;
             }
-            let (value, of) = match row.value {
-                ValueSpec::Plain(text) => (text, None),
-                ValueSpec::Template(index) => {
-                    (file.expanded[index].text.as_str(), file.expanded[index].source_entry)
-                }
-            };
-            let already_matches = |line: RawSetting<'_>| {
-                precedence == Precedence::Ensured && line.value.eq_ignore_ascii_case(value)
-            };
-            if !self.user_setting(row.key).is_some_and(already_matches) {
-                self.insert(RawSetting {
-                    key: row.key,
-                    value,
-                    by: SetBy::Framework { because: row.because, of },
-                });
-            }
+            self.insert(RawSetting {
+                key: row.key,
+                value,
+                by: SetBy::Framework { because: row.because, of },
+            });
         }
     }
 

@@ -32,7 +32,8 @@ pub use crate::compat::resolved::{Configured, Subject};
 pub use crate::compat::renamed::framework::*;
 use crate::{
     base::version::{Version, VersionSet},
-    kafka::{KeyId, Role, java_trim, prefix::PrefixKind},
+    input::document::UNKNOWN,
+    kafka::{KeyId, Role, java_trim, key, prefix::PrefixKind},
     model::effective::{
         Effective, RawSetting, Refusal, SESSION_KEYS, SetBy, Setting, is_unknown, provider_refusals, resolve,
     },
@@ -363,6 +364,15 @@ impl<'f> FrameworkInstance<'f> {
                 && !matches!(self.framework, Framework::SourceConnector | Framework::SinkConnector);
             resolve(client.role, self.version, &client.settings, complete)?
         };
+
+        // A transactional id that depends on an unknown condition may be absent, so it proves no transactions.
+        let is_optional_id = |setting: &RawSetting<'_>| {
+            setting.key == key::TRANSACTIONAL_ID.name() && setting.value == UNKNOWN
+        };
+        if client.settings.iter().any(is_optional_id) {
+            effective.guarantees.transactional.take_if(|is_transactional| *is_transactional);
+        }
+
         effective.is_assigned = ASSIGNED_CONSUMERS.contains(&client.name);
 
         if self.may_use_streams_protocol && !effective.is_assigned {

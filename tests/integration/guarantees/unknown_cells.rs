@@ -179,3 +179,33 @@ fn hocon_section_named_after_a_role_has_only_that_role() {
     let project = Project::with(&[("application.conf", text)]);
     assert_eq!(guarantee_cells(&project, "", &["acks-all", "manual-commit"]), "unknown");
 }
+
+#[test]
+fn a_connector_that_requires_exactly_once_depends_on_its_worker() {
+    let worker = "bootstrap.servers=k:9092\ngroup.id=workers\nconfig.storage.topic=c\noffset.storage.topic=o\n\
+                  status.storage.topic=s\nexactly.once.source.support=enabled\n";
+
+    for (lines, has_worker, expected) in [
+        ("exactly.once.support=required", false, "unknown/unknown"),
+        ("exactly.once.support=required\nproducer.override.enable.idempotence=true", false, "yes/unknown"),
+        ("exactly.once.support=requested", false, "no/no"),
+        ("exactly.once.support=required", true, "yes/yes"),
+    ] {
+        let connector = format!("name=meters\nconnector.class=com.shop.MeterSourceConnector\n{lines}\n");
+        let project = Project::repository(&[("meters.properties", &connector)]);
+        if has_worker {
+            project.write("connect-distributed.properties", worker);
+        }
+
+        let cells = super::guarantee_cells(
+            &project,
+            "meters.properties --client 3.9.1",
+            &["idempotent", "transactional"],
+        );
+        assert_eq!(cells, expected, "{lines}");
+
+        // Connect chooses the id, so setting one would not help.
+        let run = project.run_line("check meters.properties --client 3.9.1 --require transactional");
+        assert!(!run.out.contains("help: set"), "{}", run.out);
+    }
+}

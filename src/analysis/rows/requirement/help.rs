@@ -3,7 +3,7 @@
 use crate::{
     analysis::rule::definition::Variant,
     input::client::Inference,
-    kafka::KeyId,
+    kafka::{KeyId, key},
     model::{
         effective::{Certainty, Setting, StartupVerdict},
         resolve::ResolvedClient,
@@ -23,6 +23,13 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
     let as_read =
         effective.setting(key).map(|setting| effective.provisional_setting(setting).unwrap_or(setting));
     if as_read.is_some_and(Setting::is_controlled_by_broker) {
+        return Variant::Missing;
+    }
+    // The worker decides whether a connector has a transactional id.
+    if key == key::TRANSACTIONAL_ID
+        && client.document.last("connector.class").is_some()
+        && effective.is_set_by_framework(key)
+    {
         return Variant::Missing;
     }
 
