@@ -295,12 +295,13 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
         + tally.sum(&[KeyMark::Bootstrap, KeyMark::Protocol])
         - tally.count(KeyMark::Compression);
     let known = tally.sum(&[KeyMark::Distinctive, KeyMark::Common]);
-    if tally.has(KeyMark::Connector) && tally.has(KeyMark::OffsetStore) {
+    let has_connector = tally.has(KeyMark::Connector) && !is_worker_without_connector(tally, name);
+    if has_connector && tally.has(KeyMark::OffsetStore) {
         let because =
             format_reason(tally, &[KeyMark::OffsetStore], "is a setting of an embedded connector engine");
         return Some((Kind::Dialect(Dialect::DebeziumEngine), because));
     }
-    if tally.has(KeyMark::Connector) {
+    if has_connector {
         let because = format_reason(tally, &[KeyMark::Connector], "is a connector setting");
         return Some((Kind::Role(Role::Connector), because));
     }
@@ -368,6 +369,20 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
     let (_, dialect) =
         named.into_iter().find(|&(named, dialect)| named && (!is_plain || dialect == Dialect::Librdkafka))?;
     Some((Kind::Dialect(dialect), format!("the file name suggests {}", dialect.title())))
+}
+
+/// Whether a file has the keys that a worker requires, and lacks the name that a connector requires.
+fn is_worker_without_connector(tally: &Tally<'_>, name: &FileName) -> bool {
+    const DISTRIBUTED: [&str; 4] =
+        ["group.id", "config.storage.topic", "offset.storage.topic", "status.storage.topic"];
+    if tally.has_key("name") {
+        return false;
+    }
+
+    // An embedded engine has the keys of a standalone worker, so only the file's name tells them apart.
+    let is_standalone =
+        name.has_word("standalone") && tally.has(KeyMark::Bootstrap) && tally.has(KeyMark::ConnectWorker);
+    is_standalone || DISTRIBUTED.iter().all(|key| tally.has_key(key))
 }
 
 fn detect_prefixed_keys(tally: &Tally<'_>) -> Option<InferredKind> {

@@ -76,6 +76,11 @@ impl<'a> Tally<'a> {
         self.count(mark) > 0
     }
 
+    /// Whether the file sets this key under the prefix.
+    pub(super) fn has_key(&self, name: &str) -> bool {
+        self.document.last(&format!("{}{name}", self.prefix)).is_some()
+    }
+
     pub(super) fn sum(&self, marks: &[KeyMark]) -> u32 {
         marks.iter().map(|&mark| self.count(mark)).sum()
     }

@@ -126,3 +126,27 @@ fn connectors_of_mirror_maker_run_on_the_worker_of_its_connect_cluster() {
         assert_eq!(run.status, status, "{}", run.out);
     }
 }
+
+#[test]
+fn a_stray_connector_class_does_not_make_a_worker_a_connector() {
+    let worker =
+        "bootstrap.servers=kafka:9092\ngroup.id=workers\nconfig.storage.topic=c\noffset.storage.topic=o\n";
+
+    for (lines, role) in [
+        ("status.storage.topic=s\n", "connect-worker"),
+        ("", "connector"),
+        ("status.storage.topic=s\nname=meters\n", "connector"),
+    ] {
+        let project = Project::repository(&[(
+            "meters.properties",
+            &format!("{worker}{lines}connector.class=a.Source\n"),
+        )]);
+        assert_eq!(project.json("check --client 3.9.1")["files"][0]["role"], role, "{lines}");
+    }
+
+    let standalone = "bootstrap.servers=kafka:9092\noffset.storage.file.filename=o\nplugin.path=p\nconnector.class=a.Source\n";
+    for (name, is_worker) in [("connect-standalone.properties", true), ("engine.properties", false)] {
+        let report = Project::repository(&[(name, standalone)]).json("check --client 3.9.1");
+        assert_eq!(report["files"][0]["role"] == "connect-worker", is_worker, "{name}");
+    }
+}
