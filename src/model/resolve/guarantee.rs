@@ -280,6 +280,29 @@ fn disables_idempotence(client: &Effective<'_>, key: KeyId) -> bool {
     }
 }
 
+/// Names the setting that decides a producer's guarantee although the guarantee's own key is unknown.
+fn describe_deciding_setting(client: &Effective<'_>) -> String {
+    let assignment = |key: KeyId| {
+        let setting = client.setting(key).filter(|_| client.certainty(key) == Certainty::Certain)?;
+        Some(format!("{}={}", setting.definition.key.name(), setting.display_value()))
+    };
+
+    if client.guarantees.transactional == Some(true) {
+        return "transactions require it".into();
+    }
+    let cause = match client.guarantees.idempotent {
+        Some(true) => assignment(key::ENABLE_IDEMPOTENCE).map(|line| format!("{line} requires it")),
+        Some(false) => {
+            let weak = [key::ACKS, key::RETRIES].into_iter().filter(|key| disables_idempotence(client, *key));
+            weak.chain([key::ENABLE_IDEMPOTENCE])
+                .find_map(assignment)
+                .map(|line| format!("{line} rules it out"))
+        }
+        None => None,
+    };
+    cause.unwrap_or_else(|| "other settings decide it".into())
+}
+
 fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> (Basis, String) {
     let key = setting.definition.key;
     let value = setting.display_value();
@@ -319,7 +342,7 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
             (Basis::NotSet, format!("{name} is not set"))
         }
         _ if setting.value == Value::Unknown => {
-            other(format!("other settings decide it, whatever {name} is"))
+            other(format!("{}, whatever {name} is", describe_deciding_setting(client)))
         }
         _ => (
             Basis::Default,

@@ -235,6 +235,8 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
         "default true, not applied by 3.0.0 and 3.1.0 (KAFKA-13598); the",
         "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the",
     ];
+    /// The reasons that were released as "other settings decide it".
+    const NAMED: [&str; 2] = ["acks=0 rules it out", "retries=0 rules it out"];
     /// The reason of the service `vault`, which is now the line of an override.
     const OVERRIDDEN: [&str; 2] = [
         "acks-all: acks may be set elsewhere (an outside source may load a file of the repository); see producer.properties:1 (line 2); \
@@ -266,6 +268,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
             }
             assert_extends(&project.json(command), &json, &format!("{commit} under {preset}"));
             let now = project.run_line(&format!("{command} --format csv")).completed().out;
+            let now = NAMED.iter().fold(now, |text, reason| text.replace(reason, "other settings decide it"));
             assert_eq!(now.lines().count(), csv.lines().count(), "{commit} under {preset}");
             for (now, released) in now.lines().zip(csv.lines()) {
                 assert!(

@@ -209,3 +209,23 @@ fn a_connector_that_requires_exactly_once_depends_on_its_worker() {
         assert!(!run.out.contains("help: set"), "{}", run.out);
     }
 }
+
+#[test]
+fn an_answer_names_the_setting_that_decides_it_although_its_own_key_is_unknown() {
+    for (key, value, guarantee, reason) in [
+        ("acks", "0", "idempotent", "acks=0"),
+        ("retries", "0", "idempotent", "retries=0"),
+        ("acks", "1", "transactional", "acks=1"),
+    ] {
+        let code = format!(
+            "import org.apache.kafka.clients.producer.*;\npublic class Pulse {{ public Object open(java.util.Map<String, Object> settings) {{\n\
+             settings.put(\"{key}\", \"{value}\"); return new KafkaProducer<>(settings); }} }}\n"
+        );
+        let project = Project::repository(&[("Pulse.java", &code)]);
+
+        let report =
+            project.json(&format!("check --client 2.5.0 --require {guarantee} --select requirement-not-met"));
+        let message = report["findings"][0]["message"].as_str().unwrap();
+        assert!(message.contains(&format!("does not meet: {reason} rules it out")), "{message}");
+    }
+}
