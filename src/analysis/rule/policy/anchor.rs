@@ -1,5 +1,7 @@
 //! Locates a finding about a missing key at the setting that makes the key relevant.
 
+use std::cmp::Reverse;
+
 use super::{
     keys::{entries, is_about_client_behaviour},
     violation::Violation,
@@ -7,9 +9,12 @@ use super::{
 use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{definition::rule, input::RuleInput},
-    base::source::Span,
-    input::{client::Explicit, document::Document},
-    kafka::key,
+    base::{sort::group_by_key, source::Span},
+    input::{
+        client::{Explicit, split_own_name},
+        document::Document,
+    },
+    kafka::{KeyId, key},
 };
 
 /// Assigns a span to a finding that has none, if a setting or a client construction site is responsible for
@@ -44,18 +49,43 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
 impl Violation {
     /// Locates a requirement's finding about an unset key at the client's first setting, so that a pull request can
     /// show it. If a caveat is the cause, the label names the client instead of the key.
-    pub(crate) fn anchor_requirement(&mut self, client: &Document) {
+    pub(crate) fn anchor_requirement(&mut self, client: &Document, is_suppressed: &dyn Fn(&Finding) -> bool) {
         let Self { finding, shortfall: Some(shortfall), .. } = self else { return };
         if let (None, Some(key)) = (finding.span, finding.keys.first()) {
-            let spans = client.entries().map(|entry| entry.span()).filter(|span| !span.is_empty());
-            let own = spans.filter(|span| client.locate(*span).0.name() == client.source().name());
-            finding.span = own.min_by_key(|span| span.start);
             finding.label = Some(absent_label(key).into());
+
+            let is_own =
+                |span: Span| !span.is_empty() && client.locate(span).0.name() == client.source().name();
+            let own = client.entries().map(|entry| entry.span()).filter(|span| is_own(*span));
+            finding.span = own.min_by_key(|span| span.start);
+
+            // A whole file may start with unrelated settings. The finding stays at those only if a comment there
+            // suppresses it, because stored comments have to keep working.
+            if client.client().is_none()
+                && let Some(span) = first_key_of_main_section(client)
+                && finding.span != Some(span)
+                && !is_suppressed(finding)
+            {
+                finding.span = Some(span);
+            }
         }
         if shortfall.has_caveat {
             finding.label = Some("this client".into());
         }
     }
+}
+
+/// Returns the first client key under the prefix that most of a file's client keys have. That may be no prefix.
+fn first_key_of_main_section(file: &Document) -> Option<Span> {
+    let with_prefixes = file.entries().filter_map(|entry| {
+        let is_bare = KeyId::named_in(file.family(), entry.key).is_some();
+        let prefix = if is_bare { "" } else { split_own_name(entry.key)?.0 };
+        Some((prefix, entry.span()))
+    });
+
+    let sections = group_by_key(with_prefixes).into_iter();
+    let (_, spans) = sections.min_by_key(|(_, spans)| (Reverse(spans.len()), spans[0].start))?;
+    Some(spans[0])
 }
 
 /// Returns the span of the start-up log line that shows the default value of the finding's key.

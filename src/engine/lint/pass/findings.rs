@@ -8,7 +8,7 @@ use std::{
 use super::{
     file_findings::{FileFindings, apply_file_settings},
     partly_checked::find_partly_checked,
-    places::{move_to_override, move_to_suppressing_file, relocate},
+    places::{anchor_requirement, move_to_override, move_to_suppressing_file, relocate},
     violations::{
         ClientViolation, merge_deployed_defaults, merge_duplicates, merge_inherited_from_workers,
         rendered_environment,
@@ -372,7 +372,7 @@ fn adjust_to_all_clients(
         shared.mark_fix_unsafe_if_shared(files, dependents);
         // Do this after merging, because a baseline has one entry for all such clients of a file.
         if rendered_environment(shared.client, files).is_none() {
-            shared.violation.anchor_requirement(&files[shared.client.file].parts()[shared.client.part]);
+            anchor_requirement(&mut shared.violation, shared.client, files);
         }
     }
 }

@@ -7,7 +7,10 @@ use crate::{
         suppress,
     },
     base::source::Span,
-    engine::lint::load::{inventory::Inventory, loaded::ClientId},
+    engine::lint::load::{
+        inventory::Inventory,
+        loaded::{ClientId, LoadedFile},
+    },
 };
 
 /// Moves a finding, its related locations and its edits from the client's file to the files that their spans
@@ -68,6 +71,24 @@ pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: Client
     }
 }
 
+/// Gives a line to a requirement's finding that has none.
+pub(super) fn anchor_requirement(violation: &mut Violation, client: ClientId, files: &[LoadedFile]) {
+    let Some(facts) = &violation.shortfall else { return };
+    let demands = facts.demands().to_vec();
+
+    let part = &files[client.file].parts()[client.part];
+    violation.anchor_requirement(part, &|finding| is_covered_by_comment(finding, &demands, files));
+}
+
+/// Whether a comment suppresses the finding about these `demands` of a requirement.
+fn is_covered_by_comment(finding: &Finding, demands: &[&'static str], files: &[LoadedFile]) -> bool {
+    let document = &files[finding.file.0].document;
+    let findings = vec![finding.clone()];
+    let (reported, _) =
+        suppress::silence_with_demands(document, finding.file, findings, &|_| demands.to_vec());
+    reported.is_empty()
+}
+
 /// Moves a requirement's finding to the override that causes it, unless a comment suppresses it at the client or at
 /// the override's gap. The client's line stays as a related place, where baselines find it.
 pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inventory: &Inventory) {
@@ -75,15 +96,9 @@ pub(super) fn move_to_override(violation: &mut Violation, client: ClientId, inve
     let Some(place) = facts.overriding.clone() else { return };
     let demands = facts.demands().to_vec();
     let Some(file) = inventory.index_named(&place.file).map(FileId) else { return };
-    violation.anchor_requirement(&inventory.files[client.file].parts()[client.part]);
+    anchor_requirement(violation, client, &inventory.files);
 
-    let is_suppressed = |finding: &Finding| {
-        let document = &inventory.files[finding.file.0].document;
-        let findings = vec![finding.clone()];
-        let (reported, _) =
-            suppress::silence_with_demands(document, finding.file, findings, &|_| demands.clone());
-        reported.is_empty()
-    };
+    let is_suppressed = |finding: &Finding| is_covered_by_comment(finding, &demands, &inventory.files);
     let finding = &mut violation.finding;
     if is_suppressed(finding) {
         return;
