@@ -105,6 +105,8 @@ fn explain_accepts_exception_names_error_codes_and_keywords() {
         ("Must set acks to all in order\n  to use the idempotent producer", "idempotence-needs-acks"),
         ("duplicate messages", "duplicates"),
         ("read_committed", "read-committed"),
+        ("why do I see messages of aborted transactions?", "read-committed"),
+        ("we are seeing aborted records", "read-committed"),
         ("Flink", "flink"),
         ("The KafkaConnect \"orders\" is invalid: spec.groupId: Required value", "strimzi-resource-rejected"),
         ("Value for property kafka.acks resolved as null", "micronaut-configuration-failed"),
@@ -291,6 +293,10 @@ fn a_transactional_call_of_librdkafka_that_times_out_is_not_a_lost_connection() 
         ("Timed out waiting for operation to finish, retry call to resume", "transaction-call-timed-out"),
         ("Transactional operation timed out", "transaction-call-may-need-abort"),
         ("Failed to flush all outstanding messages within the API timeout", "transaction-call-timed-out"),
+        (
+            "Failed to flush all outstanding messages within the transaction timeout",
+            "transaction-call-timed-out",
+        ),
     ] {
         let error = format!("{text} (_TIMED_OUT)");
         assert_eq!(symptom_id(&error), expected, "{error}");
