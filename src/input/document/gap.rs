@@ -112,7 +112,7 @@ impl Gap {
     }
 }
 
-/// A bound on the work done for one input. Each has a row in `docs/reference/limits.md`.
+/// A bound on the work done for one input. Its error names it, and `docs/reference/limits.md` lists those that a real project may meet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Limit {
     pub(crate) max: usize,

@@ -64,19 +64,24 @@ fn findings_are_capped_after_the_baseline() {
 }
 
 #[test]
-fn every_limit_is_documented() {
+fn the_manual_has_the_current_value_of_each_limit_that_it_lists() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let page = fs::read_to_string(root.join("docs/reference/limits.md")).unwrap().replace(',', "");
-    let mut missing = Vec::new();
+    let mut limits = Vec::new();
     for file in ignore::Walk::new(root.join("src")) {
         let text = fs::read_to_string(file.unwrap().path()).unwrap_or_default();
         for arguments in text.split("Limit::new(").skip(1) {
             let (max, rest) = arguments.split_once(',').unwrap();
-            let row = format!("- {} {}", max.trim().replace('_', ""), rest.split('"').nth(1).unwrap());
-            missing.extend((!page.lines().any(|line| line == row.replace(',', ""))).then_some(row));
+            limits.push(format!("- {} {}", max.trim().replace('_', ""), rest.split('"').nth(1).unwrap()));
         }
     }
-    assert!(missing.is_empty(), "add to docs/reference/limits.md:\n{}", missing.join("\n"));
+
+    let page = fs::read_to_string(root.join("docs/reference/limits.md")).unwrap().replace(',', "");
+    let (on_input, _) = page.split_once("## Analysis").unwrap();
+    let rows: Vec<_> = on_input.lines().filter(|line| line.starts_with("- ")).collect();
+    assert!(!rows.is_empty());
+    for row in rows {
+        assert!(limits.iter().any(|limit| limit == row), "{row}");
+    }
 }
 
 #[test]

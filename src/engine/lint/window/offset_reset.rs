@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// Returns a note if an input consumer of a loop leaves `auto.offset.reset` at a default that skips records. A written
-/// value states an intent.
+/// value states an intent. This is no finding and has no fix, because `earliest` makes a new group read the whole topic.
 pub(super) fn warn_of_default(query: &Query) -> Option<Note> {
     if query.request.driver != Some(Driver::Loop) {
         return None;
