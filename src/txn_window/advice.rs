@@ -21,8 +21,11 @@ pub(crate) enum Advice {
 
 impl Advice {
     pub(crate) fn of(answer: &Answer) -> Self {
-        let can_advise = answer.has_transactions && !answer.is_timeout_unknown();
-        let Some(recommended) = answer.window.recommended.filter(|_| can_advise) else { return Self::None };
+        if !answer.has_transactions || answer.is_timeout_unknown() {
+            return Self::None;
+        }
+        let Some(recommended) = answer.window.recommended else { return Self::None };
+
         match &answer.judgement {
             Some(current) if current.passes() || current.timeout == recommended => {
                 Self::Keep(current.timeout)
@@ -114,12 +117,16 @@ impl Solution {
     }
 
     pub(crate) fn add_note(&mut self, note: &Note) {
-        self.answers_mut().for_each(|answer| answer.add_notes([note.clone()]));
+        for answer in self.answers_mut() {
+            answer.add_notes([note.clone()]);
+        }
     }
 
     #[cfg(feature = "system")]
     pub(crate) fn remove_note(&mut self, note: &Note) {
-        self.answers_mut().for_each(|answer| answer.notes.retain(|own| own != note));
+        for answer in self.answers_mut() {
+            answer.notes.retain(|existing| existing != note);
+        }
     }
 
     pub(crate) fn answers_mut(&mut self) -> impl Iterator<Item = &mut Answer> {

@@ -98,83 +98,52 @@ fn input_error_prefix(error: InputError, origin: Option<&Origin>) -> String {
 impl Answer {
     /// Solves a request. Unspecified broker settings use Kafka's defaults, and other unspecified inputs use
     /// the documented defaults of the application type.
-    pub fn of(request: Request) -> Result<Self, SolveError> {
+    pub fn of(mut request: Request) -> Result<Self, SolveError> {
+        // Select a value for each input, and validate the values.
+        offer_defaults(&mut request);
+        drop_settled_unread_inputs(&mut request);
+        let inputs = validated_inputs(&request)?;
+
         let Request {
-            pipeline,
-            driver,
-            timeout_key,
-            client,
-            mut sources,
-            without_default,
-            mut unread,
-            sample,
-            vary,
-            mut notes,
+            pipeline, driver, timeout_key, client, sources, unread, sample, vary, mut notes, ..
         } = request;
-        // A default has the lowest precedence, so it never replaces a value that was offered earlier.
-        if let Some(driver) = driver {
-            for (input, _) in driver.inputs() {
-                let is_unread = unread.iter().any(|(unread, _)| unread == input);
-                let has_default = !without_default.contains(input) && !is_unread;
-                if has_default && let Some((value, from)) = driver.default_of(*input, client) {
-                    sources.offer_time(*input, value, Origin::Default(from));
-                }
-            }
-        }
-        for range in &vary {
-            let (input, value) = range.start();
-            if InputName::FLOOR.contains(&input) {
-                sources.offer(input, value, Origin::Default("the start of its --vary range".to_owned()));
-            }
-        }
-        sources.fill_defaults();
-        unread.retain(|(input, question)| {
-            // A timeout from a file remains uncertain if unread settings may replace it.
-            let is_definitive =
-                if *input == InputName::Timeout { Origin::is_override } else { Origin::is_explicit };
-            let is_open = sources.get(*input).is_none_or(|winner| !is_definitive(&winner.origin));
-            notes.retain(|note| is_open || note != question);
-            is_open
-        });
-        let inputs = sources.inputs().map_err(|names| {
-            match unread.iter().find(|(unread, _)| names.contains(unread)) {
-                Some((_, place)) => SolveError::Unread(place.line()),
-                None => SolveError::Missing(names, driver),
-            }
-        })?;
-        inputs.validate().map_err(|error| {
-            let origin =
-                error.input().and_then(|input| sources.get(input)).map(|winner| winner.origin.clone());
-            SolveError::Input(error, origin)
-        })?;
+
         // Drop findings about a file's value if that value has been overridden.
         notes.retain(|note| {
             note.rule.is_none() || !note.about.is_some_and(|input| sources.overrides_file_value(input))
         });
+
+        // Add the warnings about the inputs, and put the most severe notes first.
         notes.extend(vary.iter().filter_map(Range::missing_unit_warning).map(Note::warning));
         notes.extend(sources.conflicts_for(driver));
         notes.extend(input_warnings_for(driver, &inputs, sample.as_ref()));
         notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
-        let timeout = sources.time(InputName::Timeout);
+
+        // Compute the window, and assess the current timeout.
+        let window = Window::of(&inputs);
+        let judgement = sources.time(InputName::Timeout).map(|timeout| Assessment::of(timeout, &inputs));
+
+        // Check the time between polls. A poll interval without an application type implies a consumer loop.
+        let has_consumer_loop = matches!(driver, None | Some(Driver::Loop | Driver::Spring));
+        let poll_interval = if has_consumer_loop { sources.time(InputName::MaxPollInterval) } else { None };
+        let poll = poll_interval.map(|allowed| PollGap::of(allowed, &inputs));
+
+        // Build the answer. An unknown application type has the key and the defaults of a plain producer.
+        let application = driver.unwrap_or(Driver::Plain);
         Ok(Self {
             pipeline,
             driver,
-            timeout_key: timeout_key.unwrap_or_else(|| driver.unwrap_or(Driver::Plain).timeout_key()),
+            timeout_key: timeout_key.unwrap_or_else(|| application.timeout_key()),
             clients: VersionSet::one(client),
             inputs,
             origins: sources.winners().map(|(input, candidate)| (input, candidate.clone())).collect(),
-            window: Window::of(&inputs),
+            window,
             extremes: Extremes::of(&inputs),
-            judgement: timeout.map(|timeout| Assessment::of(timeout, &inputs)),
-            default_timeout: driver.unwrap_or(Driver::Plain).default_timeout(client),
+            judgement,
+            default_timeout: application.default_timeout(client),
             unread,
-            has_transactions: client
-                >= driver.unwrap_or(Driver::Plain).first_transactional_release(client.family()),
-            // A poll interval without an application type implies a consumer loop.
-            poll: sources
-                .time(InputName::MaxPollInterval)
-                .filter(|_| matches!(driver, None | Some(Driver::Loop | Driver::Spring)))
-                .map(|allowed| PollGap::of(allowed, &inputs)),
+            has_transactions: client >= application.first_transactional_release(client.family()),
+            poll,
             mends: remedies(&inputs),
             sample,
             variations: vary.iter().map(|range| Variation::of(range, &inputs)).collect(),
@@ -213,14 +182,14 @@ impl Answer {
         let summary = |answer: &Self| {
             let values =
                 answer.origins.iter().map(|(input, candidate)| (*input, candidate.value)).collect::<Vec<_>>();
-            let found = answer.notes.iter().map(|note| (note.rule, note.severity)).collect::<Vec<_>>();
+            let note_kinds = answer.notes.iter().map(|note| (note.rule, note.severity)).collect::<Vec<_>>();
             (
                 answer.pipeline.clone(),
                 answer.driver,
                 values,
                 answer.default_timeout,
                 answer.has_transactions,
-                found,
+                note_kinds,
             )
         };
         summary(self) == summary(other)
@@ -289,6 +258,61 @@ impl Answer {
     pub fn origin(&self, input: InputName) -> Option<&Origin> {
         self.origins.iter().find(|(name, _)| *name == input).map(|(_, candidate)| &candidate.origin)
     }
+}
+
+/// Offers the defaults of the application type, the start of each `--vary` range, and the general defaults.
+/// A default has the lowest precedence, so it never replaces a value that was offered earlier.
+fn offer_defaults(request: &mut Request) {
+    let sources = &mut request.sources;
+    if let Some(driver) = request.driver {
+        for (input, _) in driver.inputs() {
+            let is_unread = request.unread.iter().any(|(unread, _)| unread == input);
+            let has_default = !request.without_default.contains(input) && !is_unread;
+            if has_default && let Some((value, from)) = driver.default_of(*input, request.client) {
+                sources.offer_time(*input, value, Origin::Default(from));
+            }
+        }
+    }
+
+    for range in &request.vary {
+        let (input, value) = range.start();
+        if InputName::FLOOR.contains(&input) {
+            sources.offer(input, value, Origin::Default("the start of its --vary range".to_owned()));
+        }
+    }
+
+    sources.fill_defaults();
+}
+
+/// Removes the inputs that have a definitive value from `request.unread`, together with their notes.
+fn drop_settled_unread_inputs(request: &mut Request) {
+    request.unread.retain(|(input, unread_note)| {
+        // A timeout from a file remains uncertain if unread settings may replace it.
+        let is_definitive =
+            if *input == InputName::Timeout { Origin::is_override } else { Origin::is_explicit };
+        let is_settled = request.sources.get(*input).is_some_and(|winner| is_definitive(&winner.origin));
+        if is_settled {
+            request.notes.retain(|note| note != unread_note);
+        }
+        !is_settled
+    });
+}
+
+/// Returns the selected value of each input. Fails if a required input is missing or a value is invalid.
+fn validated_inputs(request: &Request) -> Result<Inputs, SolveError> {
+    let Request { sources, unread, driver, .. } = request;
+    let inputs = sources.inputs().map_err(|missing| {
+        match unread.iter().find(|(input, _)| missing.contains(input)) {
+            Some((_, unread_note)) => SolveError::Unread(unread_note.line()),
+            None => SolveError::Missing(missing, *driver),
+        }
+    })?;
+
+    inputs.validate().map_err(|error| {
+        let winner = error.input().and_then(|input| sources.get(input));
+        SolveError::Input(error, winner.map(|winner| winner.origin.clone()))
+    })?;
+    Ok(inputs)
 }
 
 #[cfg(test)]

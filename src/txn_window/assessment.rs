@@ -91,6 +91,7 @@ impl Assessment {
         let floor = inputs.floor();
         let work_time = inputs.commit_interval.wide() + inputs.commit_latency.wide();
         let stall = value + inputs.sweep.wide();
+
         Self {
             timeout,
             flaws: find_problems(timeout, inputs),
@@ -128,6 +129,7 @@ fn find_problems(timeout: Millis, inputs: &Inputs) -> Vec<TimeoutProblem> {
     if timeout > KEY_LIMIT {
         return vec![TimeoutProblem::BeyondKey];
     }
+
     let value = timeout.wide();
     let above = |bound: i128| (value > bound).then(|| Millis::from_wide(value - bound));
     let below_floor = (value < inputs.floor()).then(|| Millis::from_wide(inputs.floor() - value));

@@ -162,8 +162,12 @@ impl Driver {
 
     /// Returns the first release of a client family that supports transactions.
     pub(crate) fn first_transactional_release(self, family: Family) -> Version {
-        let id = key::TRANSACTIONAL_ID.counterpart(family).filter(|_| family != Family::Java);
-        id.and_then(|id| id.releases(Client::Producer).of_family(family).iter().next())
+        if family == Family::Java {
+            return self.since();
+        }
+        let id_key = key::TRANSACTIONAL_ID.counterpart(family);
+        id_key
+            .and_then(|id_key| id_key.releases(Client::Producer).of_family(family).iter().next())
             .unwrap_or(self.since())
     }
 

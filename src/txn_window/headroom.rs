@@ -107,17 +107,21 @@ pub fn parse_headroom(text: &str) -> Result<Headroom, HeadroomError> {
     if number != trimmed {
         return Err(HeadroomError::BelowOne);
     }
+
     let billionths = factor.times(BILLIONTHS).ok_or(HeadroomError::TooLarge)?;
     if !billionths.exact {
         return Err(HeadroomError::TooFine);
     }
-    match Headroom::at_most(billionths.whole, i128::from(BILLIONTHS))
-        .filter(|factor| *factor <= Headroom::LARGEST)
-    {
-        None => Err(HeadroomError::TooLarge),
-        Some(factor) if factor < Headroom::ONE => Err(HeadroomError::BelowOne),
-        Some(factor) => Ok(factor),
+
+    let headroom =
+        Headroom::at_most(billionths.whole, i128::from(BILLIONTHS)).ok_or(HeadroomError::TooLarge)?;
+    if headroom > Headroom::LARGEST {
+        return Err(HeadroomError::TooLarge);
     }
+    if headroom < Headroom::ONE {
+        return Err(HeadroomError::BelowOne);
+    }
+    Ok(headroom)
 }
 
 #[cfg(test)]

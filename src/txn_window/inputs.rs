@@ -109,11 +109,11 @@ impl InputName {
     /// The required inputs, whose sum is the floor of the window.
     pub const FLOOR: [Self; 3] = [Self::CommitInterval, Self::CommitLatency, Self::Restart];
 
-    /// Whether `one` lets fewer timeouts pass than `other`, as a value of this input.
-    pub(crate) fn is_stricter(self, one: Millis, other: Millis) -> bool {
+    /// Whether `value` lets fewer timeouts pass than `other`, as a value of this input.
+    pub(crate) fn is_stricter(self, value: Millis, other: Millis) -> bool {
         match self {
-            Self::CommitInterval | Self::CommitLatency | Self::Restart | Self::Sweep => one > other,
-            Self::Visibility | Self::BrokerMax | Self::MaxPollInterval => one < other,
+            Self::CommitInterval | Self::CommitLatency | Self::Restart | Self::Sweep => value > other,
+            Self::Visibility | Self::BrokerMax | Self::MaxPollInterval => value < other,
             Self::Headroom | Self::Timeout => false,
         }
     }
@@ -176,11 +176,13 @@ impl Inputs {
                 return Err(InputError::Negative(name, duration));
             }
         }
+
         for (name, value) in [(InputName::Sweep, self.sweep), (InputName::BrokerMax, self.broker_max)] {
             if value < Millis::new(1) || value > KEY_LIMIT {
                 return Err(InputError::NotABrokerValue(name, value));
             }
         }
+
         if self.visibility == Some(Millis::ZERO) {
             return Err(InputError::ZeroVisibility);
         }

@@ -38,30 +38,33 @@ impl Extremes {
     /// Solves for each input in turn.
     #[must_use]
     pub fn of(inputs: &Inputs) -> Self {
+        // The budget is the longest floor that fits. Each part of the floor can use what the other two leave.
         let budget = inputs.headroom.divide(inputs.ceiling());
-        let left = |others: i128, min: i128| {
+        let left_by = |others: i128, min: i128| {
             let left = budget - others;
             (left >= min).then(|| Millis::from_wide(left))
         };
         let interval = inputs.commit_interval.wide();
         let latency = inputs.commit_latency.wide();
         let restart = inputs.restart.wide();
+
+        // Relaxing one upper bound helps only if the other one allows the required timeout.
         let required = inputs.required();
         let broker_allows = required <= inputs.broker_max.wide();
         let visibility_allows = inputs.visibility_ceiling().is_none_or(|tolerated| required <= tolerated);
+
         Self {
-            commit_interval: left(latency + restart, 1),
-            commit_latency: left(interval + restart, 0),
-            restart: left(interval + latency, 0),
+            commit_interval: left_by(latency + restart, 1),
+            commit_latency: left_by(interval + restart, 0),
+            restart: left_by(interval + latency, 0),
             visibility: broker_allows.then(|| Millis::from_wide(required + inputs.sweep.wide())),
             sweep: inputs
                 .visibility
                 .map(|visibility| visibility.wide() - required)
                 .filter(|sweep| broker_allows && *sweep >= 1)
                 .map(|sweep| Millis::from_wide(sweep).min(KEY_LIMIT)),
-            broker_max: Some(required)
-                .filter(|required| visibility_allows && *required <= KEY_LIMIT.wide())
-                .map(Millis::from_wide),
+            broker_max: (visibility_allows && required <= KEY_LIMIT.wide())
+                .then(|| Millis::from_wide(required)),
             headroom: Headroom::at_most(inputs.ceiling(), inputs.floor())
                 .filter(|headroom| *headroom >= Headroom::ONE),
         }

@@ -36,10 +36,10 @@ const LIMITING_KEYS: [&str; 7] = [
 pub(crate) fn window_key(key: &str) -> Option<&'static WindowKey> {
     let key = java_name(key);
     let is_for_client = |prefix: &str| {
-        let mut known = PrefixKind::ALL.into_iter().flat_map(PrefixKind::prefixes);
+        let mut client_prefixes = PrefixKind::ALL.into_iter().flat_map(PrefixKind::prefixes);
         prefix.is_empty()
             || prefix.ends_with("properties.")
-            || known.any(|(known, client)| client != Client::Admin && prefix.ends_with(known))
+            || client_prefixes.any(|(text, client)| client != Client::Admin && prefix.ends_with(text))
     };
     KEYS.iter().find(|(name, _)| key.strip_suffix(name).is_some_and(is_for_client))
 }

@@ -189,8 +189,10 @@ pub fn parse_duration(text: &str) -> Result<ParsedDuration, DurationError> {
         Some(rest) => (true, rest),
         None => (false, trimmed),
     };
+
+    // Add up the parts, such as `7m` and `30s`.
     let mut total: i128 = 0;
-    let mut previous = i64::MAX;
+    let mut previous_unit = None;
     let mut bare = false;
     while !rest.is_empty() {
         let number_end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
@@ -198,29 +200,37 @@ pub fn parse_duration(text: &str) -> Result<ParsedDuration, DurationError> {
         let tail = tail.trim_start();
         let unit_end = tail.find(|c: char| c.is_ascii_digit() || c.is_whitespace()).unwrap_or(tail.len());
         let (unit, next) = tail.split_at(unit_end);
+
         let unit_millis = match unit {
             "ms" | "millisecond" | "milliseconds" => 1,
             "s" | "sec" | "secs" | "second" | "seconds" => SECOND,
             "m" | "min" | "mins" | "minute" | "minutes" => MINUTE,
             "h" | "hr" | "hrs" | "hour" | "hours" => HOUR,
             "d" | "day" | "days" => DAY,
-            "" if previous == i64::MAX && next.is_empty() => {
+            "" if previous_unit.is_none() && next.is_empty() => {
                 bare = true;
                 1
             }
             // A comma is a decimal or a thousands separator, depending on the locale.
             "" | "," => return Err(DurationError::Malformed),
-            _ if number.is_empty() => return Err(DurationError::Malformed),
-            _ => return Err(DurationError::UnknownUnit(unit.to_owned())),
+            _ => {
+                if number.is_empty() {
+                    return Err(DurationError::Malformed);
+                }
+                return Err(DurationError::UnknownUnit(unit.to_owned()));
+            }
         };
-        if unit_millis >= previous {
+
+        // Each unit must be smaller than the one before it.
+        if previous_unit.is_some_and(|previous| unit_millis >= previous) {
             return Err(DurationError::Malformed);
         }
-        previous = unit_millis;
+        previous_unit = Some(unit_millis);
         total += scale_to_millis(number, unit_millis)?;
         rest = next.trim_start();
     }
-    if previous == i64::MAX {
+
+    if previous_unit.is_none() {
         return Err(DurationError::Malformed);
     }
     if total > i128::from(MAX_MILLIS) {

@@ -49,12 +49,12 @@ pub(crate) struct PauseLimit {
 impl PauseLimit {
     pub(crate) const VALUE: &str = "{value}";
 
-    /// Formats the limit. It names the file if that sets the limit, or if one of `all` needs the same key in another.
-    fn line(&self, all: &[Self]) -> String {
+    /// Formats the limit. It names the file if that sets the limit, or if one of `limits` needs the same key in another.
+    fn line(&self, limits: &[Self]) -> String {
         let Self { client, path, line_number, key, current, .. } = self;
         let place = match (path, line_number) {
             (Some(path), Some(line)) => format!(" at {path}:{line}"),
-            (Some(name), None) if all.iter().any(|other| other.key == *key && other.path != *path) => {
+            (Some(name), None) if limits.iter().any(|other| other.key == *key && other.path != *path) => {
                 format!(" in {name}")
             }
             _ => String::new(),
@@ -86,19 +86,21 @@ impl PauseLimits {
     /// Adds the limits that were found with another client. A line that both have gets the worse case of the two.
     pub(crate) fn merge(mut self, other: Self) -> Self {
         for new in other.limits {
-            let is_same = |own: &&mut PauseLimit| {
-                (&own.path, own.line_number, &own.template) == (&new.path, new.line_number, &new.template)
+            let is_same = |limit: &&mut PauseLimit| {
+                (&limit.path, limit.line_number, &limit.template)
+                    == (&new.path, new.line_number, &new.template)
             };
             match self.limits.iter_mut().find(is_same) {
-                Some(own) => {
-                    own.condition = own.condition.or(new.condition);
-                    own.current = own.current.min(new.current);
-                    own.required = own.required.max(new.required);
-                    own.longest_pause = own.longest_pause.into_iter().chain(new.longest_pause).min();
+                Some(limit) => {
+                    limit.condition = limit.condition.or(new.condition);
+                    limit.current = limit.current.min(new.current);
+                    limit.required = limit.required.max(new.required);
+                    limit.longest_pause = limit.longest_pause.into_iter().chain(new.longest_pause).min();
                 }
                 None => self.limits.push(new),
             }
         }
+
         Self {
             longest_pause: self.longest_pause.min(other.longest_pause),
             caveats: if self.caveats.is_empty() { other.caveats } else { self.caveats },
@@ -111,8 +113,8 @@ impl PauseLimits {
     pub(crate) fn poll_interval(&self) -> Option<Millis> {
         self.limits
             .iter()
-            .filter(|one| one.id == key::MAX_POLL_INTERVAL_MS)
-            .filter_map(|one| one.required)
+            .filter(|limit| limit.id == key::MAX_POLL_INTERVAL_MS)
+            .filter_map(|limit| limit.required)
             .max()
     }
 
@@ -124,7 +126,7 @@ impl PauseLimits {
     }
 
     fn can_raise(&self) -> bool {
-        self.limits.iter().all(|one| one.required.is_some())
+        self.limits.iter().all(|limit| limit.required.is_some())
     }
 
     /// Returns the step that ends the warning, in one line.
@@ -132,8 +134,9 @@ impl PauseLimits {
         if !self.can_raise() {
             return "run `ackward txn-window` to see the limits, because a higher value cannot be set for each".into();
         }
+
         let by_place = group_by_key(unique_in_order(
-            self.limits.iter().map(|one| (one.place(), one.setting() + &one.condition())),
+            self.limits.iter().map(|limit| (limit.place(), limit.setting() + &limit.condition())),
         ));
         let steps: Vec<_> =
             by_place.iter().map(|(place, lines)| format!("{} {place}", join_and(lines))).collect();
@@ -142,7 +145,7 @@ impl PauseLimits {
 
     /// Returns that step for a reader who has not seen the note.
     pub(crate) fn remedy_with_price(&self) -> String {
-        if self.can_raise() && self.limits.iter().any(|one| one.client == Role::Consumer) {
+        if self.can_raise() && self.limits.iter().any(|limit| limit.client == Role::Consumer) {
             return self.remedy()
                 + "; that delays recovery and can delay deployments, so first read `ackward txn-window`";
         }

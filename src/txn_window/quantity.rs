@@ -42,6 +42,7 @@ impl Quantity {
             let factor = parse_headroom(text).map_err(|error| error.to_string())?;
             return Ok((Self::Factor(factor), None));
         }
+
         let parsed = parse_duration(text).map_err(|error| error.to_string())?;
         let is_broker_setting = matches!(input, InputName::Sweep | InputName::BrokerMax);
         match parsed.millis {

@@ -85,20 +85,22 @@ pub fn remedies(inputs: &Inputs) -> Vec<Remedy> {
     if window.verdict == Verdict::Fits {
         return Vec::new();
     }
+
     let extremes = Extremes::of(inputs);
-    let tolerance = Millis::from_wide(inputs.required() + inputs.sweep.wide());
-    let bounds = match (window.exceeds.visibility, window.exceeds.broker_max) {
+    let needed_visibility = Millis::from_wide(inputs.required() + inputs.sweep.wide());
+    let raise_bounds = match (window.exceeds.visibility, window.exceeds.broker_max) {
         (Some(_), Some(_)) if window.required <= KEY_LIMIT => {
-            Some(Remedy::VisibilityAndBrokerMax(tolerance, window.required))
+            Some(Remedy::VisibilityAndBrokerMax(needed_visibility, window.required))
         }
         _ => {
             extremes.visibility.map(Remedy::Visibility).or_else(|| extremes.broker_max.map(Remedy::BrokerMax))
         }
     };
+
     [
         extremes.commit_interval.map(Remedy::CommitInterval),
         extremes.restart.map(Remedy::Restart),
-        bounds,
+        raise_bounds,
         extremes.headroom.map(Remedy::Headroom),
     ]
     .into_iter()

@@ -191,13 +191,9 @@ impl Sources {
         let floor = InputName::FLOOR;
         let times = floor.map(|input| self.time(input));
         let [Some(commit_interval), Some(commit_latency), Some(restart)] = times else {
-            return Err(floor
-                .into_iter()
-                .zip(times)
-                .filter(|(_, time)| time.is_none())
-                .map(|(input, _)| input)
-                .collect());
+            return Err(floor.into_iter().filter(|input| self.time(*input).is_none()).collect());
         };
+
         let headroom = match self.get(InputName::Headroom).map(|candidate| candidate.value) {
             Some(Quantity::Factor(headroom)) => headroom,
             _ => Headroom::DEFAULT,
@@ -223,9 +219,9 @@ impl Sources {
         let mut notes = Vec::new();
         for (input, candidates) in &self.candidates {
             let [winner, losers @ ..] = candidates.as_slice() else { continue };
-            for loser in
-                losers.iter().filter(|loser| loser.origin.is_explicit() && loser.value != winner.value)
-            {
+
+            let conflicts = |loser: &&Candidate| loser.origin.is_explicit() && loser.value != winner.value;
+            for loser in losers.iter().filter(conflicts) {
                 notes.push(Note::warning(format!(
                     "the {} is {} from {} and {} from {}: using the first",
                     Driver::word_for(driver, *input),
@@ -241,16 +237,19 @@ impl Sources {
 
     /// Removes the saved values that flags replace, so that updating one is not reported as a conflict.
     pub(crate) fn drop_replaced_saved_values(&mut self) {
-        for candidates in
-            self.candidates.values_mut().filter(|all| all.iter().any(|one| one.origin.rank() == 0))
-        {
-            candidates.retain(|candidate| !matches!(candidate.origin, Origin::Project { .. }));
+        for candidates in self.candidates.values_mut() {
+            let has_flag_or_prompt = candidates.iter().any(|candidate| candidate.origin.rank() == 0);
+            if has_flag_or_prompt {
+                candidates.retain(|candidate| !matches!(candidate.origin, Origin::Project { .. }));
+            }
         }
     }
 
     /// Returns every candidate, by input and then by precedence.
     pub(crate) fn candidates(&self) -> impl Iterator<Item = (InputName, &Candidate)> {
-        self.candidates.iter().flat_map(|(input, all)| all.iter().map(|candidate| (*input, candidate)))
+        self.candidates
+            .iter()
+            .flat_map(|(input, candidates)| candidates.iter().map(|candidate| (*input, candidate)))
     }
 
     /// Returns the selected candidate for each input, in `InputName` order.

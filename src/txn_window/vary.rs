@@ -52,25 +52,33 @@ pub fn parse_range(text: &str) -> Result<Range, RangeError> {
         RangeError("invalid range: use INPUT=FROM..TO/STEP, as in pause=60s..720s/60s, or a list, as in pause=180s,360s".to_owned())
     };
     let (name, values) = text.split_once('=').ok_or_else(syntax_error)?;
+
+    // Find the input.
     let typed_name = name.trim();
     let name = if typed_name == PAUSE_ALIAS { InputName::Restart.name() } else { typed_name };
     let variable = InputName::VARIANTS.iter().copied().filter(|input| !is_fixed(*input));
     let input = variable.clone().find(|input| input.name() == name).ok_or_else(|| {
-        let known: Vec<&str> = variable.map(|input| Driver::name_for(None, input)).collect();
-        RangeError(format!("unknown input: use one of {}", known.join(", ")))
+        let names: Vec<&str> = variable.map(|input| Driver::name_for(None, input)).collect();
+        RangeError(format!("unknown input: use one of {}", names.join(", ")))
     })?;
+
+    // A list gives the values directly.
     let read = |text| Quantity::read_as(input, typed_name, text).map_err(RangeError);
     if values.contains(',') && !values.contains("..") {
         let items = values.split(',').map(read).collect::<Result<Vec<_>, _>>()?;
         let values = sorted_unique(items.iter().map(|(value, _)| value.raw()));
         return Ok(Range { input, values, unit_warning: items.into_iter().find_map(|(_, warning)| warning) });
     }
+
+    // A range gives the bounds and the step.
     let (first, rest) = values.split_once("..").ok_or_else(syntax_error)?;
     let (last, by) = rest.split_once('/').ok_or_else(syntax_error)?;
     let (from, first_warning) = read(first)?;
     let (to, last_warning) = read(last)?;
     let (step, step_warning) =
         if input == InputName::Headroom { (parse_factor_step(by)?, None) } else { read(by)? };
+
+    // Validate the range, and expand it.
     let from = from.raw();
     let to = to.raw();
     let step = step.raw();

@@ -27,6 +27,7 @@ pub(crate) fn input_warnings_for(
     {
         notes.push(Note::warning(format!("{}: {warning}", sample.path)));
     }
+
     match inputs.visibility {
         Some(visibility) if visibility <= inputs.sweep => notes.push(Note::warning(format!(
             "the visibility limit of {visibility} does not exceed the sweep interval of {}: no timeout is \
@@ -39,6 +40,7 @@ pub(crate) fn input_warnings_for(
              checked",
         )),
     }
+
     for (name, duration) in [
         (InputName::CommitInterval, inputs.commit_interval),
         (InputName::CommitLatency, inputs.commit_latency),
@@ -51,6 +53,7 @@ pub(crate) fn input_warnings_for(
             )));
         }
     }
+
     if inputs.commit_latency == Millis::ZERO {
         notes.push(Note::warning("a commit latency of 0 s assumes that commits take no time"));
     }

@@ -121,6 +121,7 @@ impl Window {
         let required = inputs.required();
         let visibility_binds =
             inputs.visibility_ceiling().is_some_and(|tolerated| tolerated <= inputs.broker_max.wide());
+
         let verdict = if required <= ceiling {
             Verdict::Fits
         } else if floor <= ceiling {
@@ -133,6 +134,7 @@ impl Window {
             Verdict::HeadroomLost => Some(ceiling),
             Verdict::NoLegalValue => None,
         };
+
         Self {
             floor: Millis::from_wide(floor),
             ceiling: Millis::from_wide(ceiling),

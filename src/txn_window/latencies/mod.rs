@@ -175,26 +175,21 @@ impl Latencies {
     #[must_use]
     pub fn warning(&self, percentile: Percentile) -> Option<String> {
         let samples = self.samples();
-        let name = percentile.name();
         let required = percentile.min_samples().filter(|required| samples < *required)?;
-        let largest = self.sorted[samples - 1];
+
+        let name = percentile.name();
+        let count = format_sample_count(samples);
         let beyond = samples - self.rank(percentile);
-        Some(if beyond == 0 {
-            format!(
-                "too little data ({}) for a {name}: using the maximum, {largest} (needs {required} or more)",
-                format_sample_count(samples)
-            )
-        } else {
-            let longer = if beyond == 1 {
-                "only one is longer".to_owned()
-            } else {
-                format!("only {beyond} are longer")
-            };
-            format!(
-                "{} give an unreliable {name}: {longer} (needs {required} or more)",
-                format_sample_count(samples)
-            )
-        })
+        if beyond == 0 {
+            let largest = self.sorted[samples - 1];
+            return Some(format!(
+                "too little data ({count}) for a {name}: using the maximum, {largest} (needs {required} or more)"
+            ));
+        }
+
+        let longer =
+            if beyond == 1 { "only one is longer".to_owned() } else { format!("only {beyond} are longer") };
+        Some(format!("{count} give an unreliable {name}: {longer} (needs {required} or more)"))
     }
 }
 
@@ -230,7 +225,8 @@ impl Series {
             .delimiter(detect_delimiter(text))
             .trim(csv::Trim::All)
             .from_reader(text.trim_start_matches('\u{feff}').as_bytes());
-        let mut index = None;
+
+        let mut selected_column = None;
         let mut width = 1;
         let mut unit = unit;
         let mut series = Self::default();
@@ -242,18 +238,22 @@ impl Series {
             })?;
             let line = record.position().map(csv::Position::line);
             let invalid = |problem: String| LatencyError { line, problem };
-            let first = index.is_none();
-            let at = match index {
+
+            // The first row determines the column and the width of the table.
+            let is_first_row = selected_column.is_none();
+            let at = match selected_column {
                 Some(at) => at,
                 None => column_index(&record, column).map_err(invalid)?,
             };
-            if first {
+            selected_column = Some(at);
+            if is_first_row {
                 width = record.len();
             } else if width == 1 && record.len() > 1 {
                 // The comma is probably a decimal one, so the first field is only a part of the value.
                 return Err(invalid(format!("has {} columns, but the first line has one", record.len())));
             }
-            index = Some(at);
+
+            // The cell holds a latency, or the heading if this is the first row.
             let Some(field) = record.get(at).filter(|field| !field.is_empty()) else {
                 if record.iter().all(str::is_empty) {
                     continue;
@@ -268,13 +268,14 @@ impl Series {
                     series.values.push(value);
                     rows.push(totals::LatencyRow::new(&record, field));
                 }
-                Err(_) if first && is_heading(field) => {
+                Err(_) if is_first_row && is_heading(field) => {
                     unit = unit.or(unit_of_heading(field));
                     field.clone_into(&mut series.name);
                 }
                 Err(problem) => return Err(invalid(problem)),
             }
         }
+
         match totals::find(&rows) {
             Some(row) => Err(LatencyError {
                 line: row.line,
@@ -339,20 +340,22 @@ fn detect_delimiter(text: &str) -> u8 {
     [b'\t', b';', b','].into_iter().find(|byte| first.as_bytes().contains(byte)).unwrap_or(b',')
 }
 
-fn column_index(first: &csv::StringRecord, column: Option<&str>) -> Result<usize, String> {
+fn column_index(first_row: &csv::StringRecord, column: Option<&str>) -> Result<usize, String> {
     let Some(column) = column else {
-        return match first.len() {
+        return match first_row.len() {
             0 | 1 => Ok(0),
             columns => Err(format!("has {columns} columns: select one with --latency-column")),
         };
     };
-    if let Some(at) = first.iter().position(|name| name == column) {
+
+    // A heading takes precedence over a column number.
+    if let Some(at) = first_row.iter().position(|name| name == column) {
         return Ok(at);
     }
     match column.parse::<usize>() {
-        Ok(number) if (1..=first.len()).contains(&number) => Ok(number - 1),
+        Ok(number) if (1..=first_row.len()).contains(&number) => Ok(number - 1),
         _ => {
-            let names: Vec<&str> = first.iter().collect();
+            let names: Vec<&str> = first_row.iter().collect();
             Err(format!("has no column {column:?}: the columns are {}", names.join(", ")))
         }
     }
@@ -362,22 +365,26 @@ fn column_index(first: &csv::StringRecord, column: Option<&str>) -> Result<usize
 /// millisecond.
 pub(crate) fn parse_latency(field: &str, unit: Unit) -> Result<Millis, String> {
     // The file may be the wrong one, so text that could be a secret is not printed.
-    let is_harmless = field.len() < 4 || field.len() <= 12 && field.parse::<f64>().is_ok();
+    let is_harmless = field.len() < 4 || (field.len() <= 12 && field.parse::<f64>().is_ok());
     let display_value = || if is_harmless { format!("{field:?}") } else { "the value".to_owned() };
     let invalid = || format!("{} is not a valid latency", display_value());
     if field.starts_with('-') {
         return Err(format!("{} is negative, which is not a valid latency", display_value()));
     }
+
     // Spreadsheets write large numbers with an exponent.
     let has_exponent = field.starts_with(|c: char| c.is_ascii_digit()) && field.contains(['e', 'E']);
-    let plain = field.parse::<f64>().ok().filter(|_| has_exponent).map(|number| number.to_string());
-    let field = plain.as_deref().unwrap_or(field);
+    let expanded =
+        if has_exponent { field.parse::<f64>().ok().map(|number| number.to_string()) } else { None };
+    let field = expanded.as_deref().unwrap_or(field);
+
     let end = field.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(field.len());
-    let (number, name) = field.split_at(end);
-    let unit = match name.trim() {
+    let (number, unit_name) = field.split_at(end);
+    let unit = match unit_name.trim() {
         "" => unit,
         name => name.parse().map_err(|_| invalid())?,
     };
+
     let nanos =
         Decimal::parse(number).ok().and_then(|number| number.times(unit.in_nanos())).ok_or_else(invalid)?;
     let rounded = (nanos.whole + i128::from(!nanos.exact) + 999_999).div_euclid(1_000_000);

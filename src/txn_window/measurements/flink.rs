@@ -21,7 +21,7 @@ fn build_measurements(
 ) -> Result<Measurements, LatencyError> {
     let durations: Vec<Millis> =
         durations.into_iter().filter(|millis| *millis >= 0).map(Millis::new).collect();
-    let longest = |all: &[i64]| all.iter().copied().max().filter(|millis| *millis > 0).map(Millis::new);
+    let longest = |times: &[i64]| times.iter().copied().max().filter(|millis| *millis > 0).map(Millis::new);
     Ok(Measurements {
         latencies: Latencies::of(durations).map_err(|_| LatencyError::new("has no completed checkpoint"))?,
         longest_interval: longest(intervals),
@@ -78,6 +78,7 @@ pub(super) fn read_log(text: &str) -> Result<Measurements, LatencyError> {
     let mut jobs = BTreeSet::new();
     let mut previous_start = None;
     let mut failed_at = None;
+
     for line in text.lines() {
         let time = parse_timestamp(line);
         if let Some((_, rest)) = line.split_once(COMPLETED) {
@@ -86,8 +87,9 @@ pub(super) fn read_log(text: &str) -> Result<Measurements, LatencyError> {
             let Some(duration) = duration else { continue };
             let duration = duration.saturating_add(number_after(rest, "finalizationTime=").unwrap_or(0));
             let start = time.map(|end| end.saturating_sub(duration));
-            intervals
-                .extend(start.zip(previous_start).map(|(start, previous)| start.saturating_sub(previous)));
+            if let (Some(start), Some(previous)) = (start, previous_start) {
+                intervals.push(start.saturating_sub(previous));
+            }
             durations.push(duration);
             jobs.extend(rest.split_once(" for job ").and_then(|(_, job)| job.split(' ').next()));
             previous_start = start;
@@ -97,15 +99,21 @@ pub(super) fn read_log(text: &str) -> Result<Measurements, LatencyError> {
             previous_start = None;
             failed_at = failed_at.or(time);
         } else if line.contains(" switched from ") && line.contains(" to RUNNING") {
-            restarts.extend(time.zip(failed_at).map(|(time, failed_at)| time - failed_at));
-            previous_start = previous_start.filter(|_| !line.contains(" from state "));
+            if let (Some(time), Some(failed_at)) = (time, failed_at) {
+                restarts.push(time - failed_at);
+            }
+            if line.contains(" from state ") {
+                previous_start = None;
+            }
         }
     }
+
     if jobs.len() > 1 {
         let problem =
             format!("has checkpoints of {} jobs; keep the lines of one, for example with grep", jobs.len());
         return Err(LatencyError::new(problem));
     }
+
     let mut measured = build_measurements(durations, &intervals, &restarts)?;
     if text.contains(" to RESTARTING") && measured.longest_restart.is_none() {
         measured.warnings.push("the job restarted, but the log does not show how long that took");

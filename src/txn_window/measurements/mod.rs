@@ -20,6 +20,7 @@ impl Measurements {
         if !text.trim_start().starts_with('{') {
             return Self::from_series(vec![Series::read(text, column, unit)?]);
         }
+
         let json: Value = serde_json::from_str(text).map_err(|error| LatencyError {
             line: u64::try_from(error.line()).ok(),
             problem: "is not valid JSON".into(),

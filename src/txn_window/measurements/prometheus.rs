@@ -6,9 +6,11 @@ use crate::txn_window::latencies::{LatencyError, Series, Unit, parse_latency, un
 
 /// Reads every series in the result of a range query or an instant query.
 pub(super) fn read(json: &Value, unit: Option<Unit>) -> Result<Vec<Series>, LatencyError> {
-    let result = json["data"]["result"].as_array().filter(|_| json["status"] == "success");
-    let result =
-        result.ok_or_else(|| LatencyError::new("is the result of a Prometheus query that failed"))?;
+    let failed = || LatencyError::new("is the result of a Prometheus query that failed");
+    if json["status"] != "success" {
+        return Err(failed());
+    }
+    let result = json["data"]["result"].as_array().ok_or_else(failed)?;
     result.iter().map(|series| read_series(series, unit)).collect()
 }
 

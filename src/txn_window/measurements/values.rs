@@ -21,21 +21,23 @@ pub(crate) struct Measurements {
 }
 
 impl Measurements {
-    pub(super) fn from_series(all: Vec<Series>) -> Result<Self, LatencyError> {
-        all.iter().try_for_each(Series::reject_running_total)?;
-        let warnings = [
-            (all.iter().any(|series| series.lacks_unit), SERIES_WITHOUT_UNIT),
-            (
-                all.iter().any(Series::is_increasing),
-                "the values only rise; make sure that they are not a running total",
-            ),
-        ];
+    pub(super) fn from_series(series: Vec<Series>) -> Result<Self, LatencyError> {
+        series.iter().try_for_each(Series::reject_running_total)?;
+
+        let mut warnings = Vec::new();
+        if series.iter().any(|series| series.lacks_unit) {
+            warnings.push(SERIES_WITHOUT_UNIT);
+        }
+        if series.iter().any(Series::is_increasing) {
+            warnings.push("the values only rise; make sure that they are not a running total");
+        }
+
         Ok(Self {
-            latencies: Latencies::of(all.into_iter().flat_map(|series| series.values).collect())?,
+            latencies: Latencies::of(series.into_iter().flat_map(|series| series.values).collect())?,
             longest_interval: None,
             longest_restart: None,
             driver: None,
-            warnings: warnings.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect(),
+            warnings,
         })
     }
 }
