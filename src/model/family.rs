@@ -51,6 +51,7 @@ impl FamilyHints<'_> {
         if self.role.is_some_and(|role| !Kind::Role(role).is_client()) {
             return None;
         }
+
         let is_nested = matches!(document.syntax(), Syntax::Json | Syntax::Yaml) && !document.is_part();
         let mut clients = if is_nested {
             self.clients_in_nested_document(document)
@@ -62,11 +63,13 @@ impl FamilyHints<'_> {
         if clients.is_empty() && replacements.iter().all(Vec::is_empty) {
             return None;
         }
+
         let has_several = clients.len() + replacements.len() > 1;
         for client in clients.iter_mut().chain(replacements.iter_mut().flatten()) {
             client.role = if has_several { client.role.or(self.role) } else { self.role.or(client.role) };
             finish(client);
         }
+
         // Parts refer to each other by index, so each is replaced by exactly one.
         let mut replacements = replacements.into_iter();
         let replaced = document.copy().with_each_part(|part| {
@@ -85,7 +88,11 @@ impl FamilyHints<'_> {
             && document.client_kind().is_none()
             && document.declared().is_none()
             && document.client().is_none_or(LayeredClient::is_plain);
-        match is_plain.then(|| self.detect_library(document)).flatten() {
+        if !is_plain {
+            return Vec::new();
+        }
+
+        match self.detect_library(document) {
             None => Vec::new(),
             Some(ClientLibrary::Kcat) => vec![kcat::client(document)],
             Some(library) => {
@@ -109,6 +116,8 @@ impl FamilyHints<'_> {
             (has_separate_sections(document) && is_plain_client(&classify(document)))
                 .then_some(ClientLibrary::Java)
         };
+
+        // The requested family decides first.
         match self.requested {
             Some(Family::Java) => return java_sections(),
             Some(Family::Librdkafka) | None
@@ -125,6 +134,8 @@ impl FamilyHints<'_> {
             }
             None => {}
         }
+
+        // Otherwise the evidence is the file's name, its keys and the project's dependencies.
         let has_librdkafka_key = keys().any(is_librdkafka_only_key);
         let has_java_key = || keys().any(is_java_only_key);
         let has_rdkafka_name = mentions_rdkafka(document.file_name());
@@ -132,20 +143,25 @@ impl FamilyHints<'_> {
             let is_certain = has_librdkafka_key || has_rdkafka_name;
             return if is_certain {
                 Some(ClientLibrary::Librdkafka)
-            } else if !document.entries().any(needs_java) || !self.uses_java && (self.uses_librdkafka)() {
+            } else if !document.entries().any(needs_java) || (!self.uses_java && (self.uses_librdkafka)()) {
                 Some(ClientLibrary::LibrdkafkaOrJava)
             } else {
                 java_sections()
             };
         }
+
         let is_likely = !self.uses_java && keys().any(is_librdkafka_property) && (self.uses_librdkafka)();
         if !(has_librdkafka_key || has_rdkafka_name || is_likely) {
             return java_sections();
         }
-        let classification = Some(classify(document)).filter(is_plain_client)?;
+        let classification = classify(document);
+        if !is_plain_client(&classification) {
+            return None;
+        }
+
         if has_rdkafka_name
             || classification.kind == Kind::Dialect(Dialect::Librdkafka)
-            || is_likely && has_librdkafka_key && !classification.is_scala
+            || (is_likely && has_librdkafka_key && !classification.is_scala)
         {
             return Some(ClientLibrary::Librdkafka);
         }
@@ -162,9 +178,11 @@ impl FamilyHints<'_> {
         if !is_dotnet && (self.requested == Some(Family::Java) || !is_candidate()) {
             return Vec::new();
         }
+
         let client = |section: &Section<'_>| match self.detect_map_library(section, document, is_dotnet) {
             Some(library) => Some(self.build_client(section, library)),
-            None => is_dotnet.then(|| dotnet::client(section)).flatten(),
+            None if is_dotnet => dotnet::client(section),
+            None => None,
         };
         Section::from_maps(document).iter().filter_map(client).collect()
     }
@@ -222,7 +240,7 @@ pub(crate) fn may_configure_librdkafka(document: &Document) -> bool {
 
 fn is_plain_client(classification: &Classification) -> bool {
     let kind = classification.kind;
-    kind == Kind::Dialect(Dialect::Librdkafka) || kind.is_client() && !classification.is_prefixed
+    kind == Kind::Dialect(Dialect::Librdkafka) || (kind.is_client() && !classification.is_prefixed)
 }
 
 fn configures_client(section: &Section<'_>, family: Family) -> bool {
@@ -232,7 +250,8 @@ fn configures_client(section: &Section<'_>, family: Family) -> bool {
 }
 
 fn is_ini(document: &Document) -> bool {
-    has_extension(document, "ini") || has_separate_sections(document) && is_plain_client(&classify(document))
+    has_extension(document, "ini")
+        || (has_separate_sections(document) && is_plain_client(&classify(document)))
 }
 
 /// Whether the file has sections that are read separately. Java merges the sections of a `.properties` file.
@@ -262,5 +281,5 @@ fn needs_java(entry: Entry<'_>) -> bool {
 fn is_java_only_key(key: &str) -> bool {
     // Only librdkafka's share consumer uses max.poll.records.
     key == "max.poll.records"
-        || KeyId::named(key).is_some() && KeyId::named_in(Family::Librdkafka, key).is_none()
+        || (KeyId::named(key).is_some() && KeyId::named_in(Family::Librdkafka, key).is_none())
 }

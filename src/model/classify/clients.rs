@@ -18,37 +18,40 @@ pub(super) fn infer_client(tally: &Tally<'_>, name: &FileName) -> InferredKind {
     if !prefixed.is_empty() {
         return infer_from_client_prefixes(tally, &prefixed);
     }
-    let producer =
+
+    let producer_reason =
         || format_reason(tally, &[KeyMark::Serializer, KeyMark::Producer], "is a producer setting");
-    let consumer = || {
-        format_reason(
-            tally,
-            &[KeyMark::ShareConsumer, KeyMark::Deserializer, KeyMark::Consumer],
-            "is a consumer setting",
-        )
+    let consumer_reason = || {
+        let marks = [KeyMark::ShareConsumer, KeyMark::Deserializer, KeyMark::Consumer];
+        format_reason(tally, &marks, "is a consumer setting")
     };
     let is_stray_auto_commit = || name.client() == Some(Client::Producer) && has_only_auto_commit(tally);
     let is_stray_group = || name.client() == Some(Client::Producer) && has_only_group_id(tally);
-    match (tally.evidence_score(Client::Producer), tally.evidence_score(Client::Consumer)) {
-        (0, 0) => infer_from_common_keys(tally, name),
-        (_, 0) => (Kind::Role(Role::Producer), producer()),
-        (0, _) if (is_stray_auto_commit() || is_stray_group()) && !tally.is_under_prefix() => {
+
+    let has_producer_keys = tally.evidence_score(Client::Producer) > 0;
+    let has_consumer_keys = tally.evidence_score(Client::Consumer) > 0;
+    match (has_producer_keys, has_consumer_keys) {
+        (false, false) => infer_from_common_keys(tally, name),
+        (true, false) => (Kind::Role(Role::Producer), producer_reason()),
+        (false, true) if (is_stray_auto_commit() || is_stray_group()) && !tally.is_under_prefix() => {
             infer_from_common_keys(tally, name)
         }
-        (0, _) => (Kind::Role(consumer_role(tally, name)), consumer()),
-        _ if is_stray_auto_commit() || has_only_strays(tally, name, Client::Producer) => {
-            (Kind::Role(Role::Producer), producer())
+        (false, true) => (Kind::Role(consumer_role(tally, name)), consumer_reason()),
+        (true, true) => {
+            if is_stray_auto_commit() || has_only_strays(tally, name, Client::Producer) {
+                (Kind::Role(Role::Producer), producer_reason())
+            } else if has_only_strays(tally, name, Client::Consumer) {
+                (Kind::Role(consumer_role(tally, name)), consumer_reason())
+            } else {
+                (Kind::Role(Role::Shared), format!("{}, {}", producer_reason(), consumer_reason()))
+            }
         }
-        _ if has_only_strays(tally, name, Client::Consumer) => {
-            (Kind::Role(consumer_role(tally, name)), consumer())
-        }
-        _ => (Kind::Role(Role::Shared), format!("{}, {}", producer(), consumer())),
     }
 }
 
 /// Whether nothing but `enable.auto.commit` suggests a consumer.
 pub(super) fn has_only_auto_commit(tally: &Tally<'_>) -> bool {
-    let has = |key| tally.client_keys().any(|own| own == key);
+    let has = |wanted| tally.client_keys().any(|key| key == wanted);
     has(key::ENABLE_AUTO_COMMIT)
         && !tally.uses_prefix_for(Client::Consumer)
         && tally.evidence_score(Client::Consumer) == 1 + u32::from(has(key::AUTO_COMMIT_INTERVAL_MS))
@@ -59,20 +62,22 @@ fn has_only_group_id(tally: &Tally<'_>) -> bool {
     tally.has(KeyMark::GroupId) && tally.evidence_score(Client::Consumer) == tally.count(KeyMark::GroupId)
 }
 
-/// Whether the file's name and its serializers or deserializers agree on `own`, and the keys of the other role are left over.
-fn has_only_strays(tally: &Tally<'_>, name: &FileName, own: Client) -> bool {
+/// Whether the file's name and its serializers or deserializers agree on `client`, and the keys of the other role are
+/// left over.
+fn has_only_strays(tally: &Tally<'_>, name: &FileName, client: Client) -> bool {
     const MAX_STRAYS: u32 = 2;
-    let (other, [own_serde, other_serde]) = match own {
+    let (other, [own_serde, other_serde]) = match client {
         Client::Producer => (Client::Consumer, [KeyMark::Serializer, KeyMark::Deserializer]),
         _ => (Client::Producer, [KeyMark::Deserializer, KeyMark::Serializer]),
     };
-    name.client() == Some(own)
+
+    name.client() == Some(client)
         && tally.has(own_serde)
         && !tally.has(other_serde)
         && tally.evidence_score(other) <= MAX_STRAYS
         && tally.client_keys().all(|key| match key {
             key::ENABLE_AUTO_COMMIT if !tally.has(KeyMark::GroupId) => true,
-            _ => key.is_known_to(own) || !DeliveryUse::Decisive.includes(key.name()),
+            _ => key.is_known_to(client) || !DeliveryUse::Decisive.includes(key.name()),
         })
 }
 
@@ -101,7 +106,7 @@ pub(super) fn has_weak_evidence(tally: &Tally<'_>, kind: Kind, name: &FileName) 
 pub(super) fn consumer_role(tally: &Tally<'_>, name: &FileName) -> Role {
     let by_name = name.has_any_word(&["share", "shareconsumer"]);
     let by_content = tally.has(KeyMark::ShareConsumer) && !tally.has(KeyMark::NotShareConsumer);
-    if by_name || by_content && name.client() != Some(Client::Consumer) {
+    if by_name || (by_content && name.client() != Some(Client::Consumer)) {
         Role::ShareConsumer
     } else {
         Role::Consumer
@@ -127,14 +132,16 @@ fn infer_from_common_keys(tally: &Tally<'_>, name: &FileName) -> InferredKind {
             format_reason(tally, &[KeyMark::Admin], "is an admin client setting"),
         );
     }
-    let scala = |marks| format_reason(tally, marks, "is a setting of the Scala clients (up to 1.1.1)");
+
+    let scala_reason = |marks| format_reason(tally, marks, "is a setting of the Scala clients (up to 1.1.1)");
     match (tally.sum(&SCALA_PRODUCER), tally.sum(&SCALA_CONSUMER)) {
         (0, 0) => {}
         (producer, consumer) if producer >= consumer => {
-            return (Kind::Role(Role::Producer), scala(&SCALA_PRODUCER));
+            return (Kind::Role(Role::Producer), scala_reason(&SCALA_PRODUCER));
         }
-        _ => return (Kind::Role(Role::Consumer), scala(&SCALA_CONSUMER)),
+        _ => return (Kind::Role(Role::Consumer), scala_reason(&SCALA_CONSUMER)),
     }
+
     let because = format_reason(
         tally,
         &[KeyMark::Distinctive, KeyMark::Common],

@@ -31,6 +31,7 @@ pub(super) fn infer_kind(document: &Document, tally: &Tally<'_>) -> InferredKind
     if let Some(reader) = document.client_kind() {
         return infer_from_client_kind(document, tally, reader);
     }
+
     match document.syntax() {
         Syntax::Yaml if name.is_spring_yaml() => {
             let tool = detect_tool(document).map(|(dialect, because)| (Kind::Dialect(dialect), because));
@@ -48,24 +49,28 @@ pub(super) fn infer_kind(document: &Document, tally: &Tally<'_>) -> InferredKind
         Syntax::Template => return (Kind::Dialect(Dialect::Template), "it is a template".into()),
         _ => {}
     }
-    if let Some(extension) = name.foreign_extension().filter(|_| {
-        is_kafka || detect_prefixed_keys(tally).is_some() || detect_dialect(tally, &name).is_some()
-    }) {
+
+    // A file that was read as properties may really have another syntax.
+    let has_client = is_kafka || detect_prefixed_keys(tally).is_some();
+    if let Some(extension) = name.foreign_extension()
+        && (has_client || detect_dialect(tally, &name).is_some())
+    {
         return (Kind::Dialect(Dialect::OtherSyntax), format!("the file extension is .{extension}"));
     }
-    let has_client = is_kafka || detect_prefixed_keys(tally).is_some();
     if has_client && tally.has(KeyMark::OpenBrace) && tally.has(KeyMark::CloseBrace) {
         return (
             Kind::Dialect(Dialect::Hocon),
             format_reason(tally, &[KeyMark::OpenBrace], "opens a block in braces"),
         );
     }
+
     if has_client
         && name.is_conf()
         && let Some(verdict) = detect_hocon(document, tally)
     {
         return verdict;
     }
+
     detect_dialect(tally, &name)
         .or_else(|| detect_server_or_framework(tally, &name))
         .or_else(|| is_kafka.then(|| infer_client(tally, &name)))
@@ -115,11 +120,12 @@ fn infer_from_client_kind(document: &Document, tally: &Tally<'_>, reader: Client
         ClientKind::Streams => (role(Role::Streams), "a Streams application"),
         ClientKind::Application | ClientKind::Clients => (Kind::Client, "a client"),
     };
+
+    if tally.has(KeyMark::Connector) {
+        return (kind, format_reason(tally, &[KeyMark::Connector], "is a connector setting"));
+    }
     let line = document.entries().next().map_or(1, |entry| entry.line);
     let because = match document.source_kind(None) {
-        _ if tally.has(KeyMark::Connector) => {
-            format_reason(tally, &[KeyMark::Connector], "is a connector setting")
-        }
         Some("quarkus") => format!("the settings from line {line} configure {component} in Quarkus"),
         Some("spring") => format!("the settings from line {line} configure {component} in Spring"),
         _ => format!("the settings from line {line} configure {component}"),
@@ -166,12 +172,14 @@ fn classify_json_or_yaml(
     if is_baseline(document) {
         return (Kind::NotKafka, "it is a baseline file".into());
     }
+
     if let Some(verdict @ (Kind::Dialect(_), _)) = detect_dialect(tally, name) {
         return verdict;
     }
     if let Some((dialect, because)) = detect_tool(document) {
         return (Kind::Dialect(dialect), because);
     }
+
     if is_kafka || tally.has(KeyMark::PrefixedBootstrap) {
         let because = format_reason(
             tally,
@@ -180,6 +188,7 @@ fn classify_json_or_yaml(
         );
         return (Kind::Dialect(Dialect::OtherSyntax), because);
     }
+
     let is_variable = |entry: &Entry<'_>| is_kafka_env_var(entry.key.rsplit('.').next().unwrap_or_default());
     match document.entries().find(is_variable) {
         Some(entry) => (
@@ -221,10 +230,13 @@ fn syntax_error(document: &Document) -> Option<(usize, String)> {
 /// only if the file name or the other keys support it.
 fn has_client_keys(document: &Document, tally: &Tally<'_>, name: &FileName) -> bool {
     let common = tally.count(KeyMark::Common);
+    let has_supported_key = || common > 0 && (name.suggests_kafka() || !tally.has(KeyMark::Unknown));
+    let has_mostly_common_keys = || common > 1 && common as usize * 3 > document.entries().len() * 2;
+
     tally.has(KeyMark::Distinctive)
         || has_scala_client_keys(tally, name)
-        || common > 0 && (name.suggests_kafka() || !tally.has(KeyMark::Unknown))
-        || common > 1 && common as usize * 3 > document.entries().len() * 2
+        || has_supported_key()
+        || has_mostly_common_keys()
 }
 
 /// Whether the file has enough Scala client keys to count as client configuration. Other software also uses
@@ -233,14 +245,14 @@ fn has_scala_client_keys(tally: &Tally<'_>, name: &FileName) -> bool {
     let inherited = tally.sum(&INHERITED);
     match tally.sum(&SCALA_ONLY) + inherited {
         0 => false,
-        1 => name.client().is_some() || inherited > 0 && name.suggests_kafka(),
+        1 => name.client().is_some() || (inherited > 0 && name.suggests_kafka()),
         _ => name.client().is_some() || inherited > 0,
     }
 }
 
 /// Detects the keys of a product or framework that passes settings on to a client.
 fn detect_dialect(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
-    let named = [
+    let products = [
         (KeyMark::Spring, Dialect::Spring),
         (KeyMark::Quarkus, Dialect::Quarkus),
         (KeyMark::Camel, Dialect::Camel),
@@ -251,34 +263,38 @@ fn detect_dialect(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
         (KeyMark::DebeziumServer, Dialect::DebeziumServer),
         (KeyMark::CruiseControl, Dialect::CruiseControl),
     ];
-    let is_present = |mark| match mark {
-        _ if !tally.has(mark) => false,
+    let is_convincing = |mark| match mark {
         KeyMark::Spring | KeyMark::Quarkus if tally.is_of_mixed_file() => false,
         // Most MicroProfile channels use a broker other than Kafka.
         KeyMark::Quarkus => tally.mentions_kafka(),
         _ => true,
     };
-    if let Some((mark, dialect)) = named.into_iter().find(|&(mark, _)| is_present(mark)) {
+    if let Some((mark, dialect)) =
+        products.into_iter().find(|&(mark, _)| tally.has(mark) && is_convincing(mark))
+    {
         return Some((
             Kind::Dialect(dialect),
             format_reason(tally, &[mark], "is a setting of another product"),
         ));
     }
-    if tally.has(KeyMark::Flow) && tally.has(KeyMark::PrefixedBootstrap)
-        || tally.has(KeyMark::Clusters) && tally.sum(&[KeyMark::Flow, KeyMark::PrefixedBootstrap]) > 0
-    {
+
+    let has_flow_with_address = tally.has(KeyMark::Flow) && tally.has(KeyMark::PrefixedBootstrap);
+    let uses_listed_clusters =
+        tally.has(KeyMark::Clusters) && tally.sum(&[KeyMark::Flow, KeyMark::PrefixedBootstrap]) > 0;
+    if has_flow_with_address || uses_listed_clusters {
         return Some((
             Kind::Role(Role::MirrorMaker),
             format_reason(tally, &[KeyMark::Clusters, KeyMark::Flow], "names the clusters of MirrorMaker 2"),
         ));
     }
+
     // A Java client with some librdkafka keys is still a Java client, with mistaken keys.
     let non_scala_marks = [KeyMark::Librdkafka, KeyMark::Bootstrap, KeyMark::NotScala];
     let is_scala =
-        tally.sum(&SCALA_ONLY) > 0 || tally.sum(&non_scala_marks) == 0 && name.is_java_properties();
-    let librdkafka = tally.count(KeyMark::Librdkafka) + if is_scala { 0 } else { tally.sum(&INHERITED) };
-    let kafka = librdkafka > 1 || tally.sum(&[KeyMark::Distinctive, KeyMark::Common]) > 0;
-    if librdkafka > 0 && kafka && !tally.has(KeyMark::Java) && !tally.has(KeyMark::Broker) {
+        tally.sum(&SCALA_ONLY) > 0 || (tally.sum(&non_scala_marks) == 0 && name.is_java_properties());
+    let librdkafka_keys = tally.count(KeyMark::Librdkafka) + if is_scala { 0 } else { tally.sum(&INHERITED) };
+    let is_kafka = librdkafka_keys > 1 || tally.sum(&[KeyMark::Distinctive, KeyMark::Common]) > 0;
+    if librdkafka_keys > 0 && is_kafka && !tally.has(KeyMark::Java) && !tally.has(KeyMark::Broker) {
         let because = format_reason(
             tally,
             &[KeyMark::Librdkafka, INHERITED[0], INHERITED[1]],
@@ -290,11 +306,8 @@ fn detect_dialect(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
 }
 
 fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
-    let clients = tally.evidence_score(Client::Producer)
-        + tally.evidence_score(Client::Consumer)
-        + tally.sum(&[KeyMark::Bootstrap, KeyMark::Protocol])
-        - tally.count(KeyMark::Compression);
-    let known = tally.sum(&[KeyMark::Distinctive, KeyMark::Common]);
+    let client_keys = tally.sum(&[KeyMark::Distinctive, KeyMark::Common]);
+
     let has_connector = tally.has(KeyMark::Connector) && !is_worker_without_connector(tally, name);
     if has_connector && tally.has(KeyMark::OffsetStore) {
         let because =
@@ -305,24 +318,12 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
         let because = format_reason(tally, &[KeyMark::Connector], "is a connector setting");
         return Some((Kind::Role(Role::Connector), because));
     }
-    if tally.count(KeyMark::ConnectWorker) > 1 || tally.has(KeyMark::ConnectWorker) && known > 0 {
+    if tally.count(KeyMark::ConnectWorker) > 1 || (tally.has(KeyMark::ConnectWorker) && client_keys > 0) {
         let because = format_reason(tally, &[KeyMark::ConnectWorker], "is a Connect worker setting");
         return Some((Kind::Role(Role::ConnectWorker), because));
     }
-    let broker_like = tally.sum(&[KeyMark::BrokerLike, KeyMark::Zookeeper]);
-    // A stray producer key does not turn a broker's file into a producer's, which would set bootstrap servers
-    // or serializers.
-    let has_required_key = tally.sum(&[KeyMark::Bootstrap, KeyMark::Serializer, KeyMark::Deserializer]) > 0;
-    let has_stray_keys = !has_required_key
-        && tally.has(KeyMark::Broker)
-        && tally.sum(&[KeyMark::Broker, KeyMark::BrokerLike]) > clients;
-    let is_server = name.has_word("server") && !has_required_key && tally.has(KeyMark::Broker);
-    if tally.count(KeyMark::Broker) > clients
-        || has_stray_keys
-        || is_server
-        || clients == 0
-            && (broker_like > 2 || broker_like > 1 && name.has_any_word(&["server", "broker", "controller"]))
-    {
+
+    if is_broker(tally, name) {
         let because = format_reason(
             tally,
             &[KeyMark::Broker, KeyMark::BrokerLike, KeyMark::Zookeeper],
@@ -330,22 +331,54 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
         );
         return Some((Kind::Role(Role::Broker), because));
     }
+
     // Streams creates its own clients, so a file with `group.id` is a plain consumer whose application
     // happens to have an id.
-    let plain = tally.has(KeyMark::GroupId);
-    let application = tally.has(KeyMark::ApplicationId) && tally.has(KeyMark::Bootstrap) && !plain;
+    let is_plain_consumer = tally.has(KeyMark::GroupId);
+    let is_application =
+        tally.has(KeyMark::ApplicationId) && tally.has(KeyMark::Bootstrap) && !is_plain_consumer;
     let is_supported = tally.has(KeyMark::Streams) || tally.has(KeyMark::ApplicationId);
-    let streams = if is_supported { tally.sum(&[KeyMark::Streams, KeyMark::FormerStreams]) } else { 0 };
-    if streams > 1 || streams > 0 && known > 0 || application {
+    let streams_keys = if is_supported { tally.sum(&[KeyMark::Streams, KeyMark::FormerStreams]) } else { 0 };
+    if streams_keys > 1 || (streams_keys > 0 && client_keys > 0) || is_application {
         let because =
             format_reason(tally, &[KeyMark::ApplicationId, KeyMark::Streams], "is a Streams setting");
         return Some((Kind::Role(Role::Streams), because));
     }
+
     // The contents are inconclusive, so use the file name.
-    let only_common = tally.sum(&[KeyMark::Serializer, KeyMark::Deserializer]) == 0;
-    if !only_common || known == 0 {
+    let has_serdes = tally.sum(&[KeyMark::Serializer, KeyMark::Deserializer]) > 0;
+    if has_serdes || client_keys == 0 {
         return None;
     }
+    detect_by_file_name(tally, name)
+}
+
+/// Whether a file's broker keys outweigh its client keys, or its name and keys agree on a broker.
+fn is_broker(tally: &Tally<'_>, name: &FileName) -> bool {
+    let client_score = tally.evidence_score(Client::Producer)
+        + tally.evidence_score(Client::Consumer)
+        + tally.sum(&[KeyMark::Bootstrap, KeyMark::Protocol])
+        - tally.count(KeyMark::Compression);
+
+    // A stray producer key does not turn a broker's file into a producer's, which would set bootstrap servers
+    // or serializers.
+    let has_required_key = tally.sum(&[KeyMark::Bootstrap, KeyMark::Serializer, KeyMark::Deserializer]) > 0;
+    let has_stray_keys = !has_required_key
+        && tally.has(KeyMark::Broker)
+        && tally.sum(&[KeyMark::Broker, KeyMark::BrokerLike]) > client_score;
+    let is_server = name.has_word("server") && !has_required_key && tally.has(KeyMark::Broker);
+    if tally.count(KeyMark::Broker) > client_score || has_stray_keys || is_server {
+        return true;
+    }
+
+    // Other software may use these keys too, so it takes several of them.
+    let broker_like = tally.sum(&[KeyMark::BrokerLike, KeyMark::Zookeeper]);
+    let is_named_for_broker = || name.has_any_word(&["server", "broker", "controller"]);
+    client_score == 0 && (broker_like > 2 || (broker_like > 1 && is_named_for_broker()))
+}
+
+/// Detects a Connect worker or another product that the file name suggests.
+fn detect_by_file_name(tally: &Tally<'_>, name: &FileName) -> Option<InferredKind> {
     if tally.has(KeyMark::Bootstrap)
         && name.has_word("connect")
         && (tally.has(KeyMark::GroupId) || tally.has(KeyMark::ForProducer))
@@ -357,7 +390,8 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
         );
         return Some((Kind::Role(Role::ConnectWorker), because));
     }
-    let named = [
+
+    let products = [
         (name.has_word("rest") && name.has_word("kafka"), Dialect::RestProxy),
         (name.has_word("registry"), Dialect::SchemaRegistry),
         (name.has_word("ksql"), Dialect::KsqlDb),
@@ -366,8 +400,9 @@ fn detect_server_or_framework(tally: &Tally<'_>, name: &FileName) -> Option<Infe
     ];
     // An application can have any name, so a product name must not override the evidence for a plain client.
     let is_plain = name.client().is_some() || tally.has_role_key();
-    let (_, dialect) =
-        named.into_iter().find(|&(named, dialect)| named && (!is_plain || dialect == Dialect::Librdkafka))?;
+    let (_, dialect) = products
+        .into_iter()
+        .find(|&(is_named, dialect)| is_named && (!is_plain || dialect == Dialect::Librdkafka))?;
     Some((Kind::Dialect(dialect), format!("the file name suggests {}", dialect.title())))
 }
 

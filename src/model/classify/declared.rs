@@ -24,32 +24,38 @@ use crate::{
 };
 
 /// Returns the role that a client's own keys or its name show. They are known to be Kafka's, so one key is enough.
-pub(crate) fn role_of_own_lines(own: &Document) -> Option<Role> {
-    let tally = Tally::of(own);
-    infer_kind(own, &tally).0.role().or_else(|| {
-        let prefix = common_prefix(own).filter(|_| tally.has_no_client_keys());
-        let tally = prefix.map_or(tally, |prefix| Tally::with_prefix(prefix, own));
-        infer_client(&tally, &FileName::of(own.file_name())).0.role().or_else(|| role_of_prefixes(own))
-    })
+pub(crate) fn role_of_own_lines(document: &Document) -> Option<Role> {
+    let mut tally = Tally::of(document);
+    if let Some(role) = infer_kind(document, &tally).0.role() {
+        return Some(role);
+    }
+
+    if tally.has_no_client_keys()
+        && let Some(prefix) = common_prefix(document)
+    {
+        tally = Tally::with_prefix(prefix, document);
+    }
+    let (kind, _) = infer_client(&tally, &FileName::of(document.file_name()));
+    kind.role().or_else(|| role_of_prefixes(document))
 }
 
 /// Returns the role that all prefixes name, as `kafka.consumer.` does.
-fn role_of_prefixes(own: &Document) -> Option<Role> {
-    let mut named = prefixed_names(own).map(|(_, prefix, _)| FileName::of(prefix).client());
+fn role_of_prefixes(document: &Document) -> Option<Role> {
+    let mut named = prefixed_names(document).map(|(_, prefix, _)| FileName::of(prefix).client());
     let first = named.next()?.filter(|first| named.all(|other| other == Some(*first)))?;
     [Role::Producer, Role::Consumer].into_iter().find(|role| role.client() == Some(first))
 }
 
 /// Whether a client's own lines may tune the inner clients of a framework that its shared files configure.
-pub(crate) fn may_tune_framework(own: &Document) -> bool {
-    let name = FileName::of(own.file_name());
+pub(crate) fn may_tune_framework(document: &Document) -> bool {
+    let name = FileName::of(document.file_name());
     let prefixes = ["producer.", "consumer.", "main.consumer."];
     if name.client().is_some() {
         return false;
     }
     name.has_any_word(&["stream", "streams", "connect", "worker"])
-        || own.last("application.id").is_some()
-        || own.entries().any(|entry| prefixes.iter().any(|prefix| entry.key.starts_with(prefix)))
+        || document.last("application.id").is_some()
+        || document.entries().any(|entry| prefixes.iter().any(|prefix| entry.key.starts_with(prefix)))
 }
 
 /// Leaves out the keys of a shared layer that are for another role.
@@ -57,10 +63,11 @@ pub(crate) fn read_for_role(layer: &mut ClientLayer, role: Option<Role>) {
     if let Some(client) = role.and_then(Role::client) {
         layer.settings.retain(|setting| !belongs_to_other_client(&setting.key, client));
     }
+
     let is_prefixed_for_role = |name: &str| {
-        split_own_name(name).zip(role.and_then(Role::client)).is_some_and(|((prefix, key), client)| {
-            key.is_known_to(client) && FileName::of(prefix).client().is_none_or(|named| named == client)
-        })
+        let Some(client) = role.and_then(Role::client) else { return false };
+        let Some((prefix, key)) = split_own_name(name) else { return false };
+        key.is_known_to(client) && FileName::of(prefix).client().is_none_or(|named| named == client)
     };
     let is_own = |name: &str| KeyId::named(name).is_some() || is_prefixed_for_role(name);
     for setting in layer.settings.iter_mut().filter(|setting| !is_own(&setting.key)) {
@@ -72,24 +79,29 @@ pub(crate) fn read_for_role(layer: &mut ClientLayer, role: Option<Role>) {
 pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec<LayeredClient> {
     let respelled = with_dotted_keys(file, Kind::Client);
     let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
+
+    // An entry belongs to its longest prefix. The empty prefix gets no client key that has another prefix.
     let prefixed: HashSet<_> = prefixed_names(document).map(|(entry, ..)| entry.index).collect();
-    let owner =
-        |key: &str| lists.iter().flatten().filter(|own| key.starts_with(*own)).max_by_key(|own| own.len());
+    let owner = |key: &str| {
+        lists.iter().flatten().filter(|prefix| key.starts_with(*prefix)).max_by_key(|prefix| prefix.len())
+    };
     let owners: Vec<_> = document
         .entries()
-        .map(|entry| owner(entry.key).filter(|own| !own.is_empty() || !prefixed.contains(&entry.index)))
+        .map(|entry| owner(entry.key).filter(|prefix| !prefix.is_empty() || !prefixed.contains(&entry.index)))
         .collect();
     let layer = |prefix: &String| {
         let entries = document.entries().filter(|entry| owners[entry.index] == Some(prefix));
         let settings = entries.map(|entry| renamed(entry, entry.key[prefix.len()..].into()));
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) }
     };
+
     let client = |list: &Vec<String>| {
         let (prefix, shared) = list.split_last()?;
         let mut client = LayeredClient::new(file.source(), vec![layer(prefix)]);
         client.settings().next()?;
         client.metadata.name =
             if FileName::of(prefix).client().is_some() { prefix } else { file.file_name() }.into();
+
         let role = role_of_own_lines(&flatten_alone(file, client.clone()));
         let mut layers: Vec<_> = shared.iter().map(layer).collect();
         for layer in &mut layers {
@@ -98,8 +110,10 @@ pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec
         client.layers.splice(..0, layers);
         client.role = role.filter(|role| *role != Role::Shared);
         client.name = (!prefix.is_empty()).then(|| prefix.trim_end_matches('.').into());
-        let is_verbatim =
-            client.settings().all(|own| own.location().is_some_and(|at| at.raw_key.ends_with(&own.key)));
+
+        let is_verbatim = client
+            .settings()
+            .all(|setting| setting.location().is_some_and(|at| at.raw_key.ends_with(&setting.key)));
         client.has_translated_names = !is_verbatim || has_mostly_other_spellings(&client);
         client.insertion = Some(if is_verbatim {
             Arc::new(PrefixedInsertion { document: file.shared_copy(), prefix: prefix.clone() })
@@ -108,6 +122,7 @@ pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec
         });
         Some(client)
     };
+
     lists.iter().filter_map(client).collect()
 }
 
@@ -115,8 +130,8 @@ pub(crate) fn clients_of_prefixes(file: &Document, lists: &[Vec<String>]) -> Vec
 fn has_mostly_other_spellings(client: &LayeredClient) -> bool {
     let names = client
         .settings()
-        .filter_map(|own| Some((&own.key, split_own_name(&own.location()?.raw_key)?.1.name())));
+        .filter_map(|setting| Some((&setting.key, split_own_name(&setting.location()?.raw_key)?.1.name())));
     let (dotted, other): (Vec<_>, Vec<_>) =
-        names.filter(|(_, name)| name.contains('.')).partition(|(own, name)| own.ends_with(name));
+        names.filter(|(_, name)| name.contains('.')).partition(|(key, name)| key.ends_with(name));
     other.len() > dotted.len()
 }

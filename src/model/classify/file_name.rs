@@ -13,7 +13,7 @@ impl FileName {
 
     /// Whether the name contains `word` as a whole word.
     pub(super) fn has_word(&self, word: &str) -> bool {
-        self.lower.split(|c: char| !c.is_ascii_alphanumeric()).any(|found| found == word)
+        self.lower.split(|c: char| !c.is_ascii_alphanumeric()).any(|segment| segment == word)
     }
 
     pub(super) fn has_any_word(&self, words: &[&str]) -> bool {

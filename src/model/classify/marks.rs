@@ -14,18 +14,20 @@ pub(super) fn for_each_mark(name: &str, value: &str, mut mark: impl FnMut(KeyMar
     if let Some(id) = KeyId::named(name) {
         return mark_client_key(id, mark);
     }
-    let mut unknown = true;
-    mark_non_client_key(name, value, |found| {
-        unknown = false;
-        mark(found);
+
+    let mut is_unknown = true;
+    mark_non_client_key(name, value, |key_mark| {
+        is_unknown = false;
+        mark(key_mark);
     });
-    if unknown {
+    if is_unknown {
         mark(KeyMark::Unknown);
     }
 }
 
 fn mark_client_key(id: KeyId, mut mark: impl FnMut(KeyMark)) {
     mark(if is_generic_key(id) { KeyMark::Common } else { KeyMark::Distinctive });
+
     let [producer, consumer, admin] = Client::ALL.map(|client| id.is_known_to(client));
     match id {
         key::BOOTSTRAP_SERVERS => mark(KeyMark::Bootstrap),
@@ -43,17 +45,21 @@ fn mark_client_key(id: KeyId, mut mark: impl FnMut(KeyMark)) {
             mark(KeyMark::GroupId);
             mark(KeyMark::Consumer);
         }
-        _ if producer && !consumer && !admin => mark(KeyMark::Producer),
-        _ if consumer && !producer && !admin => mark(KeyMark::Consumer),
-        _ if admin && !producer && !consumer => mark(KeyMark::Admin),
-        _ => {}
+        _ => match (producer, consumer, admin) {
+            (true, false, false) => mark(KeyMark::Producer),
+            (false, true, false) => mark(KeyMark::Consumer),
+            (false, false, true) => mark(KeyMark::Admin),
+            _ => {}
+        },
     }
+
     let is_role_specific = [producer, consumer, admin].into_iter().filter(|is_defined| *is_defined).count()
         == 1
         && id != key::SESSION_TIMEOUT_MS;
     if is_generic_key(id) && (is_role_specific || matches!(id, key::COMPRESSION_TYPE | key::GROUP_ID)) {
         mark(KeyMark::Hint);
     }
+
     if is_rejected_by_share_consumers(id) {
         mark(KeyMark::NotShareConsumer);
     }
@@ -158,21 +164,23 @@ fn is_java_only(id: KeyId) -> bool {
 fn mark_non_client_key(name: &str, value: &str, mut mark: impl FnMut(KeyMark)) {
     let first = name.split('.').next().unwrap_or(name);
     if Filter::PREFIXES.may_contain(first) {
-        if let Some(&(prefix, found)) =
+        if let Some(&(prefix, prefix_mark)) =
             CLIENT_KEY_PREFIXES.iter().find(|(prefix, _)| name.starts_with(prefix))
-            && mark_prefixed_key(found, &name[prefix.len()..], &mut mark)
+            && mark_prefixed_key(prefix_mark, &name[prefix.len()..], &mut mark)
         {
             return;
         }
-        if let Some(&(_, found)) = PREFIXES.iter().find(|(prefix, _)| name.starts_with(prefix)) {
-            mark(found);
+        if let Some(&(_, prefix_mark)) = PREFIXES.iter().find(|(prefix, _)| name.starts_with(prefix)) {
+            mark(prefix_mark);
         }
     }
+
     if Filter::NAMES.may_contain(name)
-        && let Ok(index) = NAMES.binary_search_by_key(&name, |&(known, _)| known)
+        && let Ok(index) = NAMES.binary_search_by_key(&name, |&(listed, _)| listed)
     {
         mark(NAMES[index].1);
     }
+
     if name.ends_with(".bootstrap.servers") {
         mark(KeyMark::PrefixedBootstrap);
     }
@@ -182,6 +190,7 @@ fn mark_non_client_key(name: &str, value: &str, mut mark: impl FnMut(KeyMark)) {
     if is_kafka_env_var(name) {
         mark(KeyMark::Environment);
     }
+
     if name == "}" {
         mark(KeyMark::CloseBrace);
     } else if name.ends_with('{') || value.trim_ascii_end().ends_with('{') {

@@ -68,13 +68,14 @@ impl Classification {
     /// Combines the classifications of a file's parts. The file has the kind common to all checked parts, or
     /// is shared if they differ.
     fn from_parts(parts: Vec<Self>) -> Self {
-        let classification = parts.iter().find(|part| part.is_checked());
-        let classification = classification
+        let leading_part = parts
+            .iter()
+            .find(|part| part.is_checked())
             .or_else(|| parts.iter().find(|part| part.kind != Kind::NotKafka))
             .or(parts.first());
-        let (kind, because) = classification.map_or((Kind::NotKafka, String::new()), |classification| {
-            (classification.kind, classification.because.clone())
-        });
+        let (kind, because) =
+            leading_part.map_or((Kind::NotKafka, String::new()), |part| (part.kind, part.because.clone()));
+
         let is_uniform = parts.iter().all(|part| part.kind == kind || !part.is_checked());
         Self {
             kind: if is_uniform { kind } else { Kind::Role(Role::Shared) },
@@ -125,16 +126,25 @@ pub fn classify(document: &Document) -> Classification {
     if let Some(role) = document.declared().and_then(|client| client.role) {
         return classify_as(document, role, "its own files show this role");
     }
-    if let Some(decoded) = document.decoded_as_utf16().filter(|_| document.parts().is_empty()) {
-        let found = classify(decoded);
+
+    if let Some(decoded) = document.decoded_as_utf16()
+        && document.parts().is_empty()
+    {
+        let intended = classify(decoded);
         // A client that loads the UTF-16 file recognises none of its keys.
-        let views = found.views.into_iter().map(|view| View { seen: Vec::new(), ..view }).collect();
-        return Classification { because: format!("{}, read as UTF-16", found.because), views, ..found };
+        let views = intended.views.into_iter().map(|view| View { seen: Vec::new(), ..view }).collect();
+        return Classification {
+            because: format!("{}, read as UTF-16", intended.because),
+            views,
+            ..intended
+        };
     }
+
     let parts = Classification::from_parts(document.parts().iter().map(classify).collect());
     if parts.kind != Kind::NotKafka {
         return parts;
     }
+
     let tally = Tally::of(document);
     let name = FileName::of(document.file_name());
     let verdict = decide::infer_kind(document, &tally);
@@ -170,12 +180,14 @@ fn classify_assembled_client(document: &Document) -> Option<Classification> {
     if document.family() != Family::Java && client.site.is_none() {
         return Some(classify_non_java_client(document, client.role));
     }
+
     let role = client.role?;
     let because = match (client.site, document.source_kind(None)) {
         (Some(site), _) => format!("line {} creates the {role}", client.file.line_at(site.start)),
         (None, Some(source_kind)) => format!("the {source_kind} configuration defines the {role}"),
         (None, None) => format!("the file defines the {role}"),
     };
+
     let seen = (0..document.entries().len()).map(|entry| VisibleEntry { entry, prefix: 0 }).collect();
     let views = vec![View { role, seen }];
     let is_prefixed = tally::is_section(document);
@@ -233,34 +245,32 @@ pub fn classify_as(document: &Document, role: Role, because: impl Into<String>) 
     if let Some(classification) = classify_assembled_client(document) {
         return classification;
     }
+
     let because = because.into();
     if !document.parts().is_empty() {
         let parts = document.parts().iter().map(|part| {
-            let own = classify(part);
+            let inferred = classify(part);
             // Released versions let the user choose between the two roles of Connect.
             let is_connect = |role| matches!(role, Role::Connector | Role::ConnectWorker);
-            let differs = |own| own != role && !(is_connect(own) && is_connect(role));
-            let has_other_role = !own.is_doubtful && own.kind.role().is_some_and(differs);
+            let differs = |part_role| part_role != role && !(is_connect(part_role) && is_connect(role));
+            let has_other_role = !inferred.is_doubtful && inferred.kind.role().is_some_and(differs);
             if has_other_role && (document.parts().len() > 1 || is_framework_client(part)) {
-                own
+                inferred
             } else {
                 classify_as(part, role, because.clone())
             }
         });
         return Classification::from_parts(parts.collect());
     }
-    let tally = Tally::of(document);
-    let prefix = if tally.has_no_client_keys() && role.client().is_some() {
-        prefix::common_prefix(document)
-    } else {
-        None
-    };
-    build_classification(
-        document,
-        &prefix.map_or(tally, |prefix| Tally::with_prefix(prefix, document)),
-        Kind::Role(role),
-        because,
-    )
+
+    let mut tally = Tally::of(document);
+    if tally.has_no_client_keys()
+        && role.client().is_some()
+        && let Some(prefix) = prefix::common_prefix(document)
+    {
+        tally = Tally::with_prefix(prefix, document);
+    }
+    build_classification(document, &tally, Kind::Role(role), because)
 }
 
 /// Whether a file is recognised as that of Streams, Connect or an application framework. Source code that constructs no
@@ -270,10 +280,10 @@ pub(crate) fn is_framework_file(document: &Document, classification: &Classifica
     if is_source_code(name) && document.parts().is_empty() {
         return true;
     }
-    classification.zip_parts(document).any(|(part, found)| match found.kind {
+    classification.zip_parts(document).any(|(part, inferred)| match inferred.kind {
         Kind::NotKafka => is_application_file(name),
         Kind::Role(Role::Streams | Role::ConnectWorker | Role::Connector | Role::MirrorMaker) => {
-            !found.is_doubtful
+            !inferred.is_doubtful
         }
         Kind::Dialect(Dialect::Spring | Dialect::Quarkus | Dialect::Micronaut | Dialect::Camel) => true,
         _ => is_framework_client(part),

@@ -31,11 +31,12 @@ pub(super) fn common_prefix(document: &Document) -> Option<&str> {
     // Only presets that read several prefixes read one such as `order-producer.`.
     let names_client = |prefix: &str| Client::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
     let prefixes = document.entries().filter_map(|entry| Some(PrefixedKey::of(entry.key)?.prefix));
-    let found = group_by_key(prefixes.filter(|prefix| !names_client(prefix)).map(|prefix| (prefix, ())));
+    let groups = group_by_key(prefixes.filter(|prefix| !names_client(prefix)).map(|prefix| (prefix, ())));
+
     let count_within = |outer: &str| -> usize {
-        found.iter().filter(|(prefix, _)| prefix.starts_with(outer)).map(|(_, keys)| keys.len()).sum()
+        groups.iter().filter(|(prefix, _)| prefix.starts_with(outer)).map(|(_, keys)| keys.len()).sum()
     };
-    let (prefix, keys) = found.iter().max_by_key(|(_, keys)| keys.len())?;
+    let (prefix, keys) = groups.iter().max_by_key(|(_, keys)| keys.len())?;
     // A nested prefix such as `atlas.kafka.hook.` counts towards `atlas.kafka.`.
     (keys.len() > 1 && count_within(prefix) * 4 >= count_within("") * 3).then_some(*prefix)
 }
@@ -49,43 +50,48 @@ pub(super) fn client_prefixes(
     is_plain: bool,
 ) -> BTreeSet<&str> {
     let keys: Vec<_> = prefixed_keys(document).collect();
-    let addresses = keys.iter().filter(|(own, _)| own.key == key::BOOTSTRAP_SERVERS);
-    let mut found: BTreeSet<_> = addresses.map(|(own, _)| own.prefix).collect();
+    let addresses = keys.iter().filter(|(prefixed, _)| prefixed.key == key::BOOTSTRAP_SERVERS);
+    let mut prefixes: BTreeSet<_> = addresses.map(|(prefixed, _)| prefixed.prefix).collect();
+
+    // Keys other than an address can show a client too.
     let has_address =
-        |prefix: &str| prefix.match_indices('.').any(|(dot, _)| found.contains(&prefix[..=dot]));
+        |prefix: &str| prefix.match_indices('.').any(|(dot, _)| prefixes.contains(&prefix[..=dot]));
     let is_kafka_file = whole != Kind::NotKafka;
     let sizes: HashMap<_, _> =
-        group_by_key(keys.iter().map(|(own, _)| (own.prefix, ()))).into_iter().collect();
-    let others = keys.iter().filter(|(own, entry)| {
+        group_by_key(keys.iter().map(|(prefixed, _)| (prefixed.prefix, ()))).into_iter().collect();
+    let telling_keys = keys.iter().filter(|&&(PrefixedKey { prefix, client, key }, entry)| {
         // If one prefix covers the file, a lone `hook.group.id` below it may be the application's own key.
-        let names_role = own.client.is_some()
-            || (own.key == key::GROUP_ID || own.key.name().ends_with("serializer"))
-                && (!is_prefixed || sizes[own.prefix].len() > 1);
+        let is_role_key = key == key::GROUP_ID || key.name().ends_with("serializer");
+        let names_role = client.is_some() || (is_role_key && (!is_prefixed || sizes[prefix].len() > 1));
         let is_stray = || {
-            looks_foreign(own.prefix, own.key, *entry)
-                && !has_address(own.prefix)
-                && sizes[own.prefix].len() == 1
-                && prefixed_names(document).filter(|(_, prefix, _)| *prefix == own.prefix).nth(1).is_none()
+            looks_foreign(prefix, key, entry)
+                && !has_address(prefix)
+                && sizes[prefix].len() == 1
+                && prefixed_names(document).filter(|(_, other, _)| *other == prefix).nth(1).is_none()
         };
-        is_delivery_setting(own.key, *entry, is_kafka_file) && !is_stray()
-            || names_role && has_address(own.prefix)
-            || own.prefix == "kafka." && is_kafka_file && !is_plain
+
+        (is_delivery_setting(key, entry, is_kafka_file) && !is_stray())
+            || (names_role && has_address(prefix))
+            || (prefix == "kafka." && is_kafka_file && !is_plain)
     });
-    let others: BTreeSet<_> = others.map(|(own, _)| own.prefix).collect();
+    let other_prefixes: BTreeSet<_> = telling_keys.map(|(prefixed, _)| prefixed.prefix).collect();
+
     // In a plain client's file, a rule reports a single prefix such as `kafka.` as a mistake.
-    let is_mistake = |(own, _): &(PrefixedKey<'_>, _)| {
-        others.contains(own.prefix) && (own.client.is_some() || own.prefix.ends_with("kafka."))
+    let is_mistake = |(prefixed, _): &(PrefixedKey<'_>, _)| {
+        other_prefixes.contains(prefixed.prefix)
+            && (prefixed.client.is_some() || prefixed.prefix.ends_with("kafka."))
     };
-    if !(is_plain && others.len() == 1 && keys.iter().any(is_mistake)) {
-        found.extend(others);
+    if !(is_plain && other_prefixes.len() == 1 && keys.iter().any(is_mistake)) {
+        prefixes.extend(other_prefixes);
     }
-    found
+    prefixes
 }
 
 /// Returns the prefixes that have both serializers or both deserializers. A slip of the prefix does not repeat like that.
 pub(super) fn prefixes_with_both_serdes(document: &Document) -> BTreeSet<&str> {
-    let keys: HashSet<_> = prefixed_keys(document).map(|(own, _)| (own.prefix, own.key)).collect();
-    let has_partner = |(prefix, own): &&(&str, KeyId)| match *own {
+    let keys: HashSet<_> =
+        prefixed_keys(document).map(|(prefixed, _)| (prefixed.prefix, prefixed.key)).collect();
+    let has_partner = |(prefix, serde): &&(&str, KeyId)| match *serde {
         key::KEY_SERIALIZER => keys.contains(&(prefix, key::VALUE_SERIALIZER)),
         key::KEY_DESERIALIZER => keys.contains(&(prefix, key::VALUE_DESERIALIZER)),
         _ => false,
@@ -107,9 +113,10 @@ pub(super) fn bare_keys_form_client(document: &Document) -> bool {
     {
         return true;
     }
+
     let Some(role) = FileName::of(document.file_name()).client() else { return false };
-    !prefixed_keys(document).any(|(own, entry)| {
-        own.key == key::BOOTSTRAP_SERVERS
+    !prefixed_keys(document).any(|(prefixed, entry)| {
+        prefixed.key == key::BOOTSTRAP_SERVERS
             && FileName::of(entry.key).client().is_none_or(|named| named == role)
     })
 }
@@ -147,7 +154,7 @@ pub(super) fn is_delivery_setting(key: KeyId, entry: Entry<'_>, is_kafka_file: b
     let names_kafka = || mentions(entry.key, "kafka producer consumer");
     match key {
         key::RETRIES => entry.key.ends_with("producer.retries"),
-        key::ISOLATION_LEVEL => names_kafka() || is_kafka_file && entry.value.starts_with("read_"),
+        key::ISOLATION_LEVEL => names_kafka() || (is_kafka_file && entry.value.starts_with("read_")),
         key => decides_guarantee(key) && (is_kafka_file || names_kafka()),
     }
 }

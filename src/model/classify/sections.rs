@@ -35,18 +35,18 @@ struct Section<'a> {
     entries: Vec<Entry<'a>>,
 }
 
-/// Returns the document with a part for each prefix, or `None` if reading it as `found` covers all of its clients.
+/// Returns the document with a part for each prefix, or `None` if its `classification` covers all of its clients.
 /// `reaches_client_whole` says that code is seen to pass the file to a client as it is.
 pub(crate) fn split_by_prefix(
     file: &Document,
-    found: &Classification,
+    classification: &Classification,
     reaches_client_whole: bool,
     inputs: InputKinds,
 ) -> Option<Document> {
-    let Classification { kind: whole, is_prefixed, .. } = *found;
+    let Classification { kind: whole, is_prefixed, .. } = *classification;
     let is_open = whole.is_client()
         || whole == Kind::Dialect(Dialect::Prefixed)
-        || whole == Kind::NotKafka && FileName::of(file.file_name()).is_java_properties();
+        || (whole == Kind::NotKafka && FileName::of(file.file_name()).is_java_properties());
     if !is_open || file.syntax() != Syntax::Properties || !file.parts().is_empty() {
         return None;
     }
@@ -56,29 +56,38 @@ pub(crate) fn split_by_prefix(
     }
 
     let reads_all = inputs.contains(InputKind::EveryPrefix);
-    let respelled = reads_all.then(|| with_dotted_keys(file, whole)).flatten();
+    let respelled = if reads_all { with_dotted_keys(file, whole) } else { None };
     let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
+
     let has_bare_keys = whole.is_client() && !is_prefixed;
     let is_plain = has_bare_keys && bare_keys_form_client(document);
     let mut prefixes = client_prefixes(document, whole, is_prefixed, is_plain);
     if has_bare_keys && !reaches_client_whole {
         prefixes.extend(prefixes_with_both_serdes(document));
     }
-    prefixes.extend(is_prefixed.then(|| common_prefix(document)).flatten());
+    if is_prefixed {
+        prefixes.extend(common_prefix(document));
+    }
     if prefixes.len() <= usize::from(is_prefixed && respelled.is_none()) || prefixes.len() > MAX_PREFIXES {
         return None;
     }
+
     let mut sections: Vec<_> = prefixes.into_iter().map(|prefix| Section::new(document, prefix)).collect();
     // Addresses alone say too little, and a file in which no client is read already has a gap.
     let adds_nothing = |section: &Section<'_>| {
         let replaces_bare_keys =
             reads_all && has_bare_keys && !is_plain && section.tally.has(KeyMark::Bootstrap);
-        section.kind == Kind::Client && !replaces_bare_keys || !whole.is_client() && !section.kind.is_client()
+        let has_no_role = section.kind == Kind::Client && !replaces_bare_keys;
+        let has_no_client = !whole.is_client() && !section.kind.is_client();
+        has_no_role || has_no_client
     };
     if sections.iter().all(adds_nothing) {
         return None;
     }
-    sections.splice(..0, is_plain.then(|| Section::new(document, "")));
+
+    if is_plain {
+        sections.insert(0, Section::new(document, ""));
+    }
     for entry in document.entries() {
         // A longer prefix sorts after its parents.
         let owner = sections.iter_mut().rfind(|section| entry.key.starts_with(section.tally.prefix()));
@@ -86,6 +95,7 @@ pub(crate) fn split_by_prefix(
             section.entries.push(entry);
         }
     }
+
     let (read, unread): (Vec<_>, Vec<_>) = sections.iter().partition(|section| section.kind.is_client());
     let gaps = unread.iter().filter_map(|section| {
         let reason = format!(
@@ -113,6 +123,7 @@ pub(super) fn with_dotted_keys(file: &Document, whole: Kind) -> Option<Document>
     prefixed_names(file).find(|(entry, prefix, key)| {
         prefixes.contains(prefix) && is_delivery_setting(*key, *entry, whole != Kind::NotKafka)
     })?;
+
     let mut layer = ClientLayer::of(file);
     for (entry, prefix, key) in respelled() {
         let value = match key {
@@ -146,12 +157,13 @@ impl<'a> Section<'a> {
         other.tally.prefix().strip_prefix(self.tally.prefix()).is_some_and(|rest| !rest.is_empty())
     }
 
-    fn client(&self, file: &Document, document: &Document, all: &[&Self]) -> LayeredClient {
+    fn client(&self, file: &Document, document: &Document, sections: &[&Self]) -> LayeredClient {
         let prefix = self.tally.prefix();
-        let own = self.entries.iter().map(|entry| renamed(*entry, entry.key[prefix.len()..].into()));
-        let own = ClientLayer { reports_duplicates: true, ..ClientLayer::new(own) };
-        let parents = all.iter().filter(|other| other.is_parent_of(self));
-        let layers = parents.map(|parent| self.inherited_from(parent, document)).chain([own]).collect();
+        let settings = self.entries.iter().map(|entry| renamed(*entry, entry.key[prefix.len()..].into()));
+        let own_layer = ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) };
+        let parents = sections.iter().filter(|other| other.is_parent_of(self));
+        let layers = parents.map(|parent| self.inherited_from(parent, document)).chain([own_layer]).collect();
+
         let mut client = LayeredClient::new(document.source(), layers);
         client.metadata.name = document.file_name().into();
         client.insertion = Some(if self.entries.iter().all(|entry| entry.raw_key() == entry.key) {
@@ -159,8 +171,9 @@ impl<'a> Section<'a> {
         } else {
             Arc::new(OwnNames::of(client.settings(), prefix.into()))
         });
-        client.is_unused = self.only_supplies(all, document);
+        client.is_unused = self.only_supplies(sections, document);
         client.metadata.is_completed = client.is_unused;
+
         if !prefix.is_empty() {
             client.name = Some(prefix.trim_end_matches('.').into());
             client.site = self.entries.first().map(Entry::span);
@@ -169,7 +182,7 @@ impl<'a> Section<'a> {
             client.role = self
                 .kind
                 .role()
-                .filter(|role| role.client().is_some_and(|own| !self.tally.has_evidence_for(own)));
+                .filter(|role| role.client().is_some_and(|client| !self.tally.has_evidence_for(client)));
         }
         client
     }
@@ -178,14 +191,15 @@ impl<'a> Section<'a> {
     fn inherited_from(&self, parent: &Self, document: &Document) -> ClientLayer {
         let mut settings = Vec::new();
         for view in &self.views {
-            let own: HashSet<_> = view.settings(document).map(|(name, _)| name).collect();
+            let own_names: HashSet<_> = view.settings(document).map(|(name, _)| name).collect();
             let client = view.role.client().filter(|client| self.tally.uses_prefix_for(*client));
+
             // A prefix without a role of its own gets none from its parent.
             let suits = |key: KeyId| self.kind != Kind::Client || key.is_known_to(Client::Admin);
             let offered = client_view(document, &parent.tally, view.role, true);
             let shared = offered
                 .settings(document)
-                .filter(|(name, _)| KeyId::named(name).is_some_and(suits) && !own.contains(name));
+                .filter(|(name, _)| KeyId::named(name).is_some_and(suits) && !own_names.contains(name));
             settings.extend(shared.map(|(name, entry)| {
                 let name = format!("{}{name}", client.map_or("", |client| client.prefix()));
                 renamed(entry, name)
@@ -195,15 +209,18 @@ impl<'a> Section<'a> {
     }
 
     /// Whether the section has nothing but keys for the clients under other prefixes.
-    fn only_supplies(&self, all: &[&Self], document: &Document) -> bool {
-        let children = all.iter().filter(|other| self.is_parent_of(other));
+    fn only_supplies(&self, sections: &[&Self], document: &Document) -> bool {
+        let children = sections.iter().filter(|other| self.is_parent_of(other));
         let roles: Vec<_> = children.flat_map(|child| &child.views).map(|view| view.role).collect();
         let has_own_client = |view: &View| {
-            let mut keys = view.settings(document).filter_map(|(name, _)| KeyId::named(name));
             // One child does not show that keys such as a serializer are only there to be shared.
-            self.kind != Kind::Client && roles.iter().filter(|role| **role == view.role).count() < 2
-                || keys.any(|key| key == key::GROUP_ID || key != key::RETRIES && decides_guarantee(key))
+            if self.kind != Kind::Client && roles.iter().filter(|role| **role == view.role).count() < 2 {
+                return true;
+            }
+            let mut keys = view.settings(document).filter_map(|(name, _)| KeyId::named(name));
+            keys.any(|key| key == key::GROUP_ID || (key != key::RETRIES && decides_guarantee(key)))
         };
+
         (!roles.is_empty() || is_named_as_shared(self.tally.prefix()))
             && !self.views.iter().any(has_own_client)
     }

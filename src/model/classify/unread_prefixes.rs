@@ -23,32 +23,36 @@ impl<'a> PrefixedKeys<'a> {
     /// Returns the prefixes of a file, in the order of their first lines.
     pub(crate) fn all(file: &'a Document) -> Vec<Self> {
         let groups = group_by_key(prefixed_names(file).map(|(entry, prefix, key)| (prefix, (key, entry))));
-        let mut all: Vec<_> = groups.into_iter().map(|(prefix, keys)| Self { prefix, keys }).collect();
-        all.sort_by_key(|own| own.keys[0].1.index);
-        all
+        let mut sections: Vec<_> = groups.into_iter().map(|(prefix, keys)| Self { prefix, keys }).collect();
+        sections.sort_by_key(|section| section.keys[0].1.index);
+        sections
     }
 
     /// Returns one gap for each role that an unread prefix of `file` suggests.
-    pub(crate) fn gaps(all: &[Self], file: &Document, is_read: impl Fn(Entry<'_>) -> bool) -> Vec<Gap> {
+    pub(crate) fn gaps(sections: &[Self], file: &Document, is_read: impl Fn(Entry<'_>) -> bool) -> Vec<Gap> {
         let (read, unread): (Vec<_>, Vec<_>) =
-            all.iter().partition(|own| own.keys.iter().any(|(_, entry)| is_read(*entry)));
-        let groups = all.iter().filter(|own| own.has(key::GROUP_ID)).count()
+            sections.iter().partition(|section| section.keys.iter().any(|(_, entry)| is_read(*entry)));
+
+        // The file's only `group.id` may belong to a consumer that is already read.
+        let group_ids = sections.iter().filter(|section| section.has(key::GROUP_ID)).count()
             + usize::from(file.last(key::GROUP_ID.name()).is_some());
-        let is_group_of_read_consumer = |own: &Self| {
+        let is_group_of_read_consumer = |section: &Self| {
             let is_bare_consumer = |entry: Entry<'_>| {
                 KeyId::named(entry.key).is_some_and(|key| is_only_for(Client::Consumer, key))
                     && is_read(entry)
             };
-            groups == 1
+            group_ids == 1
                 && (file.entries().any(is_bare_consumer)
-                    || read.iter().any(|other| own.may_supply_consumer(other)))
+                    || read.iter().any(|other| section.may_supply_consumer(other)))
         };
+        let has_unread_group =
+            |section: &Self| section.has_kafka_group() && !is_group_of_read_consumer(section);
+
         let gap = |client| {
-            let own = unread.iter().find(|own| {
-                own.shows_role(client)
-                    || client == Client::Consumer && own.has_kafka_group() && !is_group_of_read_consumer(own)
+            let section = unread.iter().find(|section| {
+                section.shows_role(client) || (client == Client::Consumer && has_unread_group(section))
             })?;
-            Some(own.gap(client))
+            Some(section.gap(client))
         };
         [Client::Producer, Client::Consumer].into_iter().filter_map(gap).collect()
     }
@@ -67,14 +71,15 @@ impl<'a> PrefixedKeys<'a> {
         Some(Gap::new(Gap::UNREAD_PREFIX, "prefixed configuration", reason).at(entry.key_span))
     }
 
-    fn has(&self, key: KeyId) -> bool {
-        self.keys.iter().any(|(own, _)| *own == key)
+    fn has(&self, wanted: KeyId) -> bool {
+        self.keys.iter().any(|(key, _)| *key == wanted)
     }
 
     fn shows_role(&self, client: Client) -> bool {
         if matches!(self.keys[..], [(key, entry)] if looks_foreign(self.prefix, key, entry)) {
             return false;
         }
+
         let serdes = match client {
             Client::Producer => [key::KEY_SERIALIZER, key::VALUE_SERIALIZER],
             _ => [key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER],
@@ -82,17 +87,19 @@ impl<'a> PrefixedKeys<'a> {
         if serdes.into_iter().all(|key| self.has(key)) {
             return true;
         }
+
         let is_specific = |key: KeyId| key != key::GROUP_ID && is_only_for(client, key);
         let has_address = self.has(key::BOOTSTRAP_SERVERS);
         let has_group = self.has(key::GROUP_ID) && client == Client::Consumer;
-        if has_address && has_group
-            || (has_address || has_group) && self.keys.iter().any(|(key, _)| is_specific(*key))
-        {
+        let has_specific_key = || self.keys.iter().any(|(key, _)| is_specific(*key));
+        if (has_address && has_group) || ((has_address || has_group) && has_specific_key()) {
             return true;
         }
+
         let is_named = FileName::of(self.prefix).client() == Some(client);
-        let mut own = self.keys.iter().filter(|(key, _)| key.definition(client, Version::NEWEST).is_some());
-        own.any(|(key, entry)| is_named || is_delivery_setting(*key, *entry, true))
+        let mut client_keys =
+            self.keys.iter().filter(|(key, _)| key.definition(client, Version::NEWEST).is_some());
+        client_keys.any(|(key, entry)| is_named || is_delivery_setting(*key, *entry, true))
     }
 
     fn has_kafka_group(&self) -> bool {

@@ -55,7 +55,7 @@ pub(super) fn build_views(document: &Document, tally: &Tally<'_>, kind: Kind) ->
                 roles.into_iter().filter(|&(client, _)| tally.has_evidence_for(client)).collect();
             // If the file was declared shared but has no role-specific keys, assume a producer and a
             // consumer.
-            let present = if present.is_empty() || present.len() < 2 && document.declared().is_some() {
+            let present = if present.is_empty() || (present.len() < 2 && document.declared().is_some()) {
                 &roles[..2]
             } else {
                 &present[..]
@@ -78,19 +78,22 @@ fn all_entries(document: &Document, tally: &Tally<'_>) -> Vec<VisibleEntry> {
 /// otherwise kept as stray keys.
 pub(super) fn client_view(document: &Document, tally: &Tally<'_>, role: Role, shared: bool) -> View {
     let Some(client) = role.client() else { return View { role, seen: Vec::new() } };
+
     // A framework that reads the file passes each key on with its prefix.
     let stripped: Vec<_> = Client::ALL
         .into_iter()
         .filter(|&owner| document.client_kind().is_none() && tally.uses_prefix_for(owner))
         .map(|owner| (owner, owner.prefix()))
         .collect();
-    let all = all_entries(document, tally);
+
+    let entries = all_entries(document, tally);
     if !shared && stripped.is_empty() {
-        return View { role, seen: all };
+        return View { role, seen: entries };
     }
-    let mut seen = Vec::with_capacity(all.len());
+
+    let mut seen = Vec::with_capacity(entries.len());
     let mut prefixed = Vec::new();
-    for VisibleEntry { entry, prefix: before } in all {
+    for VisibleEntry { entry, prefix: before } in entries {
         let name = &document.entry(entry).key[before..];
         match stripped.iter().find(|(_, prefix)| name.starts_with(prefix)) {
             Some(&(owner, prefix)) if owner == client => {

@@ -50,7 +50,8 @@ impl Resolution<'_> {
         let resolves_later = self.defers_dns_resolution();
         let canonical = self.text(key::CLIENT_DNS_LOOKUP) == Some("resolve_canonical_bootstrap_servers_only");
         let strict_hosts = canonical || self.version < release!("0.10.0.0");
-        let before = self.problems.len();
+
+        let problems_before = self.problems.len();
         let mut usable = 0;
         let mut scoped = None;
         for url in urls {
@@ -78,11 +79,15 @@ impl Resolution<'_> {
             };
             self.record(reason, Some(key), &[], Impact::throws_wrapped(exception)).part = Some(url);
         }
-        if let Some(url) = scoped.filter(|_| usable == 0 || strict_hosts) {
+
+        // An address that may not resolve matters only if no other is usable, or if every host must resolve.
+        if let Some(url) = scoped
+            && (usable == 0 || strict_hosts)
+        {
             let reason = if strict_hosts { Reason::UnknownHost } else { Reason::NoBootstrap };
             self.record(reason, Some(key), &[], Impact::throws_wrapped("ConfigException").into_uncertain())
                 .part = Some(url);
-        } else if usable == 0 && self.problems.len() == before {
+        } else if usable == 0 && self.problems.len() == problems_before {
             self.reject(Reason::NoBootstrap, key, &[], Impact::throws_wrapped("ConfigException"));
         }
     }

@@ -19,6 +19,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     config.check_sasl_mechanism();
     config.resolve_reconnect_backoff();
     config.cap_initial_backoffs();
+
     if !config.has_client_id() {
         config.override_with(
             key::CLIENT_ID,
@@ -27,6 +28,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
             LoggedValue::Before,
         );
     }
+
     if config.version < release!("2.2.0") {
         config.instantiate_reporters(None);
         config.set_up_channel();
@@ -66,6 +68,7 @@ fn resolve_default_api_timeout(config: &mut Resolution<'_>) {
     if config.version < release!("2.5.0") {
         return;
     }
+
     config.propagate_unknown_if_unset(key::DEFAULT_API_TIMEOUT_MS, &[key::REQUEST_TIMEOUT_MS]);
     let (Some(api), Some(request)) =
         (config.integer(key::DEFAULT_API_TIMEOUT_MS), config.integer(key::REQUEST_TIMEOUT_MS))
@@ -75,6 +78,8 @@ fn resolve_default_api_timeout(config: &mut Resolution<'_>) {
     if api >= request {
         return;
     }
+
+    // The client rejects an explicit timeout that is too short, but raises its default.
     if config.is_set(key::DEFAULT_API_TIMEOUT_MS) {
         let throws = Impact::throws_wrapped("ConfigException");
         config.reject(

@@ -52,8 +52,9 @@ fn is_idempotent(effective: &Effective<'_>) -> bool {
 #[must_use]
 pub fn min_broker_release(effective: &Effective<'_>) -> MinBrokerRelease {
     let version = effective.version;
-    let text = |key| effective.value(key).and_then(Value::as_text);
-    let protocol = if version >= NEW_PROTOCOL {
+
+    // The client's protocol versions set a minimum, regardless of its settings.
+    let (release, because) = if version >= NEW_PROTOCOL {
         (PROTOCOL_BASELINE, "the client does not support older protocol versions (KIP-896)")
     } else if version >= release!("0.10.2.0") {
         (release!("0.10.0.0"), "the client needs the broker's ApiVersions response (KIP-97)")
@@ -64,9 +65,14 @@ pub fn min_broker_release(effective: &Effective<'_>) -> MinBrokerRelease {
     } else {
         (release!("0.9.0.0"), NEEDS_SAME_RELEASE)
     };
+    let baseline = MinBrokerRelease { release, key: None, because };
+
+    // Some settings need a newer broker.
+    let text = |key| effective.value(key).and_then(Value::as_text);
     let is_share_consumer = effective.role == Role::ShareConsumer;
     let uses_consumer_protocol = effective.guarantees.group_protocol == Some(GroupProtocol::Consumer);
-    let required = [
+
+    let features = [
         (
             is_idempotent(effective),
             key::ENABLE_IDEMPOTENCE,
@@ -98,11 +104,11 @@ pub fn min_broker_release(effective: &Effective<'_>) -> MinBrokerRelease {
             "among older brokers, only 3.7.0 to 3.9.2 support group.protocol=consumer, and only if enabled",
         ),
     ];
-    let (release, because) = protocol;
-    let baseline = MinBrokerRelease { release, key: None, because };
-    let required = required.into_iter().filter(|(required, ..)| *required);
-    let required =
-        required.map(|(_, key, release, because)| MinBrokerRelease { release, key: Some(key), because });
+    let required = features
+        .into_iter()
+        .filter(|(is_used, ..)| *is_used)
+        .map(|(_, key, release, because)| MinBrokerRelease { release, key: Some(key), because });
+
     // On a tie, prefer the client's own requirement, because no setting can change it.
     required.chain([baseline]).max_by_key(|oldest| oldest.release).unwrap_or(baseline)
 }

@@ -25,8 +25,9 @@ pub(super) enum ClassLookup {
 /// the client tries the class loader first, which finds that class and then throws `NoClassDefFoundError`.
 pub(super) fn missing_class_exception(name: &str, version: Version, default: &'static str) -> &'static str {
     let by_loader = version == release!("2.2.2") || version >= release!("2.3.1");
-    let found = by_loader && name.contains('/') && class_named(&name.replace('/', "."), version).is_some();
-    if found { "NoClassDefFoundError" } else { default }
+    let loader_finds_class =
+        by_loader && name.contains('/') && class_named(&name.replace('/', "."), version).is_some();
+    if loader_finds_class { "NoClassDefFoundError" } else { default }
 }
 
 /// Looks up a class as a client of the given release would.
@@ -139,8 +140,10 @@ impl Resolution<'_> {
         let lacks = |part| {
             !self.raw_settings.iter().any(|line| line.key == format!("default.list.{side}.serde.{part}"))
         };
-        class.ends_with(".ListSerializer") && lacks("inner")
-            || class.ends_with(".ListDeserializer") && (lacks("type") || lacks("inner"))
+        if class.ends_with(".ListSerializer") {
+            return lacks("inner");
+        }
+        class.ends_with(".ListDeserializer") && (lacks("type") || lacks("inner"))
     }
 
     /// Checks that the metrics reporters can be instantiated. From 3.7.0 to 3.9.2, a failure triggers a bug
@@ -149,13 +152,16 @@ impl Resolution<'_> {
     pub(super) fn instantiate_reporters(&mut self, bug: Option<Impact>) {
         let before = self.problems.len();
         self.instantiate_all(key::METRIC_REPORTERS, ClassKind::MetricsReporter);
-        if let Some(bug) = bug.filter(|_| releases!("3.7.0".."4.0.0").contains(self.version)) {
+        if let Some(bug) = bug
+            && releases!("3.7.0".."4.0.0").contains(self.version)
+        {
             for problem in &mut self.problems[before..] {
                 problem.cause = Reason::NullPointerBug.into();
                 problem.with.extend(problem.key.take());
                 problem.impact = bug.certain_if(problem.impact.is_fatal());
             }
         }
+
         if self.version >= release!("0.10.0.0") {
             self.check_client_id_for_jmx();
         }
@@ -168,15 +174,20 @@ impl Resolution<'_> {
             return;
         }
         let Some(id) = self.text(key::CLIENT_ID) else { return };
+
         // `javax.management.ObjectName` has separate rules for a quoted value.
         let quoted = id.len() > 1
             && id.starts_with('"')
             && id.ends_with('"')
             && !id[1..id.len() - 1].contains(['"', '\\', '*', '?']);
-        let exception = match id {
-            id if id.contains('\n') || !quoted && id.contains([':', ',', '=', '"']) => "KafkaException",
-            id if id.contains(['*', '?']) => "IllegalArgumentException",
-            _ => return,
+        let has_unquoted_delimiter = !quoted && id.contains([':', ',', '=', '"']);
+
+        let exception = if id.contains('\n') || has_unquoted_delimiter {
+            "KafkaException"
+        } else if id.contains(['*', '?']) {
+            "IllegalArgumentException"
+        } else {
+            return;
         };
         self.reject(Reason::ClientIdNotAJmxName, key::CLIENT_ID, &[], Impact::throws_wrapped(exception));
     }
@@ -203,6 +214,7 @@ impl Resolution<'_> {
         if !self.is_set(key) || self.is_set_by_framework(key) {
             return;
         }
+
         let names: Vec<String> = list.iter().map(|name| (*name).to_owned()).collect();
         for name in names {
             let (reason, exception, certain) = match lookup(&name, self.version) {

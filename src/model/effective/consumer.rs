@@ -22,6 +22,8 @@ pub(crate) const SESSION_KEYS: [KeyId; 2] = [key::SESSION_TIMEOUT_MS, key::HEART
 /// Runs the construction steps in the same order as the consumer.
 pub(super) fn run(config: &mut Resolution<'_>) {
     let share = config.role == Role::ShareConsumer;
+
+    // Parse the settings, and apply the post-processing that all clients share.
     config.require_keys_before_parsing([key::KEY_DESERIALIZER, key::VALUE_DESERIALIZER]);
     if share {
         reject_unsupported_share_keys(config);
@@ -31,6 +33,8 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     config.check_sasl_mechanism();
     config.resolve_reconnect_backoff();
     config.cap_initial_backoffs();
+
+    // Apply the post-processing that only `ConsumerConfig` has.
     let group = Group::of(config);
     let new_protocol = share || protocol_is_consumer(config) == Some(true);
     generate_client_id(config, &group);
@@ -44,6 +48,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     }
     reject_other_protocol_keys(config);
 
+    // The remaining steps belong to the constructor.
     check_request_timeout(config);
     // A share consumer does not otherwise use `group.instance.id`.
     if !instance_id_first && !share {
@@ -58,6 +63,8 @@ pub(super) fn run(config: &mut Resolution<'_>) {
         check_group_id(config, &group, share, new_protocol);
     }
     config.instantiate_reporters(Some(Impact::throws_wrapped("NullPointerException")));
+
+    // Before 0.10.1.0, the network client comes before the interceptors and deserializers.
     if config.version < release!("0.10.1.0") {
         config.check_bootstrap_servers();
         config.set_up_channel();
@@ -71,6 +78,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
         derive_guarantees(config, share);
         return;
     }
+
     instantiate_interceptors(config);
     instantiate_deserializers(config);
     config.check_bootstrap_servers();
@@ -78,17 +86,20 @@ pub(super) fn run(config: &mut Resolution<'_>) {
         check_group_id(config, &group, share, new_protocol);
     }
     check_network_thread_timeout(config, new_protocol);
+
     let may_use_new_protocol = new_protocol || config.is_unknown(key::GROUP_PROTOCOL);
     // Up to 4.1.2 the consumer protocol creates its network client on another thread, so a security error
     // does not reach the constructor.
     if !may_use_new_protocol || config.version >= release!("4.2.0") {
         config.set_up_channel();
     }
+
     check_assignors(config, may_use_new_protocol);
     check_heartbeat(config, &group, may_use_new_protocol);
     if may_use_new_protocol {
         leave_session_to_broker(config, config.version >= release!("4.0.0"));
     }
+
     derive_guarantees(config, share);
 }
 
@@ -109,9 +120,11 @@ pub(super) fn leave_session_to_broker(config: &mut Resolution<'_>, rejects_own: 
 /// `default.api.timeout.ms` for it.
 fn check_network_thread_timeout(config: &mut Resolution<'_>, new_protocol: bool) {
     const SAFE_TIMEOUT_MS: i64 = 1000;
-    let timeout = config
-        .integer(key::DEFAULT_API_TIMEOUT_MS)
-        .filter(|_| new_protocol && config.version >= release!("4.2.0"));
+    if !new_protocol || config.version < release!("4.2.0") {
+        return;
+    }
+
+    let timeout = config.integer(key::DEFAULT_API_TIMEOUT_MS);
     if timeout.is_some_and(|timeout| timeout < SAFE_TIMEOUT_MS) {
         let throws = Impact::throws_wrapped("TimeoutException");
         config.reject(Reason::NetworkThreadLate, key::DEFAULT_API_TIMEOUT_MS, &[], throws.into_uncertain());
@@ -245,12 +258,14 @@ fn check_instance_id(config: &mut Resolution<'_>, throws: Impact) {
 /// Rejects keys that belong to another group protocol (`ConsumerConfig.checkUnsupportedConfigsPostProcess`
 /// and its predecessor, from 3.9.0).
 fn reject_other_protocol_keys(config: &mut Resolution<'_>) {
-    let Some(consumer) = protocol_is_consumer(config) else { return };
+    let Some(is_consumer_protocol) = protocol_is_consumer(config) else { return };
     let version = config.version;
+
+    // Each forbidden key comes with the first release that rejects it.
     let share_keys =
         [(key::SHARE_ACKNOWLEDGEMENT_MODE, release!("4.1.0")), (key::SHARE_ACQUIRE_MODE, release!("4.2.0"))];
     let share_keys = if config.role == Role::ShareConsumer { &[][..] } else { &share_keys[..] };
-    let by_protocol: &[(KeyId, Version)] = if consumer {
+    let by_protocol: &[(KeyId, Version)] = if is_consumer_protocol {
         &[
             (key::PARTITION_ASSIGNMENT_STRATEGY, release!("4.0.0")),
             (key::HEARTBEAT_INTERVAL_MS, release!("4.0.0")),
@@ -259,6 +274,7 @@ fn reject_other_protocol_keys(config: &mut Resolution<'_>) {
     } else {
         &[(key::GROUP_REMOTE_ASSIGNOR, release!("3.9.0"))]
     };
+
     let keys: Vec<KeyId> = by_protocol
         .iter()
         .chain(share_keys)
@@ -291,6 +307,7 @@ fn reject_unsupported_share_keys(config: &mut Resolution<'_>) {
     if config.version < release!("4.1.0") {
         return;
     }
+
     let keys: Vec<KeyId> = KEYS.into_iter().filter(|key| config.is_set(*key)).collect();
     if let Some((first, rest)) = keys.split_first() {
         config.reject(Reason::ForbiddenWithShareGroup, *first, rest, Impact::CONFIG);
@@ -304,15 +321,15 @@ fn check_assignors(config: &mut Resolution<'_>, new_protocol: bool) {
         return;
     }
     config.instantiate_assignors();
+
     let rejects_duplicates = releases!("3.1.0".."4.2.0").contains(config.version);
-    let repeated =
-        config.known_value(key::PARTITION_ASSIGNMENT_STRATEGY).and_then(Value::as_list).and_then(|list| {
-            list.iter()
-                .enumerate()
-                .find(|(index, name)| list[..*index].contains(name))
-                .map(|(_, name)| (*name).to_owned())
-        });
-    if let Some(name) = repeated.filter(|_| rejects_duplicates) {
+    if !rejects_duplicates {
+        return;
+    }
+    let Some(Value::List(names)) = config.known_value(key::PARTITION_ASSIGNMENT_STRATEGY) else { return };
+    let repeated = names.iter().enumerate().find(|(index, name)| names[..*index].contains(name));
+    if let Some((_, name)) = repeated {
+        let name = (*name).to_owned();
         let throws = Impact::throws_wrapped("KafkaException");
         config.record(Reason::AssignorTwice, Some(key::PARTITION_ASSIGNMENT_STRATEGY), &[], throws).part =
             Some(name);
@@ -322,8 +339,9 @@ fn check_assignors(config: &mut Resolution<'_>, new_protocol: bool) {
 /// Checks the heartbeat interval like `Heartbeat`. That class is created with the coordinator: always up to
 /// 2.1.1, only with a group from 2.2.0, and never with the consumer protocol.
 fn check_heartbeat(config: &mut Resolution<'_>, group: &Group, new_protocol: bool) {
-    let coordinator = config.version < release!("2.2.0") || matches!(group, Group::Empty | Group::Named(_));
-    if new_protocol || !coordinator {
+    let has_coordinator =
+        config.version < release!("2.2.0") || matches!(group, Group::Empty | Group::Named(_));
+    if new_protocol || !has_coordinator {
         return;
     }
     let (Some(heartbeat), Some(session)) =
@@ -331,6 +349,7 @@ fn check_heartbeat(config: &mut Resolution<'_>, group: &Group, new_protocol: boo
     else {
         return;
     };
+
     let throws = Impact::throws_wrapped("IllegalArgumentException");
     if heartbeat >= session {
         config.reject(
@@ -355,16 +374,22 @@ fn generate_client_id(config: &mut Resolution<'_>, group: &Group) {
     if config.has_client_id() {
         return;
     }
-    let instance = config.text(key::GROUP_INSTANCE_ID).unwrap_or("N").to_owned();
-    let id = match group {
-        _ if config.version < release!("2.4.0") => Some("consumer-N".to_owned()),
-        _ if config.is_unknown(key::GROUP_INSTANCE_ID) => None,
-        Group::Named(group) => Some(format!("consumer-{group}-{instance}")),
-        Group::None | Group::Empty if config.version < release!("2.6.0") => Some("consumer-N".to_owned()),
-        Group::Empty => Some(format!("consumer--{instance}")),
-        Group::None => Some(format!("consumer-null-{instance}")),
-        Group::Unknown => None,
+
+    let instance = config.text(key::GROUP_INSTANCE_ID).unwrap_or("N");
+    let id = if config.version < release!("2.4.0") {
+        Some("consumer-N".to_owned())
+    } else if config.is_unknown(key::GROUP_INSTANCE_ID) {
+        None
+    } else {
+        match group {
+            Group::Named(group) => Some(format!("consumer-{group}-{instance}")),
+            Group::None | Group::Empty if config.version < release!("2.6.0") => Some("consumer-N".to_owned()),
+            Group::Empty => Some(format!("consumer--{instance}")),
+            Group::None => Some(format!("consumer-null-{instance}")),
+            Group::Unknown => None,
+        }
     };
+
     let logged = if config.version < release!("2.6.0") { LoggedValue::Before } else { LoggedValue::After };
     let id = id.map_or(Value::Unknown, |id| Value::Text(Cow::Owned(id)));
     config.override_with(key::CLIENT_ID, id, "generated because it is not set", logged);

@@ -20,6 +20,7 @@ const ERROR: Impact = Impact::throws("");
 
 pub(super) fn run(config: &mut Resolution<'_>) {
     go::apply_settings(config);
+
     if config.text(CONSTRUCTOR) == Some("NewGroupTransactSession") {
         require_group(config, CONSTRUCTOR);
     }
@@ -29,6 +30,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     }
     validate_limits(config);
     validate_group(config);
+
     let producer = producer_guarantees(config);
     config.guarantees = match config.client {
         Client::Producer => producer,
@@ -102,6 +104,7 @@ fn validate_group(config: &mut Resolution<'_>) {
     if config.version_at_least(&[1, 21]) && !config.version_at_least(&[1, 22]) {
         require_transactional_id(config);
     }
+
     let mut modes = vec![DISABLE_AUTO_COMMIT, GREEDY_AUTO_COMMIT, AUTO_COMMIT_MARKS];
     modes.retain(|key| config.flag(*key) == Some(true));
     if let [first, second, ..] = modes[..] {
@@ -110,6 +113,7 @@ fn validate_group(config: &mut Resolution<'_>) {
     if let Some(mode) = modes.first() {
         require_group(config, *mode);
     }
+
     if has_group == Some(true) && config.is_set(TRANSACTIONAL_ID) && config.problems.is_empty() {
         config.replace(DISABLE_AUTO_COMMIT, Value::Boolean(true), "TransactionalID disables it");
     }
@@ -142,6 +146,7 @@ fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
             "DisableIdempotentWrite is set",
         );
     }
+
     let has_producer_id = allows_kafka_0_11_requests(config);
     if idempotent != Some(false) && has_producer_id != Some(true) {
         idempotent = has_producer_id;
@@ -153,27 +158,33 @@ fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
             "MaxVersions below 0.11 disables idempotence",
         );
     }
+
     // Whether the first attempt counts as a retry differs between releases.
     let never_retries = config.integer(RECORD_RETRIES).filter(|retries| *retries > 1).map(|_| false);
     let one_at_a_time = config.integer(IN_FLIGHT).map(|count| count == 1);
-    let transactional =
-        Some(config.is_set(TRANSACTIONAL_ID)).filter(|_| config.text(TRANSACTIONAL_ID) != Some(""));
-    let transactional = if transactional == Some(true) { has_producer_id } else { transactional };
+    let transactional = if config.text(TRANSACTIONAL_ID) == Some("") {
+        None
+    } else if config.is_set(TRANSACTIONAL_ID) {
+        has_producer_id
+    } else {
+        Some(false)
+    };
+
     let guarantees = go::producer_guarantees(config, REQUIRED_ACKS, idempotent, never_retries, one_at_a_time);
     Guarantees { transactional, ..guarantees }
 }
 
 fn consumer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
     // A group that is only known at run time is presumed not to be empty.
-    let (auto_commit, cause, because) = match config.flag(DISABLE_AUTO_COMMIT) {
-        _ if is_non_empty(config, CONSUMER_GROUP) == Some(false) => {
-            (Some(false), CONSUMER_GROUP, "a client without ConsumerGroup cannot commit")
+    let (auto_commit, cause, because) = if is_non_empty(config, CONSUMER_GROUP) == Some(false) {
+        (Some(false), CONSUMER_GROUP, "a client without ConsumerGroup cannot commit")
+    } else if config.is_set(TRANSACTIONAL_ID) {
+        (Some(false), TRANSACTIONAL_ID, "TransactionalID disables it")
+    } else {
+        match config.flag(DISABLE_AUTO_COMMIT) {
+            Some(false) => (Some(true), DISABLE_AUTO_COMMIT, "ConsumerGroup enables it"),
+            is_disabled => (is_disabled.map(|_| false), DISABLE_AUTO_COMMIT, "DisableAutoCommit is set"),
         }
-        _ if config.is_set(TRANSACTIONAL_ID) => {
-            (Some(false), TRANSACTIONAL_ID, "TransactionalID disables it")
-        }
-        Some(false) => (Some(true), DISABLE_AUTO_COMMIT, "ConsumerGroup enables it"),
-        is_disabled => (is_disabled.map(|_| false), DISABLE_AUTO_COMMIT, "DisableAutoCommit is set"),
     };
     config.derive_from(
         ENABLE_AUTO_COMMIT,
@@ -181,6 +192,8 @@ fn consumer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
         cause,
         because,
     );
+
+    // The commit mode decides which offsets an automatic commit includes.
     let (stores, cause, because) = match [AUTO_COMMIT_MARKS, GREEDY_AUTO_COMMIT].map(|key| config.flag(key)) {
         [Some(true), _] => (Value::Boolean(false), AUTO_COMMIT_MARKS, "only marked offsets are committed"),
         [_, Some(true)] => (Value::Boolean(true), GREEDY_AUTO_COMMIT, "the latest poll is committed"),
@@ -193,6 +206,7 @@ fn consumer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
     if auto_commit != Some(false) {
         config.derive_from(ENABLE_AUTO_OFFSET_STORE, stores, cause, because);
     }
+
     if config.text(FETCH_ISOLATION_LEVEL) != Some("read_uncommitted")
         && allows_kafka_0_11_requests(config) != Some(true)
     {
@@ -200,6 +214,7 @@ fn consumer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
             .map_or(Value::Unknown, |_| Value::Text("read_uncommitted".into()));
         config.replace(FETCH_ISOLATION_LEVEL, level, "MaxVersions below 0.11 sends no isolation level");
     }
+
     Guarantees {
         auto_commit,
         reads: go::read_isolation(config, FETCH_ISOLATION_LEVEL),

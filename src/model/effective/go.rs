@@ -24,19 +24,24 @@ pub(super) fn apply_settings(config: &mut Resolution<'_>) {
 }
 
 fn parse<'a>(definition: &Definition, text: &'a str) -> Value<'a> {
-    let value = match definition.kind {
-        _ if is_marked_unknown(text) => None,
-        _ if definition.has_trait(Trait::Duration) => match text.strip_suffix("ms") {
+    if is_marked_unknown(text) {
+        return Value::Unknown;
+    }
+
+    let value = if definition.has_trait(Trait::Duration) {
+        match text.strip_suffix("ms") {
             Some(millis) => millis.parse().ok().map(Value::Number),
             None => text.parse().ok().map(|nanos: f64| number_value(nanos / 1e6)),
-        },
-        _ if definition.key.java_or_self() == key::ISOLATION_LEVEL => {
-            let level = ISOLATION_LEVELS.iter().find(|(number, _)| *number == text);
-            Some(Value::Text(level.map_or(text, |(_, name)| name).into()))
         }
-        Type::Boolean => text.parse().ok().map(Value::Boolean),
-        Type::Int => text.parse().ok().map(Value::Number),
-        _ => Some(Value::Text(text.into())),
+    } else if definition.key.java_or_self() == key::ISOLATION_LEVEL {
+        let level = ISOLATION_LEVELS.iter().find(|(number, _)| *number == text);
+        Some(Value::Text(level.map_or(text, |(_, name)| name).into()))
+    } else {
+        match definition.kind {
+            Type::Boolean => text.parse().ok().map(Value::Boolean),
+            Type::Int => text.parse().ok().map(Value::Number),
+            _ => Some(Value::Text(text.into())),
+        }
     };
     value.unwrap_or(Value::Unknown)
 }

@@ -18,17 +18,26 @@ use crate::{
 /// Returns whether the producer is idempotent on releases that enable this by default
 /// (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`, from 3.0.1).
 pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era) -> Option<bool> {
-    let is_explicit = config.is_set(key::ENABLE_IDEMPOTENCE);
     let mut idempotent = config.flag(key::ENABLE_IDEMPOTENCE);
     let mut disabled_by = Vec::new();
+
     if idempotent == Some(true) {
-        let over = Reason::IdempotenceNeedsInFlight5;
-        for (key, reason) in [
-            (key::RETRIES, Reason::IdempotenceNeedsRetries),
-            (key::ACKS, Reason::IdempotenceNeedsAcksAll),
-            (key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, over),
-        ] {
-            let is_enforced = is_explicit || (reason == over && era == Era::StrictInFlight);
+        // Decide which requirements are enforced, so that a conflict stops the producer. All are enforced if
+        // idempotence is set explicitly. From 4.0.0, the in-flight limit is also enforced by default.
+        let is_explicit = config.is_set(key::ENABLE_IDEMPOTENCE);
+        let enforces_in_flight = is_explicit || era == Era::StrictInFlight;
+        let requirements = [
+            (key::RETRIES, Reason::IdempotenceNeedsRetries, is_explicit),
+            (key::ACKS, Reason::IdempotenceNeedsAcksAll, is_explicit),
+            (
+                key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
+                Reason::IdempotenceNeedsInFlight5,
+                enforces_in_flight,
+            ),
+        ];
+
+        // Check each requirement. A conflict either stops the producer or silently disables idempotence.
+        for (key, reason, is_enforced) in requirements {
             match conflicts(config, key) {
                 Some(false) => {}
                 Some(true) if is_enforced => {
@@ -41,6 +50,8 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
                 None => idempotent = None,
             }
         }
+
+        // Override the default if a conflict disables it, or if an unknown value might.
         if !disabled_by.is_empty() {
             let because = DisablingCauses::of(config).describe();
             config.override_with(key::ENABLE_IDEMPOTENCE, Value::Boolean(false), because, LoggedValue::After);
@@ -50,10 +61,13 @@ pub(super) fn resolve_default_idempotence(config: &mut Resolution<'_>, era: Era)
             config.override_with(key::ENABLE_IDEMPOTENCE, Value::Unknown, because, LoggedValue::After);
         }
     }
+
+    // Reject transactions without idempotence, whether the user or a conflict disabled it.
     if idempotent == Some(false) && config.is_set(key::TRANSACTIONAL_ID) {
         let with: Vec<_> = std::iter::once(key::ENABLE_IDEMPOTENCE).chain(disabled_by).collect();
         config.reject(Reason::TransactionalNeedsIdempotence, key::TRANSACTIONAL_ID, &with, Impact::CONFIG);
     }
+
     idempotent
 }
 
@@ -105,11 +119,13 @@ impl DisablingCauses {
 
 /// Whether a value that is only known at run time could disable idempotence without stopping the producer.
 fn may_be_silently_disabled(config: &Resolution<'_>, era: Era) -> bool {
-    !config.is_set(key::ENABLE_IDEMPOTENCE)
-        && !config.is_set(key::TRANSACTIONAL_ID)
-        && (config.is_unknown(key::ACKS)
-            || config.is_unknown(key::RETRIES)
-            || era != Era::StrictInFlight && config.is_unknown(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION))
+    if config.is_set(key::ENABLE_IDEMPOTENCE) || config.is_set(key::TRANSACTIONAL_ID) {
+        return false;
+    }
+
+    let in_flight_may_disable =
+        era != Era::StrictInFlight && config.is_unknown(key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
+    config.is_unknown(key::ACKS) || config.is_unknown(key::RETRIES) || in_flight_may_disable
 }
 
 pub(super) const BY_TRANSACTIONAL_ID: &str = "enabled by transactional.id";
@@ -123,6 +139,8 @@ pub(super) fn resolve_requested_idempotence(config: &mut Resolution<'_>, throws:
     if !config.is_set(key::TRANSACTIONAL_ID) {
         return if is_explicit { value } else { Some(false) };
     }
+
+    // A transactional id enables idempotence, unless the user explicitly disables it.
     if !is_explicit {
         return Some(true);
     }
@@ -150,6 +168,8 @@ pub(super) fn resolve_retries(config: &mut Resolution<'_>, idempotent: Option<bo
     if idempotent != Some(true) {
         return;
     }
+
+    // Idempotence raises a default of 0, but rejects an explicit 0.
     if !config.is_set(key::RETRIES) {
         if config.integer(key::RETRIES) == Some(0) {
             config.override_with(
@@ -175,24 +195,24 @@ pub(super) fn resolve_acks(
     throws: Impact,
     logged: LoggedValue,
 ) {
-    let weaker = conflicts(config, key::ACKS) == Some(true);
-    if weaker {
+    let is_too_weak = conflicts(config, key::ACKS) == Some(true);
+    if is_too_weak {
         config.propagate_unknown_if_unset(key::ACKS, &[key::ENABLE_IDEMPOTENCE]);
     }
-    if idempotent != Some(true) {
+    if idempotent != Some(true) || !is_too_weak {
         return;
     }
-    if !config.is_set(key::ACKS) {
-        if weaker {
-            config.override_with(key::ACKS, Value::Text(Cow::Borrowed("-1")), BY_IDEMPOTENCE, logged);
-        }
-    } else if weaker {
+
+    // Idempotence raises a weaker default, but rejects a weaker explicit value.
+    if config.is_set(key::ACKS) {
         config.reject(
             Reason::IdempotenceNeedsAcksAll,
             key::ACKS,
             &[key_enabling_idempotence(config)],
             throws,
         );
+    } else {
+        config.override_with(key::ACKS, Value::Text(Cow::Borrowed("-1")), BY_IDEMPOTENCE, logged);
     }
 }
 
@@ -203,7 +223,11 @@ pub(super) fn resolve_in_flight(config: &mut Resolution<'_>, era: Era, idempoten
     if era == Era::OneInFlight {
         config.propagate_unknown_if_unset(key, &[key::ENABLE_IDEMPOTENCE]);
     }
-    let Some(in_flight) = config.integer(key).filter(|_| idempotent == Some(true)) else { return };
+    if idempotent != Some(true) {
+        return;
+    }
+    let Some(in_flight) = config.integer(key) else { return };
+
     let throws = Impact::throws_wrapped("ConfigException");
     if era == Era::OneInFlight {
         if !config.is_set(key) {

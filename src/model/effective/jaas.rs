@@ -98,16 +98,19 @@ impl JaasTokenizer {
                 '0'..='9' | '.' | '-' => return Some(self.read_number(char)),
                 '"' | '\'' => return Some(JaasToken::Text(self.read_quoted(char))),
                 '/' => self.skip_comment(),
-                _ if is_letter(char) => {
-                    let start = self.position - 1;
-                    while self.peek().is_some_and(|char| is_letter(char) || is_digit(char)) {
-                        self.position += 1;
-                    }
-                    return Some(JaasToken::Text(self.chars[start..self.position].iter().collect()));
-                }
+                letter if is_letter(letter) => return Some(JaasToken::Text(self.read_word())),
                 _ => return Some(JaasToken::Symbol(char)),
             }
         }
+    }
+
+    /// Reads a word whose first letter was just consumed.
+    fn read_word(&mut self) -> String {
+        let start = self.position - 1;
+        while self.peek().is_some_and(|char| is_letter(char) || is_digit(char)) {
+            self.position += 1;
+        }
+        self.chars[start..self.position].iter().collect()
     }
 
     /// Reads a number. A lone `-` is a symbol.
@@ -153,8 +156,10 @@ impl JaasTokenizer {
                 break;
             }
             self.position += 1;
+            if char == quote {
+                break;
+            }
             match char {
-                _ if char == quote => break,
                 '\\' => text.extend(self.read_escape()),
                 _ => text.push(char),
             }
@@ -177,6 +182,8 @@ impl JaasTokenizer {
                 other => other,
             });
         };
+
+        // An octal escape has up to three digits, and is at most `\377`.
         let mut value = first;
         let max_extra_digits = if first <= 3 { 2 } else { 1 };
         for _ in 0..max_extra_digits {

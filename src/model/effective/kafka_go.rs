@@ -49,6 +49,7 @@ fn resolve_writer(config: &mut Resolution<'_>) -> Guarantees {
                 &["-1", "0", "1"];
         }
     }
+
     if config.number(MAX_ATTEMPTS) < 1.0 {
         config.replace(MAX_ATTEMPTS, Value::Number(10), "0 or less means the default");
     }
@@ -57,14 +58,17 @@ fn resolve_writer(config: &mut Resolution<'_>) -> Guarantees {
         let value = retries.map_or(Value::Unknown, Value::Number);
         config.derive_from(RETRIES, value, MAX_ATTEMPTS, "one less than MaxAttempts");
     }
+
     // Older releases write the batches of a partition concurrently.
     let one_at_a_time = config.version_at_least(&[0, 4, 20]).then_some(true);
     let never_retries = retries.map(|retries| retries == 0);
     let guarantees =
         go::producer_guarantees(config, REQUIRED_ACKS, Some(false), never_retries, one_at_a_time);
+
     // Without responses, consecutive batches may travel on different connections.
     let waits = matches!(config.text(REQUIRED_ACKS), Some("-1" | "1"));
-    Guarantees { ordered: guarantees.ordered.filter(|_| waits && one_at_a_time.is_some()), ..guarantees }
+    let ordered = if waits && one_at_a_time.is_some() { guarantees.ordered } else { None };
+    Guarantees { ordered, ..guarantees }
 }
 
 fn validate_reader(config: &mut Resolution<'_>) {
@@ -110,6 +114,7 @@ fn resolve_reader(config: &mut Resolution<'_>) -> Guarantees {
         );
         config.report(Impact::STARTS, Cause::Named(rule_id::ABORTED_RECORDS_RETURNED), &[ISOLATION_LEVEL]);
     }
+
     let [reads, fetches, commits] =
         ["ReadMessage", "FetchMessage", "CommitMessages"].map(|method| is_called(config, CALLS, method));
     // An id that is only known at run time is presumed not to be empty.
@@ -122,6 +127,7 @@ fn resolve_reader(config: &mut Resolution<'_>) -> Guarantees {
     if is_non_empty(config, GROUP_ID) != Some(false) && fetches && !reads && !commits {
         config.report(Impact::STARTS, Cause::Named(rule_id::OFFSETS_NEVER_COMMITTED), &[GROUP_ID]);
     }
+
     config.derive_from(
         ENABLE_AUTO_COMMIT,
         auto_commit.map_or(Value::Unknown, Value::Boolean),

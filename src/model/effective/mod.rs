@@ -92,6 +92,7 @@ pub fn resolve<'a>(
     if !exists(role, version) {
         return None;
     }
+
     let mut config = resolution::Resolution::new(role, version, settings, complete)?;
     let run = match (version.family(), config.client) {
         (Family::Java, Client::Producer) => producer::run,
@@ -104,6 +105,7 @@ pub fn resolve<'a>(
         (Family::KafkaGo, _) => kafka_go::run,
         (Family::FranzGo, _) => franz_go::run,
     };
+
     run(&mut config);
     Some(config.finish())
 }

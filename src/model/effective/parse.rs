@@ -19,7 +19,9 @@ impl<'a> Resolution<'a> {
     pub(super) fn parse(&mut self) {
         for position in 0..self.settings.len() {
             let Setting { definition, by, .. } = self.settings[position];
-            if let Some((by, text)) = by.zip(self.raw_value(definition.key)) {
+            if let Some(by) = by
+                && let Some(text) = self.raw_value(definition.key)
+            {
                 let value = self.parse_text(definition.key, definition.kind, definition.validator, text);
                 let is_set_at_run_time = value.is_none();
                 self.set(definition.key, value.unwrap_or(Value::Unknown), by, is_set_at_run_time);
@@ -58,6 +60,7 @@ impl<'a> Resolution<'a> {
             }
             return None;
         }
+
         let is_unknown = if self.is_complete { is_unknown(text, true) } else { is_placeholder_of(key, text) };
         if is_unknown && !(key == key::SASL_JAAS_CONFIG && has_only_unknown_credentials(text)) {
             if !matches!(kind, Type::String | Type::Password) || validator != Validator::Any {
@@ -65,28 +68,33 @@ impl<'a> Resolution<'a> {
             }
             return None;
         }
+
         let parsed = Value::parse(kind, text).and_then(|mut value| value.validate(validator).map(|()| value));
-        Some(match parsed {
-            Ok(Value::Text(name)) if kind == Type::Class => {
-                match classes::lookup(&name, self.version) {
-                    ClassLookup::Missing => {
-                        let exception =
-                            classes::missing_class_exception(&name, self.version, Impact::CONFIG.exception);
-                        self.reject(Reason::ClassNotFound, key, &[], Impact::throws(exception));
-                    }
-                    ClassLookup::External => {
-                        self.record(Reason::ClassNotFound, Some(key), &[], Impact::CONFIG.into_uncertain())
-                            .part = Some(name.to_string());
-                    }
-                    ClassLookup::Known(_) | ClassLookup::Unrelated => {}
-                }
-                Value::Text(name)
+        let value = parsed.unwrap_or_else(|error| {
+            self.reject(Reason::from(error), key, &[], Impact::CONFIG);
+            Value::Unknown
+        });
+        if kind == Type::Class
+            && let Value::Text(name) = &value
+        {
+            self.check_class_exists(key, name);
+        }
+        Some(value)
+    }
+
+    /// Records a failure if the class of a CLASS setting is missing, or a possible one if it may be.
+    fn check_class_exists(&mut self, key: KeyId, name: &str) {
+        match classes::lookup(name, self.version) {
+            ClassLookup::Missing => {
+                let exception =
+                    classes::missing_class_exception(name, self.version, Impact::CONFIG.exception);
+                self.reject(Reason::ClassNotFound, key, &[], Impact::throws(exception));
             }
-            Ok(value) => value,
-            Err(error) => {
-                self.reject(Reason::from(error), key, &[], Impact::CONFIG);
-                Value::Unknown
+            ClassLookup::External => {
+                self.record(Reason::ClassNotFound, Some(key), &[], Impact::CONFIG.into_uncertain()).part =
+                    Some(name.to_owned());
             }
-        })
+            ClassLookup::Known(_) | ClassLookup::Unrelated => {}
+        }
     }
 }

@@ -15,32 +15,52 @@ pub fn is_placeholder(value: &str) -> bool {
     if value.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
         return false;
     }
+
     let value = value.trim();
-    let has_name = |inner: &str| is_name(inner) && inner.chars().any(char::is_alphabetic);
-    let has_address = |inner: &str| has_name(&inner.replace([':', ',', '/'], " "));
-    // Few values contain these characters, and searching for a byte is much faster than for a string.
-    memchr::memchr3(b'{', b'<', b'(', value.as_bytes()).is_some()
-        && (contains_delimited(value, "${", "}", |_| true)
-            || has_template_action(value)
-            || contains_delimited(value, "#{", "}", |_| true)
-            || contains_delimited(value, "{", "}", is_name)
-            || contains_delimited(value, "$(", ")", has_name)
-            || contains_delimited(value, "((", "))", has_name)
-            || contains_delimited(value, "<", ">", has_address)
-            || split_words(value).any(|word| {
-                word.starts_with('<') && word.ends_with('>') && !word.contains(char::is_alphanumeric)
-            }))
-        || memchr::memchr3(b'#', b'@', b'%', value.as_bytes()).is_some()
-            && (["##", "@@", "%%"].iter().any(|mark| contains_delimited(value, mark, mark, has_name))
-                || is_format_string(value))
+    has_bracketed_placeholder(value)
+        || has_marked_placeholder(value)
         || is_marked_unknown(value)
-        || match value.as_bytes().first() {
-            Some(mark @ (b'@' | b'%' | b':' | b'#')) => is_delimited_name(value, char::from(*mark)),
-            Some(b'_') => is_delimited_name(value, '_') && value.starts_with("__") && value.ends_with("__"),
-            Some(b'[') => is_in_brackets(value) && asks_for_replacement(value),
-            Some(b'$') => value.len() > 1 && is_constant_name(&value[1..]),
-            _ => false,
-        }
+        || is_whole_placeholder(value)
+}
+
+/// Whether a value contains a placeholder in braces, angle brackets or parentheses, such as `${X}` or `<X>`.
+fn has_bracketed_placeholder(value: &str) -> bool {
+    // Few values contain these characters, and searching for a byte is much faster than for a string.
+    if memchr::memchr3(b'{', b'<', b'(', value.as_bytes()).is_none() {
+        return false;
+    }
+
+    let is_address = |inner: &str| is_name_with_letter(&inner.replace([':', ',', '/'], " "));
+    let is_bracketed_punctuation =
+        |word: &str| word.starts_with('<') && word.ends_with('>') && !word.contains(char::is_alphanumeric);
+    contains_delimited(value, "${", "}", |_| true)
+        || has_template_action(value)
+        || contains_delimited(value, "#{", "}", |_| true)
+        || contains_delimited(value, "{", "}", is_name)
+        || contains_delimited(value, "$(", ")", is_name_with_letter)
+        || contains_delimited(value, "((", "))", is_name_with_letter)
+        || contains_delimited(value, "<", ">", is_address)
+        || split_words(value).any(is_bracketed_punctuation)
+}
+
+/// Whether a value contains a name between doubled marks, such as `##X##`, or a `printf` specifier.
+fn has_marked_placeholder(value: &str) -> bool {
+    if memchr::memchr3(b'#', b'@', b'%', value.as_bytes()).is_none() {
+        return false;
+    }
+    ["##", "@@", "%%"].iter().any(|mark| contains_delimited(value, mark, mark, is_name_with_letter))
+        || is_format_string(value)
+}
+
+/// Whether the whole value is one placeholder, such as `@x@`, `__X__`, `[placeholder]` or `$X`.
+fn is_whole_placeholder(value: &str) -> bool {
+    match value.as_bytes().first() {
+        Some(mark @ (b'@' | b'%' | b':' | b'#')) => is_delimited_name(value, char::from(*mark)),
+        Some(b'_') => is_delimited_name(value, '_') && value.starts_with("__") && value.ends_with("__"),
+        Some(b'[') => is_in_brackets(value) && asks_for_replacement(value),
+        Some(b'$') => value.len() > 1 && is_constant_name(&value[1..]),
+        _ => false,
+    }
 }
 
 /// Whether a text only tells the reader to fill in a value.
@@ -98,21 +118,22 @@ pub fn is_placeholder_of(key: KeyId, value: &str) -> bool {
 }
 
 fn is_descriptive_placeholder(key: KeyId, value: &str) -> bool {
-    let name = key.name();
     if matches!(key, key::BOOTSTRAP_SERVERS | key::BOOTSTRAP_CONTROLLERS) {
         let names_port = |port: &str| {
             is_upper_case_word(port) || port.get(..4).is_some_and(|port| port.eq_ignore_ascii_case("port"))
         };
+        let is_row_of_x = |address: &str| address.len() > 2 && address.bytes().all(|byte| byte == b'x');
         return value.split(',').map(str::trim).any(|address| match address.rsplit_once(':') {
             Some((host, port)) => names_port(port) || is_in_brackets(host),
             None => {
                 is_upper_case_word(address)
-                    || address.len() > 2 && address.bytes().all(|byte| byte == b'x')
+                    || is_row_of_x(address)
                     || is_omission(address)
                     || is_in_brackets(address)
             }
         });
     }
+
     if key == key::SASL_JAAS_CONFIG {
         return split_words(value).any(is_omission)
             || value
@@ -121,10 +142,12 @@ fn is_descriptive_placeholder(key: KeyId, value: &str) -> bool {
                 .step_by(2)
                 .any(|option| is_upper_case_word(option) && describes_credential(option));
     }
-    let names_key = |word: &str| name.split('.').any(|part| part.eq_ignore_ascii_case(word));
+
     if !is_upper_case_word(value) && !is_in_brackets(value) {
         return false;
     }
+    let name = key.name();
+    let names_key = |word: &str| name.split('.').any(|part| part.eq_ignore_ascii_case(word));
     match name.rsplit('.').next() {
         Some("location" | "url") => true,
         // Any word could be a real id or password, so only one that mentions its own key is a placeholder.
@@ -183,7 +206,11 @@ fn is_delimited_name(value: &str, delimiter: char) -> bool {
     value
         .strip_prefix(delimiter)
         .and_then(|rest| rest.strip_suffix(delimiter))
-        .is_some_and(|inner| is_name(inner) && inner.chars().any(char::is_alphabetic))
+        .is_some_and(is_name_with_letter)
+}
+
+fn is_name_with_letter(text: &str) -> bool {
+    is_name(text) && text.chars().any(char::is_alphabetic)
 }
 
 fn is_name(text: &str) -> bool {

@@ -19,6 +19,8 @@ use crate::{
 /// Runs the construction steps in the same order as the producer.
 pub(super) fn run(config: &mut Resolution<'_>) {
     let era = Era::of(config.version);
+
+    // Parse and post-process the settings.
     config.require_keys_before_parsing([key::KEY_SERIALIZER, key::VALUE_SERIALIZER]);
     config.load_providers();
     config.parse();
@@ -26,6 +28,8 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     config.resolve_reconnect_backoff();
     config.cap_initial_backoffs();
     normalize_acks(config);
+
+    // The era decides when idempotence is validated, and so which failure comes first.
     let idempotent = match era {
         Era::None => Some(false),
         Era::OneInFlight | Era::FiveInFlight | Era::DeliveryTimeout => construct_producer_v0_11(config, era),
@@ -46,6 +50,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
         generate_client_id(config);
         construct_legacy_producer(config);
     }
+
     clamp_batch_size(config);
     derive_guarantees(config, idempotent);
 }
@@ -77,6 +82,7 @@ fn construct_legacy_producer(config: &mut Resolution<'_>) {
 fn construct_producer_v0_11(config: &mut Resolution<'_>, era: Era) -> Option<bool> {
     generate_client_id(config);
     instantiate_plugins(config);
+
     let idempotent = resolve_requested_idempotence(config, Impact::throws_wrapped("ConfigException"));
     if idempotent == Some(true) && !config.is_set(key::ENABLE_IDEMPOTENCE) {
         config.override_with(
@@ -86,6 +92,7 @@ fn construct_producer_v0_11(config: &mut Resolution<'_>, era: Era) -> Option<boo
             LoggedValue::Before,
         );
     }
+
     if era == Era::DeliveryTimeout {
         resolve_delivery_timeout(config);
         config.check_bootstrap_servers();
@@ -109,6 +116,7 @@ fn construct_producer_v2_5(config: &mut Resolution<'_>, era: Era) -> Option<bool
     let idempotent = resolve_requested_idempotence(config, Impact::CONFIG);
     resolve_retries(config, idempotent, Impact::CONFIG);
     resolve_acks(config, idempotent, Impact::CONFIG, LoggedValue::After);
+
     if era == Era::InConfig && idempotent == Some(true) && !config.is_set(key::ENABLE_IDEMPOTENCE) {
         config.override_with(
             key::ENABLE_IDEMPOTENCE,
@@ -121,10 +129,12 @@ fn construct_producer_v2_5(config: &mut Resolution<'_>, era: Era) -> Option<bool
         let because = DisablingCauses::of(config).describe();
         config.set_actual_default(key::ENABLE_IDEMPOTENCE, Value::Boolean(false), because);
     }
+
     generate_client_id(config);
     instantiate_plugins(config);
     resolve_delivery_timeout(config);
     config.check_bootstrap_servers();
+    // The constructor still checks the in-flight limit itself.
     resolve_in_flight(config, era, idempotent);
     config.set_up_channel();
     idempotent
@@ -175,9 +185,9 @@ fn check_compression_type(config: &mut Resolution<'_>) {
         return;
     }
     let Some(name) = config.text(key::COMPRESSION_TYPE) else { return };
-    let known = ["none", "gzip", "snappy", "lz4"].contains(&name)
+    let is_supported = ["none", "gzip", "snappy", "lz4"].contains(&name)
         || (name == "zstd" && config.version >= release!("2.1.0"));
-    if !known {
+    if !is_supported {
         config.reject(
             Reason::NotInEnum,
             key::COMPRESSION_TYPE,
@@ -199,6 +209,7 @@ fn resolve_delivery_timeout(config: &mut Resolution<'_>) {
             LoggedValue::Before,
         );
     }
+
     config.propagate_unknown_if_unset(key::DELIVERY_TIMEOUT_MS, &[key::LINGER_MS, key::REQUEST_TIMEOUT_MS]);
     let (Some(delivery), Some(linger), Some(request)) = (
         config.integer(key::DELIVERY_TIMEOUT_MS),
@@ -207,11 +218,14 @@ fn resolve_delivery_timeout(config: &mut Resolution<'_>) {
     ) else {
         return;
     };
+
     let clamps = config.version >= release!("2.2.1");
     let sum = if clamps { (linger + request).min(max) } else { i64::from(wrap_to_int(linger + request)) };
     if delivery >= sum {
         return;
     }
+
+    // The producer rejects an explicit timeout that is too short, but raises its default.
     if config.is_set(key::DELIVERY_TIMEOUT_MS) {
         let with = [key::LINGER_MS, key::REQUEST_TIMEOUT_MS];
         let throws = Impact::throws_wrapped("ConfigException");
@@ -240,10 +254,12 @@ fn check_rack_and_buffer_strategy(config: &mut Resolution<'_>) {
     if config.flag(key::PARTITIONER_RACK_AWARE) == Some(true) && rack_is_blank {
         config.reject(Reason::RackAwareNeedsRack, key::CLIENT_RACK, &[key::PARTITIONER_RACK_AWARE], throws);
     }
+
     let strategy = config.text(key::BUFFER_MEMORY_ALLOCATION_STRATEGY);
     if !strategy.is_some_and(|strategy| equals_ignoring_case(strategy, "incremental")) {
         return;
     }
+
     if config.is_unknown(key::BATCH_SIZE) {
         config.propagate_unknown(key::BUFFER_MEMORY_ALLOCATION_STRATEGY, &[key::BATCH_SIZE]);
     } else if config.integer(key::BATCH_SIZE).is_some_and(|size| size < 16_384) {
@@ -278,6 +294,7 @@ fn apply_legacy_timeouts(config: &mut Resolution<'_>) {
         let value = config.value(key::TIMEOUT_MS).clone();
         config.override_with(key::REQUEST_TIMEOUT_MS, value, "overridden by timeout.ms", LoggedValue::Before);
     }
+
     if config.flag(key::BLOCK_ON_BUFFER_FULL) == Some(true) {
         config.override_with(
             key::MAX_BLOCK_MS,

@@ -62,10 +62,13 @@ fn last_value<'a>(settings: &[RawSetting<'a>], key: &str) -> Option<&'a str> {
 /// Returns the start-up failures caused by the declared config providers. These apply to any Kafka
 /// configuration object, including a framework's, before it creates a client.
 pub fn provider_refusals(version: Version, settings: &[RawSetting<'_>]) -> Vec<Refusal> {
-    let config = last_value(settings, "config.providers")
-        .filter(|_| version.family() == Family::Java)
-        .and_then(|_| Resolution::new(Role::Producer, version, settings, true));
-    let Some(mut config) = config else { return Vec::new() };
+    if version.family() != Family::Java || last_value(settings, "config.providers").is_none() {
+        return Vec::new();
+    }
+
+    let Some(mut config) = Resolution::new(Role::Producer, version, settings, true) else {
+        return Vec::new();
+    };
     config.load_providers();
     config.finish().refusals
 }
@@ -106,14 +109,15 @@ impl Resolution<'_> {
 
     fn load_provider(&mut self, name: &str, class: &str) {
         let (certain, exception) = match lookup(class, self.version) {
-            ClassLookup::Known(known) if known.kind == ClassKind::ConfigProvider => {
-                self.check_allowed_paths(name, known.name);
+            ClassLookup::Known(provider) if provider.kind == ClassKind::ConfigProvider => {
+                self.check_allowed_paths(name, provider.name);
                 return;
             }
             ClassLookup::Known(_) | ClassLookup::Unrelated => (true, "ClassCastException"),
             ClassLookup::Missing => (true, "ConfigException"),
             ClassLookup::External => (false, "ConfigException"),
         };
+
         let part = Some(class_key(name));
         self.record(
             Reason::ConfigProviderClass,
@@ -127,12 +131,12 @@ impl Resolution<'_> {
     /// Checks a provider's `allowed.paths`, each of which must be absolute and exist (`AllowedPaths`, 3.8.0).
     fn check_allowed_paths(&mut self, name: &str, class: &str) {
         let reads_files = class == FILE_PROVIDER || class.ends_with(".DirectoryConfigProvider");
-        let key = format!("config.providers.{name}.param.allowed.paths");
-        let Some(paths) =
-            last_value(&self.raw_settings, &key).filter(|_| reads_files && self.version >= release!("3.8.0"))
-        else {
+        if !reads_files || self.version < release!("3.8.0") {
             return;
-        };
+        }
+
+        let key = format!("config.providers.{name}.param.allowed.paths");
+        let Some(paths) = last_value(&self.raw_settings, &key) else { return };
         for path in paths.split(',').filter(|path| !path.is_empty()) {
             let relative = !path.starts_with('/') && !is_unknown(path, self.is_complete);
             let key = Some(key::CONFIG_PROVIDERS);

@@ -50,6 +50,7 @@ impl<'a> Resolution<'a> {
     ) -> Option<Self> {
         let client = role.client()?;
         let layout = if version.family() == Family::Java { Some(Layout::of(client, version)?) } else { None };
+
         let at_default = |definition: &'static Definition| Setting {
             definition,
             value: definition.default.value(),
@@ -63,6 +64,7 @@ impl<'a> Resolution<'a> {
             || definitions.map(at_default).collect(),
             |layout| layout.iter().map(at_default).collect(),
         );
+
         let mut raw_values = vec![None; layout.map_or(0, Layout::len)];
         // The Java client receives a map, in which the last entry for a key wins. Others parse each entry.
         for entry in raw_settings {
@@ -71,6 +73,7 @@ impl<'a> Resolution<'a> {
                 raw_values[position] = Some(entry.value);
             }
         }
+
         Some(Self {
             role,
             client,
@@ -112,7 +115,10 @@ impl<'a> Resolution<'a> {
     /// Looks up a definition in this release by key name or alias.
     pub(super) fn definition_of(&self, name: &str) -> Option<&'static Definition> {
         let (key, releases) = lookup(self.version.family(), name)?;
-        self.setting(key).filter(|_| releases.contains(self.version)).map(|setting| setting.definition)
+        if !releases.contains(self.version) {
+            return None;
+        }
+        self.setting(key).map(|setting| setting.definition)
     }
 
     fn position(&self, key: KeyId) -> Option<usize> {

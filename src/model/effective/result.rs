@@ -128,7 +128,8 @@ impl<'a> Effective<'a> {
     /// Returns the effective value of `key` if it is known and cannot be overridden. Returns `None`
     /// otherwise, or if the release lacks the key.
     pub(crate) fn certain_value(&self, key: KeyId) -> Option<&Value<'a>> {
-        self.value(key).filter(|_| self.certainty(key) == Certainty::Certain)
+        let value = self.value(key)?;
+        (self.certainty(key) == Certainty::Certain).then_some(value)
     }
 
     /// Returns the number of reasons why the client is known not to start.

@@ -29,6 +29,7 @@ const ZSTD: i64 = 4;
 
 pub(super) fn run(config: &mut Resolution<'_>) {
     go::apply_settings(config);
+
     if config.text(CONSTRUCTOR) == Some("NewSyncProducer") {
         for key in [PRODUCER_RETURN_ERRORS, PRODUCER_RETURN_SUCCESSES] {
             if config.flag(key) == Some(false) {
@@ -42,6 +43,7 @@ pub(super) fn run(config: &mut Resolution<'_>) {
     if has_group {
         require_version(config, CONSTRUCTOR, &["V0_10_2_0"]);
     }
+
     let producer = producer_guarantees(config);
     config.guarantees = match config.client {
         Client::Producer => producer,
@@ -54,6 +56,7 @@ fn validate_producer(config: &mut Resolution<'_>) {
     require_at_least(config, ERROR, IN_FLIGHT, 1.0, &["at least 1"]);
     require_at_least(config, ERROR, ACKS, -1.0, &["NoResponse", "WaitForLocal", "WaitForAll"]);
     require_at_least(config, ERROR, RETRIES, 0.0, &["at least 0"]);
+
     match config.integer(COMPRESSION) {
         Some(LZ4) => require_version(config, COMPRESSION, &["V0_10_0_0"]),
         Some(ZSTD) if config.version_at_least(&[1, 27]) => {
@@ -61,6 +64,7 @@ fn validate_producer(config: &mut Resolution<'_>) {
         }
         _ => {}
     }
+
     match config.flag(IDEMPOTENT) {
         Some(true) => {
             require_version(config, IDEMPOTENT, &["V0_11_0_0"]);
@@ -114,17 +118,20 @@ fn producer_guarantees(config: &mut Resolution<'_>) -> Guarantees {
     if config.client == Client::Producer && !config.is_set(ACKS) && idempotent == Some(false) {
         config.report(Impact::STARTS, Cause::Named(rule_id::ACKS_ONE_BY_DEFAULT), &[ACKS]);
     }
+
     let never_retries = config.integer(RETRIES).map(|retries| retries == 0);
     let transactional = match (idempotent, is_non_empty(config, TRANSACTION_ID)) {
         (Some(false), _) | (_, Some(false)) => Some(false),
         (idempotent, has_id) => idempotent.and(has_id),
     };
     let guarantees = go::producer_guarantees(config, ACKS, idempotent, never_retries, None);
+
     // From 1.48.0, a partition has one batch in flight, so a retry cannot fall behind later records.
     let may_reorder = config.text(CONSTRUCTOR) == Some("NewAsyncProducer")
         && !config.version_at_least(&[1, 48])
         && never_retries != Some(true);
-    Guarantees { transactional, ordered: guarantees.ordered.filter(|_| !may_reorder), ..guarantees }
+    let ordered = if may_reorder { None } else { guarantees.ordered };
+    Guarantees { transactional, ordered, ..guarantees }
 }
 
 fn consumer_guarantees(config: &mut Resolution<'_>, has_group: bool) -> Guarantees {

@@ -17,6 +17,7 @@ impl Resolution<'_> {
     pub(super) fn check_sasl(&mut self) {
         let throws = Impact::throws_wrapped("IllegalArgumentException");
         let with = [key::SECURITY_PROTOCOL];
+
         // `sasl.jaas.config` was added in 0.10.2.0. Before that, only the JVM's JAAS file can supply an
         // entry.
         if !self.is_set(key::SASL_JAAS_CONFIG) {
@@ -26,6 +27,7 @@ impl Resolution<'_> {
             self.reject(Reason::JaasMissing, key::SASL_JAAS_CONFIG, &with, throws.into_uncertain());
             return;
         }
+
         let Some(text) = self.text(key::SASL_JAAS_CONFIG) else { return };
         let module = match jaas::parse(text) {
             Ok(module) => module,
@@ -44,6 +46,8 @@ impl Resolution<'_> {
                 return;
             }
         };
+
+        // Each disallowed login module comes with the first release that rejects it.
         let disallowed = [
             ("com.sun.security.auth.module.JndiLoginModule", release!("3.4.0")),
             ("com.sun.security.auth.module.LdapLoginModule", release!("3.9.1")),
@@ -53,6 +57,7 @@ impl Resolution<'_> {
                 Some(module.class);
             return;
         }
+
         self.check_sasl_classes();
         if self.reject_invalid_service_name(&module) {
             return;
@@ -90,8 +95,8 @@ impl Resolution<'_> {
 
     /// Returns the SASL mechanism, or `None` if code may still set it.
     fn mechanism(&self) -> Option<&str> {
-        let known = self.is_complete || self.is_set(key::SASL_MECHANISM);
-        self.text(key::SASL_MECHANISM).filter(|_| known)
+        let is_final = self.is_complete || self.is_set(key::SASL_MECHANISM);
+        if is_final { self.text(key::SASL_MECHANISM) } else { None }
     }
 
     /// Checks the token endpoint URL that `OAuthBearerLoginCallbackHandler.configure` requires. Its other
@@ -99,47 +104,51 @@ impl Resolution<'_> {
     fn check_token_endpoint(&mut self) {
         let endpoint = key::SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL;
         let throws = Impact::throws_wrapped("ConfigException");
-        match self.text(endpoint) {
-            // From 4.1.0 (KIP-1139) another class may get the token in another way.
-            _ if self.is_set(key::SASL_OAUTHBEARER_JWT_RETRIEVER_CLASS) => {}
-            None if self.is_complete && !self.is_set(endpoint) => {
-                return self.reject(
-                    Reason::Missing,
-                    endpoint,
-                    &[key::SASL_LOGIN_CALLBACK_HANDLER_CLASS],
-                    throws,
-                );
+
+        // From 4.1.0 (KIP-1139) another class may get the token in another way.
+        if !self.is_set(key::SASL_OAUTHBEARER_JWT_RETRIEVER_CLASS) {
+            let with = [key::SASL_LOGIN_CALLBACK_HANDLER_CLASS];
+            match self.text(endpoint) {
+                None if self.is_complete && !self.is_set(endpoint) => {
+                    return self.reject(Reason::Missing, endpoint, &with, throws);
+                }
+                Some(url) if java_trim(url).is_empty() => {
+                    let reason =
+                        if self.version < release!("4.1.0") { Reason::Empty } else { Reason::Missing };
+                    return self.reject(reason, endpoint, &with, throws);
+                }
+                _ => {}
             }
-            Some(url) if java_trim(url).is_empty() => {
-                let reason = if self.version < release!("4.1.0") { Reason::Empty } else { Reason::Missing };
-                return self.reject(reason, endpoint, &[key::SASL_LOGIN_CALLBACK_HANDLER_CLASS], throws);
-            }
-            _ => {}
         }
+
         self.reject(Reason::Login, key::SASL_JAAS_CONFIG, &[endpoint], throws.into_uncertain());
     }
 
     /// Rejects a missing or conflicting Kerberos service name, and returns whether it did. GSSAPI, the
     /// default mechanism, needs the name in either JAAS or a setting (`KerberosLogin`).
     fn reject_invalid_service_name(&mut self, module: &jaas::JaasModule) -> bool {
-        let kerberos = match self.configured_class(key::SASL_LOGIN_CLASS) {
+        let uses_kerberos = match self.configured_class(key::SASL_LOGIN_CLASS) {
             Some(ClassLookup::Known(class)) => class.name.ends_with(".KerberosLogin"),
             Some(_) => false,
             None => {
                 !self.is_unknown(key::SASL_LOGIN_CLASS) && self.text(key::SASL_MECHANISM) == Some("GSSAPI")
             }
         };
+        if !uses_kerberos {
+            return false;
+        }
+
         let in_jaas =
             module.options.iter().find(|(name, _)| name == "serviceName").map(|(_, value)| value.as_str());
         let in_key = self.setting(key::SASL_KERBEROS_SERVICE_NAME).map(|setting| &setting.value);
         let (reason, with) = match (in_jaas, in_key) {
-            _ if !kerberos => return false,
             (None, Some(Value::Null)) => (Reason::KerberosServiceNameMissing, key::SASL_MECHANISM),
             (Some(name), Some(Value::Text(other))) if name != other => {
                 (Reason::KerberosServiceNameConflict, key::SASL_JAAS_CONFIG)
             }
             _ => return false,
         };
+
         self.reject(
             reason,
             key::SASL_KERBEROS_SERVICE_NAME,
@@ -151,11 +160,11 @@ impl Resolution<'_> {
 
     fn check_login_module(&mut self, module: jaas::JaasModule) {
         let (reason, certain) = match lookup(&module.class, self.version) {
-            ClassLookup::Known(known) if known.name.ends_with(".OAuthBearerLoginModule") => {
+            ClassLookup::Known(class) if class.name.ends_with(".OAuthBearerLoginModule") => {
                 let Some(certain) = self.token_failure_certainty(&module) else { return };
                 (Reason::Login, certain)
             }
-            ClassLookup::Known(known) if known.kind == ClassKind::LoginModule => return,
+            ClassLookup::Known(class) if class.kind == ClassKind::LoginModule => return,
             // The client finds the class but cannot cast it.
             ClassLookup::Known(_) | ClassLookup::Unrelated => (Reason::Login, true),
             ClassLookup::Missing => (Reason::ClassNotFoundLate, true),

@@ -103,8 +103,8 @@ impl Setting<'_> {
 
     /// Makes the value unknown, because the broker has one for the whole group (KIP-848). The log still has the client's value.
     pub(crate) fn leave_to_broker(&mut self) {
-        let own = std::mem::replace(&mut self.value, Value::Unknown);
-        self.declared = (own != Value::Unknown).then_some(own);
+        let client_value = std::mem::replace(&mut self.value, Value::Unknown);
+        self.declared = (client_value != Value::Unknown).then_some(client_value);
         self.origin = ValueOrigin::Override;
         self.because = Some(Self::CONTROLLED_BY_BROKER);
     }

@@ -15,6 +15,7 @@ impl Resolution<'_> {
         if matches!(self.configured_class(key::SSL_ENGINE_FACTORY_CLASS), Some(ClassLookup::External)) {
             return;
         }
+
         if self.version >= release!("0.10.1.0") {
             self.check_algorithm(
                 key::SSL_SECURE_RANDOM_IMPLEMENTATION,
@@ -22,10 +23,11 @@ impl Resolution<'_> {
                 Reason::SslAlgorithm,
             );
         }
-        self.check_key_store(StorePhase::Settings);
-        // From 2.6.0 (`DefaultSslEngineFactory`) store files are loaded immediately. Earlier releases load
-        // them on demand.
+
+        // Check the stores. From 2.6.0 (`DefaultSslEngineFactory`) their files are loaded immediately. Earlier
+        // releases load them on demand.
         let files_first = self.version >= release!("2.6.0");
+        self.check_key_store(StorePhase::Settings);
         if files_first {
             self.check_key_store(StorePhase::File);
         }
@@ -33,6 +35,8 @@ impl Resolution<'_> {
         if files_first {
             self.check_store(&TRUST_STORE, StorePhase::File);
         }
+
+        // Create the context and its key manager.
         self.check_ssl_context();
         if self.version >= release!("2.3.0") || self.is_set(key::SSL_KEYSTORE_LOCATION) {
             self.check_algorithm(
@@ -44,11 +48,15 @@ impl Resolution<'_> {
         if !files_first {
             self.check_key_store(StorePhase::File);
         }
-        let known = ["PKIX", "SunX509", "X509", "X.509", "SunPKIX"];
-        self.check_algorithm(key::SSL_TRUSTMANAGER_ALGORITHM, &known, Reason::SslAlgorithm);
+
+        // Create the trust manager.
+        let trust_algorithms = ["PKIX", "SunX509", "X509", "X.509", "SunPKIX"];
+        self.check_algorithm(key::SSL_TRUSTMANAGER_ALGORITHM, &trust_algorithms, Reason::SslAlgorithm);
         if !files_first {
             self.check_store(&TRUST_STORE, StorePhase::File);
         }
+
+        // Initialise the context.
         if self.uses_default_ssl_context() {
             self.reject(
                 Reason::SslProtocol,
@@ -93,13 +101,12 @@ impl Resolution<'_> {
         }
     }
 
-    /// Records a possible failure if the configured algorithm is not in `known`, the names that every JVM
+    /// Records a possible failure if the configured algorithm is not in `standard_names`, which every JVM
     /// supports.
-    fn check_algorithm(&mut self, key: KeyId, known: &[&str], reason: Reason) {
-        let name = self.text(key);
-        if self.is_set(key)
-            && name.is_some_and(|name| !known.iter().any(|known| known.eq_ignore_ascii_case(name)))
-        {
+    fn check_algorithm(&mut self, key: KeyId, standard_names: &[&str], reason: Reason) {
+        let Some(name) = self.text(key) else { return };
+        let is_standard = || standard_names.iter().any(|standard| standard.eq_ignore_ascii_case(name));
+        if self.is_set(key) && !is_standard() {
             self.reject(
                 reason,
                 key,
@@ -157,6 +164,7 @@ impl Resolution<'_> {
         let pem = pem && self.version >= release!("2.7.0");
         let needs_key_password = pem && has_keys && self.version < release!("3.3.0");
         let needs_password = !pem && (has_keys || self.version < release!("0.11.0.0"));
+
         let conflict = match self.is_set(store.location) {
             false => has_password.then_some((store.password, store.location)),
             true if pem && has_password => Some((store.password, store.location)),
@@ -165,6 +173,7 @@ impl Resolution<'_> {
             }
             true => (needs_password && !has_password).then_some((store.location, store.password)),
         };
+
         match (conflict, phase) {
             (Some((key, with)), StorePhase::Settings) => self.reject_store_settings(key, with),
             (None, StorePhase::File) if self.is_set(store.location) => {
@@ -179,10 +188,10 @@ impl Resolution<'_> {
     /// the file.
     fn unreadable_store_exception(&self, store: &Store, pem: bool) -> &'static str {
         let kind = self.text(store.kind).unwrap_or_default();
-        let known = ["JKS", "PKCS12"].iter().any(|known| known.eq_ignore_ascii_case(kind));
+        let is_standard_type = ["JKS", "PKCS12"].iter().any(|standard| standard.eq_ignore_ascii_case(kind));
         if pem {
             "InvalidConfigurationException"
-        } else if self.version < release!("1.1.0") && !known {
+        } else if self.version < release!("1.1.0") && !is_standard_type {
             "KeyStoreException"
         } else if self.version < release!("2.1.0") {
             "FileNotFoundException"
@@ -196,7 +205,7 @@ impl Resolution<'_> {
     fn reject_store_settings(&mut self, key: KeyId, with: KeyId) {
         let exception =
             if self.version < release!("2.7.0") { "KafkaException" } else { "InvalidConfigurationException" };
-        let certain = self.is_complete || self.is_set(key) && self.is_set(with);
+        let certain = self.is_complete || (self.is_set(key) && self.is_set(with));
         self.reject(Reason::Keystore, key, &[with], Impact::throws_wrapped(exception).certain_if(certain));
     }
 }

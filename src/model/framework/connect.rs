@@ -99,6 +99,7 @@ pub(super) fn check_topic_creation(
             .into_iter()
             .map(move |(name, max)| (format!("{TOPIC_CREATION_PREFIX}{group}.{name}"), max))
     });
+
     for (name, max) in numbers {
         let Some(setting) = file.last_setting(&name).filter(|line| !is_unknown(line.value, complete)) else {
             continue;
@@ -117,7 +118,7 @@ pub(super) fn check_topic_creation(
 /// Describes the valid values of a numeric `topic.creation.` setting.
 pub(super) fn valid_topic_creation_values(name: &str) -> Option<&'static str> {
     let (_, number) = name.strip_prefix(TOPIC_CREATION_PREFIX)?.split_once('.')?;
-    let is_known = TOPIC_LIMITS.iter().any(|(known, _)| *known == number);
+    let is_known = TOPIC_LIMITS.iter().any(|(suffix, _)| *suffix == number);
     is_known.then_some("a positive integer, or -1 for the broker default")
 }
 
@@ -125,9 +126,13 @@ pub(super) fn valid_topic_creation_values(name: &str) -> Option<&'static str> {
 /// group (`SourceConnectorConfig.enrich`, 2.6.0).
 pub(super) fn check_default_topic_group(file: &FrameworkConfig<'_>, version: Version) -> Option<Refusal> {
     keys::find(file.framework, version, "topic.creation.groups")?;
+    let creates_topics = file.settings.iter().any(|line| line.key.starts_with(TOPIC_CREATION_PREFIX));
+    if !creates_topics {
+        return None;
+    }
+
     let needed = ["topic.creation.default.replication.factor", "topic.creation.default.partitions"];
-    let creates = file.settings.iter().any(|line| line.key.starts_with(TOPIC_CREATION_PREFIX));
-    let missing = needed.into_iter().find(|name| file.last_setting(name).is_none()).filter(|_| creates);
+    let missing = needed.into_iter().find(|name| file.last_setting(name).is_none());
     missing.map(|name| keys::config_error(Reason::Missing, name))
 }
 
@@ -149,9 +154,12 @@ pub(super) fn check_rebalance_timeout(
     client: &str,
     version: Version,
 ) -> Option<Refusal> {
+    if client != "group-member" || version < release!("2.1.0") {
+        return None;
+    }
+
     let name = "rebalance.timeout.ms";
-    let setting =
-        file.last_setting(name).filter(|_| client == "group-member" && version >= release!("2.1.0"))?;
+    let setting = file.last_setting(name)?;
     let is_negative = Value::parse(Type::Int, setting.value).ok()?.as_number()? < 0;
     is_negative.then(|| Refusal {
         exception: "IllegalArgumentException",
@@ -190,24 +198,30 @@ pub(super) fn resolve_group_member<'f>(
     let mut names = HashSet::with_capacity(keys::all(framework).len());
     names.extend(keys::in_release(framework, version).map(|key| key.name));
     let is_worker_key = |name: &str| names.contains(name);
+
+    // Where the worker's default differs from the consumer's, pass it as a setting.
     let defaults = keys::in_release(framework, version).filter_map(|key| {
         let value = match key.default {
             Default::List([address]) if complete && key.name == "bootstrap.servers" => address,
             Default::Text(text) => text,
-            Default::Number(number) => NUMERIC_DEFAULTS.iter().find(|(known, _)| *known == number)?.1,
+            Default::Number(number) => NUMERIC_DEFAULTS.iter().find(|(default, _)| *default == number)?.1,
             _ => return None,
         };
         let differs = KeyId::named(key.name)?.definition(Client::Consumer, version)?.default != key.default;
         let by = SetBy::Framework { because: FrameworkDefault::Worker.reason(), of: None };
         differs.then_some(RawSetting { key: key.name, value, by })
     });
+
+    // A consumer requires deserializers, which the worker does not have.
     let bytes = "org.apache.kafka.common.serialization.ByteArrayDeserializer";
     let classes = ["key.deserializer", "value.deserializer"];
     let classes =
         classes.map(|key| RawSetting { key, value: bytes, by: SetBy::Framework { because: "", of: None } });
+
     let explicit = client.settings.iter().filter(|setting| is_worker_key(setting.key)).copied();
     let settings: Vec<RawSetting<'f>> = defaults.chain(explicit).chain(classes).collect();
     let mut effective = resolve(Role::Consumer, version, &settings, complete)?;
+
     // Only real consumers perform these checks.
     let consumer_only = [Reason::RequestNotAboveSessionAndFetchWait, Reason::GroupIdEmpty];
     effective.refusals.retain(|refusal| !consumer_only.contains(&refusal.reason));

@@ -163,15 +163,15 @@ impl FrameworkConfig<'_> {
         let prefixes = CLIENTS
             .iter()
             .filter(is_selected)
-            .flat_map(|client| client.prefixes.iter().map(move |prefix| (client, prefix)));
-        prefixes.filter(move |(_, prefix)| prefix.releases.overlaps(release)).flat_map(
-            move |(client, prefix)| {
-                let matching = self.client_settings.iter().filter(move |(template, line)| {
-                    *template == prefix.text && prefix.forwards_key(client, version, line.key)
-                });
-                matching.filter_map(|(_, line)| Some((line.by.entry()?, KeyId::named(line.key)?)))
-            },
-        )
+            .flat_map(|client| client.prefixes.iter().map(move |prefix| (client, prefix)))
+            .filter(move |(_, prefix)| prefix.releases.overlaps(release));
+
+        prefixes.flat_map(move |(client, prefix)| {
+            let matching = self.client_settings.iter().filter(move |(template, line)| {
+                *template == prefix.text && prefix.forwards_key(client, version, line.key)
+            });
+            matching.filter_map(|(_, line)| Some((line.by.entry()?, KeyId::named(line.key)?)))
+        })
     }
 
     /// Returns the source and target cluster of a MirrorMaker 2 flow.

@@ -44,9 +44,11 @@ pub(super) fn validate(
             }
             continue;
         };
+
         if is_unknown(setting.value, complete) {
-            let plain = matches!(key.kind, Type::String | Type::Password) && key.check.accepts_anything();
-            if !plain {
+            let accepts_any_text =
+                matches!(key.kind, Type::String | Type::Password) && key.check.accepts_anything();
+            if !accepts_any_text {
                 refusals.push(Refusal { certain: false, ..config_error(Reason::Placeholder, key.name) });
             }
         } else if key.kind == Type::Class
@@ -121,8 +123,9 @@ impl ValueCheck {
 }
 
 fn is_listener(url: &str) -> bool {
-    url.split_once("://")
-        .is_some_and(|(scheme, _)| ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known)))
+    url.split_once("://").is_some_and(|(scheme, _)| {
+        ["http", "https"].iter().any(|accepted| scheme.eq_ignore_ascii_case(accepted))
+    })
 }
 
 /// Whether the value is `all`, `none` or a list of known optimisations
@@ -154,7 +157,7 @@ fn is_header_rule(rule: &str) -> bool {
         parts.pop();
     }
     let name = parts.first().map_or("", |name| java_trim(name));
-    ["set", "add", "setDate", "addDate"].iter().any(|known| action.eq_ignore_ascii_case(known))
+    ["set", "add", "setDate", "addDate"].iter().any(|accepted| action.eq_ignore_ascii_case(accepted))
         && parts.len() == 2
         && !name.is_empty()
         && !name.contains(|char: char| char.is_ascii_whitespace())

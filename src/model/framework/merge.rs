@@ -153,21 +153,21 @@ impl<'f> SettingsMerger<'f> {
                 self.make_unknown(row.key, because, precedence);
                 continue;
             }
-            if precedence == Precedence::Refused {
-                if self.user_setting(row.key).is_some() {
-                    self.refusals.push(config_error(Reason::FrameworkValueRefused, row.key));
+
+            match precedence {
+                Precedence::Refused => {
+                    if self.user_setting(row.key).is_some() {
+                        self.refusals.push(config_error(Reason::FrameworkValueRefused, row.key));
+                    }
                 }
-                continue;
+                Precedence::Ignored | Precedence::IgnoredEverywhere => {
+                    self.discard_user_setting(row.key, row.because);
+                }
+                Precedence::Default | Precedence::Shared | Precedence::Ensured | Precedence::Forced => {
+                    let by = SetBy::Framework { because: row.because, of };
+                    self.insert(RawSetting { key: row.key, value, by });
+                }
             }
-            if matches!(precedence, Precedence::Ignored | Precedence::IgnoredEverywhere) {
-                self.discard_user_setting(row.key, row.because);
-                continue;
-            }
-            self.insert(RawSetting {
-                key: row.key,
-                value,
-                by: SetBy::Framework { because: row.because, of },
-            });
         }
     }
 

@@ -68,9 +68,8 @@ pub(super) fn is_connection_key(key: &str) -> bool {
 }
 
 fn is_client_security_key(key: &str) -> bool {
-    key == "security.protocol"
-        || key.starts_with("sasl.")
-        || key.starts_with("ssl.") && key != "ssl.client.auth"
+    let is_client_tls_key = key.starts_with("ssl.") && key != "ssl.client.auth";
+    key == "security.protocol" || key.starts_with("sasl.") || is_client_tls_key
 }
 
 fn is_reporter_key(key: &str) -> bool {
@@ -81,7 +80,7 @@ fn is_reporter_key(key: &str) -> bool {
 /// server for its workers.
 fn is_top_level_key(key: &str, version: Version) -> bool {
     let is_rest_key = matches!(key, "listeners" | "response.http.headers.config" | "ssl.client.auth");
-    is_client_security_key(key) || is_rest_key && version >= release!("3.5.0")
+    is_client_security_key(key) || (is_rest_key && version >= release!("3.5.0"))
 }
 
 /// Whether a key belongs to `ConnectorConfig`, which source and sink connectors share.

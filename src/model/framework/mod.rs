@@ -35,7 +35,7 @@ use crate::{
     input::document::UNKNOWN,
     kafka::{KeyId, Role, java_trim, key, prefix::PrefixKind},
     model::effective::{
-        Effective, RawSetting, Refusal, SESSION_KEYS, SetBy, Setting, is_unknown, provider_refusals, resolve,
+        Effective, RawSetting, Refusal, SESSION_KEYS, SetBy, is_unknown, provider_refusals, resolve,
     },
 };
 use config::{ExpandedTemplate, Flow, UNKNOWN_VALUE};
@@ -113,7 +113,7 @@ impl<'a> FrameworkConfig<'a> {
     fn new(
         framework: Framework,
         flow: Option<Flow>,
-        all: &[RawSetting<'a>],
+        file_settings: &[RawSetting<'a>],
         settings: Vec<RawSetting<'a>>,
     ) -> Self {
         let clients = CLIENTS.iter().filter(|client| client.framework == framework);
@@ -121,6 +121,7 @@ impl<'a> FrameworkConfig<'a> {
             clients.flat_map(|client| client.prefixes).map(|prefix| prefix.text).collect();
         prefixes.sort_unstable();
         prefixes.dedup();
+
         let mut file = Self {
             framework,
             flow,
@@ -131,14 +132,17 @@ impl<'a> FrameworkConfig<'a> {
             expanded: Vec::new(),
             instance_ids: Vec::new(),
         };
+
+        // Collect the client settings under each prefix.
         for template in prefixes {
             let prefix = file.expand_template(template).text;
-            let matching = all.iter().filter_map(|line| {
+            let matching = file_settings.iter().filter_map(|line| {
                 Some(RawSetting { key: line.key.strip_prefix(prefix.as_str())?, ..*line })
             });
             file.client_settings
                 .extend(matching.filter(|line| is_client_key(line.key)).map(|line| (template, line)));
         }
+
         let members = file.client_settings.iter().filter(|(_, line)| line.key == "group.instance.id");
         let members = members.filter_map(|(_, line)| Some((line.by.entry()?, format!("{}-N", line.value))));
         file.instance_ids = members.collect();
@@ -203,8 +207,8 @@ impl<'a> FrameworkConfig<'a> {
     /// settings.
     fn general_prefixes(&self, client: &str) -> impl DoubleEndedIterator<Item = &'static PrefixSpec> + Clone {
         let clients =
-            CLIENTS.iter().filter(move |known| known.framework == self.framework && known.name == client);
-        clients.flat_map(|known| known.prefixes).filter(|prefix| prefix.forwards != ForwardedKeys::Security)
+            CLIENTS.iter().filter(move |spec| spec.framework == self.framework && spec.name == client);
+        clients.flat_map(|spec| spec.prefixes).filter(|prefix| prefix.forwards != ForwardedKeys::Security)
     }
 
     /// Applies the configuration on one release. Returns `None` if that release lacks the framework.
@@ -215,7 +219,10 @@ impl<'a> FrameworkConfig<'a> {
         let candidates = CLIENTS
             .iter()
             .filter(|client| client.framework == framework && client.releases.overlaps(release));
+        // A release in which the framework creates no clients lacks the framework.
         candidates.clone().next()?;
+
+        // Validate the framework's own keys.
         let is_whole = complete && framework != Framework::MirrorMaker;
         let mut refusals = self.provider_refusals(version);
         refusals.extend(keys::validate(
@@ -225,6 +232,8 @@ impl<'a> FrameworkConfig<'a> {
             complete,
             is_whole,
         ));
+
+        // Run the framework's other checks, and find out which of its optional features are enabled.
         let state = if framework == Framework::Streams {
             let state = streams::evaluate_conditions(self, version, complete);
             refusals.extend(streams::validate(self, version, state, complete));
@@ -240,6 +249,8 @@ impl<'a> FrameworkConfig<'a> {
             }
             connect::evaluate_conditions(self, version, complete)
         };
+
+        // Build the clients that those features do not rule out.
         let mut clients: Vec<FrameworkClient<'_>> = Vec::new();
         for client in candidates.filter(|client| state.meets(client.when) != Some(false)) {
             // If it is unknown whether a client is created at start-up or later, list it only once.
@@ -247,6 +258,7 @@ impl<'a> FrameworkConfig<'a> {
                 clients.push(self.build_client(client, version, state, complete));
             }
         }
+
         let may_use_streams_protocol =
             framework == Framework::Streams && streams::may_use_own_protocol(self, version, complete);
         Some(FrameworkInstance { refusals, clients, framework, version, complete, may_use_streams_protocol })
@@ -376,11 +388,11 @@ impl<'f> FrameworkInstance<'f> {
         effective.is_assigned = ASSIGNED_CONSUMERS.contains(&client.name);
 
         if self.may_use_streams_protocol && !effective.is_assigned {
-            let session = effective
-                .settings
-                .iter_mut()
-                .filter(|setting| SESSION_KEYS.contains(&setting.definition.key));
-            session.for_each(Setting::leave_to_broker);
+            for setting in &mut effective.settings {
+                if SESSION_KEYS.contains(&setting.definition.key) {
+                    setting.leave_to_broker();
+                }
+            }
         }
         Some(effective.with_earlier_refusals(client.refusals.iter()))
     }
@@ -408,6 +420,7 @@ fn enabled_flows(settings: &[RawSetting<'_>]) -> impl Iterator<Item = Flow> {
         .map(java_trim)
         .filter(|name| !name.is_empty())
         .collect();
+
     let mut flows = Vec::new();
     for source in &clusters {
         for target in clusters.iter().filter(|target| *target != source) {
@@ -427,6 +440,7 @@ fn enabled_flows(settings: &[RawSetting<'_>]) -> impl Iterator<Item = Flow> {
             }
         }
     }
+
     let is_one_of_several = flows.len() > 1;
     flows.into_iter().map(move |flow| Flow { is_one_of_several, ..flow })
 }

@@ -18,16 +18,19 @@ pub(super) fn evaluate_conditions(
     version: Version,
     complete: bool,
 ) -> ConditionState {
-    let all = Conditions::AT_LEAST_ONCE.union(Conditions::EXACTLY_ONCE_V1).union(Conditions::EXACTLY_ONCE_V2);
+    if keys::find(Framework::Streams, version, "processing.guarantee").is_none() {
+        return ConditionState { met: Conditions::AT_LEAST_ONCE, unknown: Conditions::default() };
+    }
+
+    let every_mode =
+        Conditions::AT_LEAST_ONCE.union(Conditions::EXACTLY_ONCE_V1).union(Conditions::EXACTLY_ONCE_V2);
     let text = file.last_setting("processing.guarantee").map_or("", |explicit| java_trim(explicit.value));
-    let is_known = keys::find(Framework::Streams, version, "processing.guarantee").is_some();
     let met = match text {
-        _ if !is_known => Conditions::AT_LEAST_ONCE,
         // Later releases reject it, so it is treated like any other invalid value.
         "exactly_once" if version < release!("4.0.0") => Conditions::EXACTLY_ONCE_V1,
         "exactly_once_beta" | "exactly_once_v2" => Conditions::EXACTLY_ONCE_V2,
         text if is_unknown(text, complete) => {
-            return ConditionState { met: Conditions::default(), unknown: all };
+            return ConditionState { met: Conditions::default(), unknown: every_mode };
         }
         _ => Conditions::AT_LEAST_ONCE,
     };
@@ -65,7 +68,11 @@ fn check_metrics_push(file: &FrameworkConfig<'_>, version: Version) -> Option<Re
 /// Checks that each rack-aware assignment tag has a value
 /// (`StreamsConfig.validateRackAwarenessConfiguration`, 3.2.0).
 fn check_rack_tags(file: &FrameworkConfig<'_>, version: Version, complete: bool) -> Option<Refusal> {
-    let tags = file.last_setting("rack.aware.assignment.tags").filter(|_| version >= release!("3.2.0"))?;
+    if version < release!("3.2.0") {
+        return None;
+    }
+
+    let tags = file.last_setting("rack.aware.assignment.tags")?;
     let lacks = |tag: &str| !tag.is_empty() && file.last_setting(&format!("client.tag.{tag}")).is_none();
     let is_invalid = !is_unknown(tags.value, complete) && tags.value.split(',').map(java_trim).any(lacks);
     is_invalid.then(|| keys::config_error(Reason::FrameworkValueRefused, "rack.aware.assignment.tags"))
@@ -101,6 +108,7 @@ fn check_commit_interval(
     if version < release!("3.0.0") || state.meets(exactly_once) != Some(true) {
         return None;
     }
+
     let number = |name, kind, default| {
         let Some(explicit) = file.last_setting(name) else { return Some(default) };
         Value::parse(kind, explicit.value).ok().and_then(|value| value.as_number())
@@ -113,6 +121,7 @@ fn check_commit_interval(
         return (!is_placeholder)
             .then(|| keys::config_error(Reason::FrameworkValueRefused, TRANSACTION_TIMEOUT));
     };
+
     (timeout < interval).then(|| Refusal {
         exception: "IllegalArgumentException",
         with: vec![key::TRANSACTION_TIMEOUT_MS],
@@ -145,11 +154,16 @@ pub(super) fn finalize_main_consumer<'f>(
 /// Checks that a log segment is at least as large as a producer batch
 /// (`StreamsConfig.getMainConsumerConfigs`, 2.2.1).
 fn check_segment_size(file: &FrameworkConfig<'_>, version: Version, complete: bool) -> Option<Refusal> {
-    let segment = file.last_setting("topic.segment.bytes").filter(|_| version >= release!("2.2.1"))?;
+    if version < release!("2.2.1") {
+        return None;
+    }
+
+    let segment = file.last_setting("topic.segment.bytes")?;
     let batch = file.last_setting("producer.batch.size").or_else(|| file.last_setting("batch.size"))?;
     if is_unknown(segment.value, complete) || is_unknown(batch.value, complete) {
         return None;
     }
+
     // Streams parses these values without trimming them.
     let number = |explicit: &RawSetting<'_>| explicit.value.parse::<i32>().ok();
     let exception = match (number(segment), number(batch)) {
@@ -178,6 +192,7 @@ pub(super) fn check_in_flight(
     {
         return None;
     }
+
     let number = Value::parse(Type::Int, setting.value).ok().and_then(|value| value.as_number());
     let refusal =
         keys::config_error(Reason::FrameworkValueRefused, key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION.name());

@@ -61,9 +61,9 @@ impl StreamsClass {
     /// unknown class in a package reserved for Streams.
     pub(super) fn is_missing(text: &str, version: Version) -> bool {
         let in_package = Self::PACKAGES.iter().find_map(|package| text.strip_prefix(package));
-        let known = STREAMS_CLASSES.iter().find(|class| class.name == in_package.unwrap_or(text));
-        match (in_package, known) {
-            (None, known) => known.is_some(),
+        let bundled = STREAMS_CLASSES.iter().find(|class| class.name == in_package.unwrap_or(text));
+        match (in_package, bundled) {
+            (None, bundled) => bundled.is_some(),
             (Some(_), Some(class)) => class.full_name() != text || !class.releases.contains(version),
             (Some(name), None) => !OTHER_CLASS_SUFFIXES.iter().any(|other| name.ends_with(other)),
         }

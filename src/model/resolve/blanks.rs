@@ -56,20 +56,24 @@ pub(crate) fn is_blank_template<'a>(
 /// Marks the failures that an intentionally empty value causes as uncertain.
 pub(super) fn apply_deployed_values(client: &mut ResolvedClient<'_>, is_complete: bool) {
     let is_template = || {
-        let key_of = |index| client.effective.settings.iter().find(|setting| setting.entry() == Some(index));
-        let entries =
-            client.document.entries().map(|entry| (entry, key_of(entry.index).map(|one| one.definition.key)));
+        let setting_of =
+            |index| client.effective.settings.iter().find(|setting| setting.entry() == Some(index));
+        let entries = client
+            .document
+            .entries()
+            .map(|entry| (entry, setting_of(entry.index).map(|setting| setting.definition.key)));
         !is_complete && client.inner.is_none() && is_blank_template(&entries)
     };
     let is_filled_in = |key: &KeyId| {
         client.entry(*key).filter(is_blank).is_some_and(|entry| {
             // Code may build its own client from an application's properties.
             let provenance = entry.setting().and_then(|setting| setting.provenance.as_ref());
-            is_deployed_key(key.name()) && provenance.is_some_and(|own| own.uses_default)
-                || is_intentionally_blank(entry, is_complete)
-                || is_template()
+            let is_deployed =
+                is_deployed_key(key.name()) && provenance.is_some_and(|provenance| provenance.uses_default);
+            is_deployed || is_intentionally_blank(entry, is_complete) || is_template()
         })
     };
+
     let keys = client.effective.refusals.iter().filter_map(|refusal| refusal.key);
     let supplied: Vec<KeyId> = keys.filter(is_filled_in).collect();
     for refusal in &mut client.effective.refusals {

@@ -16,7 +16,7 @@ impl Effective<'_> {
 
     /// Returns the caveat that makes the answer differ from what the settings give, if there is one.
     pub(crate) fn deciding_caveat(&self, guarantee: DeliveryGuarantee) -> Option<&Caveat> {
-        self.caveat(guarantee).filter(|_| self.withdrawn.contains(&guarantee))
+        if self.withdrawn.contains(&guarantee) { self.caveat(guarantee) } else { None }
     }
 }
 
@@ -29,6 +29,7 @@ pub(super) fn apply<'c>(effective: &mut Effective<'_>, caveats: impl Iterator<It
     if caveats.is_empty() {
         return;
     }
+
     // Settings that were not read may replace a framework's default.
     for caveat in
         caveats.iter_mut().filter(|caveat| caveat.at.is_none() && !effective.open_reasons.is_empty())
@@ -36,6 +37,7 @@ pub(super) fn apply<'c>(effective: &mut Effective<'_>, caveats: impl Iterator<It
         caveat.effect = caveat.effect.min(CaveatEffect::MayRemove);
     }
     caveats.sort_by_key(|caveat| Reverse(caveat.effect));
+
     let before = DeliveryGuarantee::ALL.map(|guarantee| guarantee.is_provided_by(effective));
     effective.caveats = caveats;
     for (guarantee, before) in DeliveryGuarantee::ALL.into_iter().zip(before) {
@@ -43,14 +45,18 @@ pub(super) fn apply<'c>(effective: &mut Effective<'_>, caveats: impl Iterator<It
         if holds == before {
             continue;
         }
+
         effective.withdrawn.push(guarantee);
-        let known = &mut effective.guarantees;
+        let guarantees = &mut effective.guarantees;
         match guarantee {
-            DeliveryGuarantee::AcksAll => known.acknowledged_by = None,
-            DeliveryGuarantee::Idempotent => (known.idempotent, known.duplicates_on_retry) = (holds, None),
-            DeliveryGuarantee::Ordered => known.ordered = holds,
-            DeliveryGuarantee::Transactional => known.transactional = holds,
-            DeliveryGuarantee::ReadCommitted => known.reads = None,
+            DeliveryGuarantee::AcksAll => guarantees.acknowledged_by = None,
+            DeliveryGuarantee::Idempotent => {
+                guarantees.idempotent = holds;
+                guarantees.duplicates_on_retry = None;
+            }
+            DeliveryGuarantee::Ordered => guarantees.ordered = holds,
+            DeliveryGuarantee::Transactional => guarantees.transactional = holds,
+            DeliveryGuarantee::ReadCommitted => guarantees.reads = None,
             // `auto_commit` is about the client's own timer, which a caveat does not change.
             DeliveryGuarantee::ManualCommit => {}
         }

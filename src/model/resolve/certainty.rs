@@ -74,19 +74,20 @@ pub(super) fn apply_optional_transactional_id(
 /// order.
 pub(super) fn keep_common_guarantees(effective: &mut Effective<'_>, other: &Effective<'_>) {
     let fails = other.refusals.iter().any(|refusal| refusal.certain);
-    let own = &mut effective.guarantees;
+    let current = &mut effective.guarantees;
     let other = other.guarantees;
-    for (own, other, wanted) in [
-        (&mut own.idempotent, other.idempotent, true),
-        (&mut own.transactional, other.transactional, true),
-        (&mut own.ordered, other.ordered, true),
-        (&mut own.duplicates_on_retry, other.duplicates_on_retry, false),
-        (&mut own.auto_commit, other.auto_commit, false),
+
+    for (answer, other_answer, wanted) in [
+        (&mut current.idempotent, other.idempotent, true),
+        (&mut current.transactional, other.transactional, true),
+        (&mut current.ordered, other.ordered, true),
+        (&mut current.duplicates_on_retry, other.duplicates_on_retry, false),
+        (&mut current.auto_commit, other.auto_commit, false),
     ] {
-        own.take_if(|own| *own == wanted && (fails || other != Some(wanted)));
+        answer.take_if(|answer| *answer == wanted && (fails || other_answer != Some(wanted)));
     }
-    own.acknowledged_by.take_if(|by| *by == Acknowledged::All && other.acknowledged_by != Some(*by));
-    own.reads.take_if(|reads| other.reads != Some(*reads));
+    current.acknowledged_by.take_if(|by| *by == Acknowledged::All && other.acknowledged_by != Some(*by));
+    current.reads.take_if(|reads| other.reads != Some(*reads));
 }
 
 /// Marks the results in `effective` as uncertain if unread configuration or template logic could change them.
@@ -103,6 +104,7 @@ pub(super) fn apply_open_layers<'a>(
     let sources = client.into_iter().flat_map(LayeredClient::unread_sources);
     let reasons = sources.filter(|source| scope.includes(source)).map(|source| source.reason.as_str());
     effective.open_reasons = sorted_unique(reasons.chain(template.map(|_| TEMPLATE)));
+
     let may_override = |key: &str| {
         let layers = client.into_iter().flat_map(|client| client.overriding_layers(key));
         template.is_some_and(|template| template.may_affect(key))
@@ -129,6 +131,7 @@ pub(super) fn apply_open_layers<'a>(
             setting.because = Some(Setting::NOT_READ);
         }
     }
+
     for refusal in effective.refusals.iter_mut().filter(|refusal| refusal.certain) {
         let is_overridable = |key| effective.overridable.iter().any(|setting| setting.definition.key == key);
         refusal.certain = !refusal.key.iter().chain(&refusal.with).copied().any(is_overridable);
@@ -140,6 +143,7 @@ pub(super) fn apply_open_layers<'a>(
             [*idempotent, *transactional, *ordered, *duplicates_on_retry] = [None; 4];
         }
     }
+
     effective.guarantees = certain_guarantees(effective);
     if client.is_none_or(|client| !client.has_started) {
         effective.refusals.push(Refusal { certain: false, ..Refusal::without_key(Reason::Placeholder, "") });

@@ -64,13 +64,18 @@ pub(crate) fn overridden_values<'a>(
     setting: &Setting<'_>,
     version: Version,
 ) -> Vec<OverriddenValue<'a>> {
-    let Some(client) = document.client().filter(|_| setting.by.is_some()) else { return Vec::new() };
+    if setting.by.is_none() {
+        return Vec::new();
+    }
+    let Some(client) = document.client() else { return Vec::new() };
+
     let key = setting.entry().map_or(setting.definition.key.name(), |entry| document.entry(entry).key);
     let applies = |other: &&client::LayerSetting| {
         other.key == key
             && other.explicit != Explicit::No
             && other.releases.is_none_or(|on| on.contains(version))
     };
+
     let lower = client.settings().rev().filter(applies).skip(1).filter_map(|other| {
         let value = match &other.value {
             client::LayerValue::Unset => return None,

@@ -28,6 +28,7 @@ impl<'a> ClientRef<'a> {
         if config.role.client().is_some() {
             return vec![Self { subject: config, document, role: config.role, inner: None }];
         }
+
         let after = config.resolve_known_settings(None, versions[1]);
         // If a framework rejects its own settings, it is unknown which clients it would create.
         let is_rejected = !after.is_empty()
@@ -36,9 +37,10 @@ impl<'a> ClientRef<'a> {
                 refusal.is_some_and(|refusal| refusal.framework_key.is_some())
             });
         let before = if is_rejected { Vec::new() } else { config.resolve_known_settings(None, versions[0]) };
+
         let mut clients: Vec<Self> = Vec::new();
         for client in before.into_iter().chain(after) {
-            if clients.iter().all(|known| known.inner != client.inner) {
+            if clients.iter().all(|listed| listed.inner != client.inner) {
                 clients.push(Self {
                     subject: config,
                     document,

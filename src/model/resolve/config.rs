@@ -60,12 +60,17 @@ impl<'a> ClientConfig<'a> {
             if document.client().is_some_and(LayeredClient::is_unattached) {
                 continue;
             }
-            let connector = document.last("name").filter(|_| has_several).map(|entry| entry.value);
+            // No key of a UTF-16 file reaches a client.
+            if document.decoded_as_utf16().is_some() {
+                continue;
+            }
+
+            let connector = if has_several { document.last("name").map(|entry| entry.value) } else { None };
             let template = Template::of(document);
             let parse_failure = startup::parse_failure(document);
             let complete = is_complete(document, complete);
-            // No key of a UTF-16 file reaches a client.
-            for view in classification.views.iter().filter(|_| document.decoded_as_utf16().is_none()) {
+
+            for view in &classification.views {
                 let settings = ClientSettings::new(view, document);
                 let plain = view.role.client().map(|_| None);
                 let frameworks = settings.frameworks().into_iter().map(Some).chain(plain);
@@ -214,6 +219,7 @@ impl<'a> ClientConfig<'a> {
     fn mark_uncertain_values(&self, resolved: &mut ResolvedClient<'_>) {
         let document = resolved.document;
         blanks::apply_deployed_values(resolved, self.complete);
+
         if resolved.effective.value(key::TRANSACTIONAL_ID) == Some(&Value::Unknown)
             && let Some(entry) = resolved.entry(key::TRANSACTIONAL_ID)
             && let Some(id) = entry.setting().filter(|id| id.may_be_absent)
@@ -223,6 +229,7 @@ impl<'a> ClientConfig<'a> {
                 certainty::apply_optional_transactional_id(&mut resolved.effective, &other.effective, id);
             }
         }
+
         let is_open =
             |client: &&LayeredClient| client.unread_sources().any(|source| self.scope.includes(source));
         let client = layered_clients(document).find(is_open);
@@ -237,21 +244,24 @@ impl<'a> ClientConfig<'a> {
                 self.scope,
             );
         }
+
         if let Some(client) = document.client().filter(|client| !client.if_imported.is_empty()) {
             let imported = self.with_changes(&client.if_imported, &[], "");
             for other in imported.resolve_known_settings(resolved.inner, resolved.effective.version) {
                 certainty::keep_common_guarantees(&mut resolved.effective, &other.effective);
             }
         }
-        let own = document.client().into_iter().flat_map(|client| &client.caveats);
+
+        let of_client = document.client().into_iter().flat_map(|client| &client.caveats);
         let of_fragment = self.fragment.map(|fragment| fragment.caveats(document, &resolved.effective));
-        let overrides = document
-            .client()
-            .filter(|_| self.scope != AnswerScope::WithoutOverrides)
-            .into_iter()
-            .flat_map(|client| &client.overrides);
-        let of_overrides: Vec<_> = overrides.flat_map(Override::caveats).collect();
-        caveats::apply(&mut resolved.effective, own.chain(of_fragment.iter().flatten()).chain(&of_overrides));
+        let of_overrides: Vec<_> = match document.client() {
+            Some(client) if self.scope != AnswerScope::WithoutOverrides => {
+                client.overrides.iter().flat_map(Override::caveats).collect()
+            }
+            _ => Vec::new(),
+        };
+        let all_caveats = of_client.chain(of_fragment.iter().flatten()).chain(&of_overrides);
+        caveats::apply(&mut resolved.effective, all_caveats);
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of
@@ -290,14 +300,17 @@ impl<'a> ClientConfig<'a> {
     {
         let mut settings: ClientSettings<'b> = self.settings.clone();
         settings.explicit.retain(|setting| setting.by.entry().is_none_or(|entry| !removed.contains(&entry)));
+
         // The added settings must count as entries, because frameworks treat their own values differently.
         let first = self.document.entries().len();
         settings.explicit.extend(added.iter().enumerate().map(|(index, (key, value))| {
             let key = if self.framework.is_some() { key } else { key.strip_prefix(prefix).unwrap_or(key) };
             RawSetting { key, value, by: SetBy::Entry(first + index) }
         }));
+
         let framework = settings.frameworks().into_iter().nth(self.flow);
         let Self { document, role, part, flow, connector, complete, fragment, parse_failure, .. } = *self;
+
         let on_worker = merge_with_worker(document, framework.as_ref());
         ClientConfig {
             document,

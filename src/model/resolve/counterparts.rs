@@ -49,9 +49,16 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
     fn from(client: &ClientRef<'a>) -> Self {
         let document = client.document;
         let identity = client.document.identity();
-        let active = document.client().into_iter().flat_map(|client| &client.profiles.active);
+
         // One side may lack some profiles. A client without a profile therefore lists none, and can stand in for any.
-        let active = active.filter(|_| document.profile(None).is_some());
+        let profile = document.profile(None);
+        let profiles = if profile.is_some() {
+            let active = document.client().into_iter().flat_map(|client| &client.profiles.active);
+            sorted_unique(active.map(String::as_str).chain(profile))
+        } else {
+            Vec::new()
+        };
+
         let is_deployed = document.client().is_some_and(|client| client.deployed_module.is_some());
         Self {
             service: &identity.service,
@@ -62,11 +69,11 @@ impl<'a> From<&ClientRef<'a>> for PairingKey<'a> {
             name: if is_deployed {
                 identity.name.clone()
             } else {
-                document.client().and_then(|own| own.name.clone())
+                document.client().and_then(|layered| layered.name.clone())
             },
             endpoint: document.client().and_then(LayeredClient::endpoint),
-            profiles: sorted_unique(active.map(String::as_str).chain(document.profile(None))),
-            is_base: document.profile(None).is_none(),
+            profiles,
+            is_base: profile.is_none(),
             container: identity.container.as_ref(),
             ..Self::default()
         }
@@ -126,6 +133,7 @@ fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
     let profiles = pair_profiles(sides).into_iter().chain([[""; 2]]);
     let mut environments: Vec<_> =
         profiles.map(|names| [0, 1].map(|side| under_profile(sides[side], names[side]))).collect();
+
     let mut replaced = Vec::new();
     for names in pair_containers(sides) {
         let profile = |side: usize| {
@@ -135,16 +143,18 @@ fn pair_in_service(sides: [&[Row<'_>]; 2]) -> Vec<([usize; 2], PairedBy)> {
         environments.push([0, 1].map(|side| {
             in_container(sides[side], names[side], profile(side).or(profile(1 - side)).unwrap_or_default())
         }));
+
         // A container can switch between a bean and the framework's own client, which has no name.
-        let own = [0, 1].map(|side| {
+        let container_rows = [0, 1].map(|side| {
             sides[side].iter().copied().filter(|row| row.key.container == Some(names[side])).collect()
         });
         let is_unnamed =
             |side: usize, index| sides[side].iter().any(|row| row.index == index && row.key.name.is_none());
-        replaced.extend(pair_in_environment(own).into_iter().filter(|([left, right], by)| {
+        replaced.extend(pair_in_environment(container_rows).into_iter().filter(|([left, right], by)| {
             *by == PairedBy::Role && is_unnamed(0, *left) != is_unnamed(1, *right)
         }));
     }
+
     environments.retain(|[left, right]| !left.is_empty() && !right.is_empty());
     if environments.is_empty() {
         environments.push(sides.map(<[Row<'_>]>::to_vec));
@@ -161,18 +171,21 @@ fn pair_profiles<'a>(sides: [&[Row<'a>]; 2]) -> Vec<[&'a str; 2]> {
     let mut unpaired =
         [0, 1].map(|side| sorted_unique(keys(side).flat_map(|key| key.profiles.iter().copied())));
     let mut pairs = take_matches(&mut unpaired, |name| name);
+
     // Spring activates `default` by its name, and Quarkus `prod`.
     let has_channels = keys(0).any(|key| key.endpoint == Some(EndpointKind::Channel));
     for by_file in [false, true] {
         pairs.extend(take_known_matches(&mut unpaired, |name| {
-            let own = keys(0).chain(keys(1)).filter(|key| !key.is_base && key.profiles.contains(&name));
-            let marks = sorted_unique(own.filter_map(|key| {
+            let profile_keys =
+                keys(0).chain(keys(1)).filter(|key| !key.is_base && key.profiles.contains(&name));
+            let marks = sorted_unique(profile_keys.filter_map(|key| {
                 key.settings_hash.map(|hash| if by_file { (key.path, 0) } else { ("", hash) })
             }));
-            let is_built_in = name == "default" || name == "prod" && has_channels;
+            let is_built_in = name == "default" || (name == "prod" && has_channels);
             (!marks.is_empty() && !is_built_in).then_some((means_production(name) == Some(true), marks))
         }));
     }
+
     pairs.extend(unpaired.into_iter().flatten().map(|name| [name; 2]));
     pairs
 }
@@ -198,7 +211,7 @@ fn under_profile<'a>(rows: &[Row<'a>], profile: &str) -> Vec<Row<'a>> {
     let rows = rows.iter().copied().filter(|row| row.key.container.is_none());
     let specific: Vec<_> = rows.clone().filter(|row| row.key.profiles.contains(&profile)).collect();
     let is_unmentioned = specific.is_empty();
-    overlay(specific, rows.filter(|row| row.key.profiles.is_empty() || is_unmentioned && row.key.is_base))
+    overlay(specific, rows.filter(|row| row.key.profiles.is_empty() || (is_unmentioned && row.key.is_base)))
 }
 
 /// Returns the clients that run in a container. These are the clients that its environment variables change, and the
@@ -219,6 +232,7 @@ fn overlay<'a>(mut specific: Vec<Row<'a>>, general: impl IntoIterator<Item = Row
 fn pair_in_environment(mut unpaired: [Vec<Row<'_>>; 2]) -> Vec<([usize; 2], PairedBy)> {
     let moves = moved_listeners(&unpaired);
     let mut pairs: Vec<_> = moves.iter().map(|rows| (*rows, PairedBy::Name)).collect();
+
     let places: [fn(&str) -> &str; 3] = [|path| path, file_name, |_| ""];
     for by in [PairedBy::Name, PairedBy::Role] {
         if by == PairedBy::Role {
@@ -230,14 +244,17 @@ fn pair_in_environment(mut unpaired: [Vec<Row<'_>>; 2]) -> Vec<([usize; 2], Pair
                 rows.retain(|row| moves.iter().all(|pair| pair[side].index != row.index));
             }
         }
+
         for (place, same_behavior) in places.into_iter().flat_map(|place| [(place, true), (place, false)]) {
-            let found = take_matches(&mut unpaired, |Row { key, .. }| {
+            let matches = take_matches(&mut unpaired, |Row { key, .. }| {
                 let name = (by == PairedBy::Name).then_some(&key.name);
                 (&key.kind, name, place(key.path), same_behavior.then_some(&key.behavior))
             });
-            pairs.extend(found.into_iter().map(|rows| (rows, by)));
+            pairs.extend(matches.into_iter().map(|rows| (rows, by)));
         }
     }
+
+    // A remaining client shares the counterpart of a client of its kind that was paired by role.
     let by_role: HashMap<_, _> = pairs
         .iter()
         .filter(|(_, by)| *by == PairedBy::Role)
@@ -250,6 +267,7 @@ fn pair_in_environment(mut unpaired: [Vec<Row<'_>>; 2]) -> Vec<([usize; 2], Pair
             pairs.push((pair, PairedBy::Surplus));
         }
     }
+
     pairs.into_iter().map(|(rows, by)| (rows.map(|row| row.index), by)).collect()
 }
 

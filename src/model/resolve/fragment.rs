@@ -18,9 +18,9 @@ pub(crate) fn is_complete(document: &Document, declared: bool) -> bool {
         let is_worker = matches!(document.client_kind(), Some(ClientKind::Worker | ClientKind::LikelyWorker));
         is_templated(document)
             || Host::of(document) == Some(Host::Strimzi)
-            || is_worker && document.has_external_settings()
+            || (is_worker && document.has_external_settings())
     };
-    declared && !is_completed_elsewhere() || document.client().is_some_and(|client| client.is_complete)
+    (declared && !is_completed_elsewhere()) || document.client().is_some_and(|client| client.is_complete)
 }
 
 /// Returns the longest prefix that is removed from a client's entries, such as `kafka.producer.`.
@@ -47,17 +47,21 @@ pub(super) enum Fragment {
 impl Fragment {
     /// Classifies one part of a file. A section counts as a whole client if the user declares it `complete`.
     pub(super) fn of(document: &Document, classification: &Classification, complete: bool) -> Option<Self> {
+        if classification.is_scala {
+            return Some(Self::Scala);
+        }
+        if complete {
+            return None;
+        }
+
         let client = document.client();
+        if client.is_none_or(|client| client.has_whole_files) && has_only_own_keys(document, classification) {
+            return Some(Self::Unread);
+        }
+
         let is_section =
             classification.is_prefixed || client.is_some_and(|client| client.is_unclaimed_section);
         match client.and_then(|client| client.inference) {
-            _ if classification.is_scala => Some(Self::Scala),
-            _ if complete => None,
-            _ if client.is_none_or(|own| own.has_whole_files)
-                && has_only_own_keys(document, classification) =>
-            {
-                Some(Self::Unread)
-            }
             Some(Inference::DefaultsFile) => Some(Self::Defaults),
             Some(Inference::CustomMap) => Some(Self::Section),
             _ => is_section.then_some(Self::Section),
@@ -67,17 +71,24 @@ impl Fragment {
     /// Returns a caveat for each guarantee that holds only if the client gets these settings and no others.
     pub(super) fn caveats(self, document: &Document, effective: &Effective<'_>) -> Vec<Caveat> {
         let mut open = effective.clone();
-        let replaceable = effective.settings.iter().filter(|one| self != Self::Section || one.by.is_none());
+        let replaceable =
+            effective.settings.iter().filter(|setting| self != Self::Section || setting.by.is_none());
         open.overridable.extend(replaceable.cloned());
         open.guarantees = certain_guarantees(&open);
-        let lost = DeliveryGuarantee::for_role(effective.role).filter(|guarantee| {
-            self == Self::Unread
-                || guarantee.is_provided_by(effective) == Some(true)
-                    && guarantee.is_provided_by(&open) != Some(true)
-        });
+
+        let is_lost_if_open = |guarantee: DeliveryGuarantee| {
+            guarantee.is_provided_by(effective) == Some(true) && guarantee.is_provided_by(&open) != Some(true)
+        };
+        let lost = DeliveryGuarantee::for_role(effective.role)
+            .filter(|guarantee| self == Self::Unread || is_lost_if_open(*guarantee));
+
         let caveat = |guarantee: DeliveryGuarantee| {
             let key = guarantee.keys()[0];
-            let value = guarantee.remedies().iter().find(|(own, _)| *own == key).map(|(_, value)| value);
+            let value = guarantee
+                .remedies()
+                .iter()
+                .find(|(remedy_key, _)| *remedy_key == key)
+                .map(|(_, value)| value);
             let key = effective.setting(key).map_or(key, |setting| setting.definition.key).name();
             let reason = match self {
                 Self::Scala => "the file is for the Scala clients".into(),
@@ -85,6 +96,7 @@ impl Fragment {
                 Self::Unread => "none of the file's keys was read".into(),
                 Self::Section => format!("{key} is not set in this section, and the application may add it"),
             };
+
             let is_prefixed = Host::of(document) == Some(Host::Application)
                 || document.client().is_none_or(|client| {
                     client.has_whole_files || client.inference == Some(Inference::CustomPrefix)
@@ -94,10 +106,13 @@ impl Fragment {
             } else {
                 key.into()
             };
+            let remedy = match (self, value) {
+                (Self::Section, Some(value)) => Some(format!("{key}={value} in this section")),
+                _ => None,
+            };
+
             Caveat {
-                remedy: value
-                    .filter(|_| self == Self::Section)
-                    .map(|value| format!("{key}={value} in this section")),
+                remedy,
                 effect: if self == Self::Unread { CaveatEffect::Decides } else { CaveatEffect::MayRemove },
                 releases: VersionSet::one(effective.version),
                 ..Caveat::new(guarantee, reason, None)

@@ -13,13 +13,13 @@ use crate::{
 impl DeliveryGuarantee {
     /// Whether `client` provides this guarantee. Returns `None` if that is unknown.
     pub(crate) fn is_provided_by(self, client: &Effective<'_>) -> Option<bool> {
-        let known = client.guarantees;
+        let guarantees = client.guarantees;
         let holds = match self {
-            Self::AcksAll => known.acknowledged_by.map(|by| by == Acknowledged::All),
-            Self::Idempotent => known.idempotent,
-            Self::Ordered => known.ordered,
-            Self::Transactional => known.transactional,
-            Self::ReadCommitted => known.reads.map(|reads| reads == Reads::Committed),
+            Self::AcksAll => guarantees.acknowledged_by.map(|by| by == Acknowledged::All),
+            Self::Idempotent => guarantees.idempotent,
+            Self::Ordered => guarantees.ordered,
+            Self::Transactional => guarantees.transactional,
+            Self::ReadCommitted => guarantees.reads.map(|reads| reads == Reads::Committed),
             Self::ManualCommit => commits_only_on_request(client),
         };
         client.caveat(self).map_or(holds, |caveat| caveat.apply_to(holds))
@@ -97,8 +97,10 @@ impl GuaranteeStatus {
 
     /// Returns the setting as in `acks=1`, if its value is the reason.
     pub(crate) fn assignment(&self) -> Option<String> {
-        let value =
-            self.value.as_ref().filter(|_| matches!(self.basis, Basis::Assigned | Basis::Derived(_)))?;
+        if !matches!(self.basis, Basis::Assigned | Basis::Derived(_)) {
+            return None;
+        }
+        let value = self.value.as_ref()?;
         Some(format!("{}={value}", self.key.name()))
     }
 
@@ -113,6 +115,7 @@ impl ResolvedClient<'_> {
         let client = &self.effective;
         let holds = guarantee.is_provided_by(client);
         let keys = guarantee.keys();
+
         let mut candidates = keys.iter().copied();
         let is_overridden = client.setting(keys[0]).is_some_and(|main| main.origin == ValueOrigin::Override);
         let deciding = match holds {
@@ -137,6 +140,8 @@ impl ResolvedClient<'_> {
             Some(_) => None,
         };
         let status = self.status_for_key(deciding.unwrap_or(keys[0]), holds);
+
+        // An override, a caveat or a limitation of the library replaces the reason that the setting gives.
         if let Some(line) = self.deciding_overrides(Some(guarantee), &status).first() {
             let because = line.reason.clone() + &reference_to(&line.at);
             return GuaranteeStatus { because, basis: Basis::Other, ..status };
@@ -145,12 +150,13 @@ impl ResolvedClient<'_> {
             let because = caveat.reason.clone() + &caveat.at.as_ref().map(reference_to).unwrap_or_default();
             return GuaranteeStatus { entry: None, value: None, because, basis: Basis::Other, ..status };
         }
-        match library_limitation(guarantee, client).filter(|_| deciding.is_none() && holds != Some(true)) {
-            Some(because) => {
-                GuaranteeStatus { value: None, because: because.into(), basis: Basis::Other, ..status }
-            }
-            None => status,
+        if deciding.is_none()
+            && holds != Some(true)
+            && let Some(because) = library_limitation(guarantee, client)
+        {
+            return GuaranteeStatus { value: None, because: because.into(), basis: Basis::Other, ..status };
         }
+        status
     }
 
     /// Returns the overrides that make a guarantee, or else the setting of `status`, unknown.
@@ -159,15 +165,19 @@ impl ResolvedClient<'_> {
         guarantee: Option<DeliveryGuarantee>,
         status: &GuaranteeStatus,
     ) -> Vec<&Override> {
-        let own = [status.key.java_or_self()];
-        let keys = guarantee.map_or(&own[..], |guarantee| guarantee.keys());
+        if status.holds.is_some() {
+            return Vec::new();
+        }
+        let Some(client) = self.document.client() else { return Vec::new() };
+
+        let status_key = [status.key.java_or_self()];
+        let keys = guarantee.map_or(&status_key[..], |guarantee| guarantee.keys());
         let decides = |line: &&Override| {
-            guarantee.is_some_and(|own| line.removes.contains(&own))
+            guarantee.is_some_and(|guarantee| line.removes.contains(&guarantee))
                 || keys.iter().any(|key| key.name() == line.key)
         };
-        let client = self.document.client().filter(|_| status.holds.is_none());
         let is_in_scope = |line: &&Override| self.effective.open_reasons.contains(&line.reason.as_str());
-        client.into_iter().flat_map(|client| &client.overrides).filter(is_in_scope).filter(decides).collect()
+        client.overrides.iter().filter(is_in_scope).filter(decides).collect()
     }
 
     /// Whether this client handles the application's records, rather than a framework's internal state.
@@ -187,6 +197,7 @@ impl ResolvedClient<'_> {
     pub(crate) fn status_for_key(&self, key: KeyId, holds: Option<bool>) -> GuaranteeStatus {
         let setting = self.effective.setting(key);
         let entry = setting.and_then(Setting::entry);
+
         let fails = holds == Some(true) && self.effective.construction().verdict == StartupVerdict::Refuses;
         let syntax_error = parse_failure(self.document).map(|_| "the file has a syntax error");
         if let Some(because) = syntax_error.or(fails.then_some(FAILS_TO_START)) {
@@ -199,22 +210,27 @@ impl ResolvedClient<'_> {
                 basis: Basis::Other,
             };
         }
+
         let (basis, mut because) = setting.map_or_else(
             || (Basis::Other, format!("this release has no {}", key.name())),
             |setting| describe_setting(setting, &self.effective, holds.is_some()),
         );
+
         if holds.is_none() && self.effective.certainty(key) == Certainty::Overridable {
             let mut layers = self.document.client().into_iter().flat_map(|client| &client.layers);
             let last_open = layers.rfind(|layer| layer.is_open_for(key.name()) && self.is_limited_by(layer));
             because.extend(last_open.and_then(|layer| layer.opened_at.as_ref()).map(reference_to));
         }
-        let imported = self.document.client().and_then(|client| client.if_imported.first());
-        because.extend(imported.filter(|_| holds.is_none()).map(|(key, _)| {
-            format!("; {key} differs if the service imports its files, because it first asks for the profile `default`")
-        }));
+        if holds.is_none() {
+            let imported = self.document.client().and_then(|client| client.if_imported.first());
+            because.extend(imported.map(|(key, _)| {
+                format!("; {key} differs if the service imports its files, because it first asks for the profile `default`")
+            }));
+        }
         because.extend(
             entry.and_then(|at| self.document.entries_from(at).next()?.setting()?.declaration_note()),
         );
+
         let key = setting.map_or(key, |setting| setting.definition.key);
         GuaranteeStatus { holds, key, entry, value: setting.map(Setting::display_value), because, basis }
     }
@@ -227,7 +243,7 @@ fn reference_to(at: &FileSpan) -> String {
 
 /// Whether a consumer's settings let it commit only the offsets that its caller commits or stores.
 fn commits_only_on_request(client: &Effective<'_>) -> Option<bool> {
-    let commits = client.guarantees.auto_commit.filter(|_| !auto_commit_depends_on_group_id(client));
+    let commits = if auto_commit_depends_on_group_id(client) { None } else { client.guarantees.auto_commit };
     // Some clients auto-commit only stored offsets, which the application may store itself.
     let stores = match client.value(property::ENABLE_AUTO_OFFSET_STORE) {
         Some(_) => client.certain_value(property::ENABLE_AUTO_OFFSET_STORE).and_then(Value::as_bool),
@@ -243,17 +259,18 @@ fn commits_only_on_request(client: &Effective<'_>) -> Option<bool> {
 /// Returns the reason for a missing or unknown guarantee if the library causes it, and not a setting.
 fn library_limitation(guarantee: DeliveryGuarantee, client: &Effective<'_>) -> Option<&'static str> {
     use DeliveryGuarantee::{Idempotent, Ordered, ReadCommitted, Transactional};
-    let known = client.guarantees;
+    let guarantees = client.guarantees;
+
     Some(match (client.version.family(), guarantee) {
         (Family::KafkaGo, Idempotent) => "kafka-go's Writer does not support idempotence",
         (Family::KafkaGo, Transactional) => "kafka-go's Writer does not support transactions",
         (Family::KafkaGo, ReadCommitted) => "kafka-go returns aborted records at every IsolationLevel",
-        (_, Ordered) if known.ordered.is_some() => return None,
-        (Family::KafkaGo, Ordered) if known.acknowledged_by? == Acknowledged::Nobody => {
+        (_, Ordered) if guarantees.ordered.is_some() => return None,
+        (Family::KafkaGo, Ordered) if guarantees.acknowledged_by? == Acknowledged::Nobody => {
             "with RequiredAcks=0, consecutive batches may use different connections"
         }
         (Family::KafkaGo, Ordered) => "before 0.4.20, kafka-go writes a partition's batches concurrently",
-        (Family::Sarama, Ordered) if known.idempotent? => {
+        (Family::Sarama, Ordered) if guarantees.idempotent? => {
             "before 1.48.0, Sarama's asynchronous producer may reorder retries even with idempotence"
         }
         (Family::Sarama, Ordered) => "without Producer.Idempotent, Sarama may reorder retries",
@@ -283,7 +300,10 @@ fn disables_idempotence(client: &Effective<'_>, key: KeyId) -> bool {
 /// Names the setting that decides a producer's guarantee although the guarantee's own key is unknown.
 fn describe_deciding_setting(client: &Effective<'_>) -> String {
     let assignment = |key: KeyId| {
-        let setting = client.setting(key).filter(|_| client.certainty(key) == Certainty::Certain)?;
+        let setting = client.setting(key)?;
+        if client.certainty(key) != Certainty::Certain {
+            return None;
+        }
         Some(format!("{}={}", setting.definition.key.name(), setting.display_value()))
     };
 
@@ -312,41 +332,62 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
         (basis, format!("{name}={value} ({because})"))
     };
     let other = |text: String| (Basis::Other, text);
-    match (client.certainty(key), setting.by, setting.because) {
-        (Certainty::Overridable, ..) if !is_decided => {
-            other(format!("{name} may be set elsewhere ({})", client.open_reasons.join("; ")))
+
+    let certainty = client.certainty(key);
+    if certainty == Certainty::Overridable && !is_decided {
+        return other(format!("{name} may be set elsewhere ({})", client.open_reasons.join("; ")));
+    }
+    if certainty == Certainty::Unknown {
+        return other(describe_unknown_value(setting, client));
+    }
+
+    if let Some(SetBy::Framework { because, .. }) = setting.by {
+        return assigned(because);
+    }
+    if let Some(because) = setting.because
+        && client.version.family().is_go()
+    {
+        return assigned(because);
+    }
+
+    if !is_decided {
+        return other(if auto_commit_depends_on_group_id(client) {
+            format!("{name} depends on whether code sets group.id")
+        } else {
+            format!("{name} conflicts with another setting")
+        });
+    }
+
+    if let Some(because) = setting.because
+        && (setting.origin == ValueOrigin::Override || setting.declared.is_some())
+    {
+        return assigned(because);
+    }
+    if matches!(setting.by, Some(SetBy::Entry(_))) {
+        return (Basis::Assigned, format!("{name}={value}"));
+    }
+
+    if setting.value == Value::Null || setting.value.as_text() == Some("") {
+        return (Basis::NotSet, format!("{name} is not set"));
+    }
+    if setting.value == Value::Unknown {
+        return other(format!("{}, whatever {name} is", describe_deciding_setting(client)));
+    }
+    (Basis::Default, format!("{name} defaults to {value} in this release of {}", client.version.family()))
+}
+
+/// Explains why the value of a setting is unknown.
+fn describe_unknown_value(setting: &Setting<'_>, client: &Effective<'_>) -> String {
+    let name = setting.definition.key.name();
+    match (setting.by, setting.because) {
+        (_, Some(because @ Setting::CONTROLLED_BY_BROKER)) => because.into(),
+        (_, Some(Setting::SET_AT_RUN_TIME)) => format!("{name} is set at run time"),
+        (_, Some(because)) if because == Setting::OPTIONAL_ID || client.version.family().is_go() => {
+            because.into()
         }
-        (Certainty::Unknown, _, Some(because @ Setting::CONTROLLED_BY_BROKER)) => other(because.into()),
-        (Certainty::Unknown, _, Some(Setting::SET_AT_RUN_TIME)) => {
-            other(format!("{name} is set at run time"))
+        (Some(SetBy::Framework { because, .. }), _) | (None, Some(because)) => {
+            format!("{name} is unknown ({because})")
         }
-        (Certainty::Unknown, _, Some(because))
-            if because == Setting::OPTIONAL_ID || client.version.family().is_go() =>
-        {
-            other(because.into())
-        }
-        (Certainty::Unknown, Some(SetBy::Framework { because, .. }), _)
-        | (Certainty::Unknown, None, Some(because)) => other(format!("{name} is unknown ({because})")),
-        (Certainty::Unknown, ..) => other(format!("the value of {name} is invalid or unknown")),
-        (_, Some(SetBy::Framework { because, .. }), _) => assigned(because),
-        (_, _, Some(because)) if client.version.family().is_go() => assigned(because),
-        _ if !is_decided && auto_commit_depends_on_group_id(client) => {
-            other(format!("{name} depends on whether code sets group.id"))
-        }
-        _ if !is_decided => other(format!("{name} conflicts with another setting")),
-        (_, _, Some(because)) if setting.origin == ValueOrigin::Override || setting.declared.is_some() => {
-            assigned(because)
-        }
-        (_, Some(SetBy::Entry(_)), _) => (Basis::Assigned, format!("{name}={value}")),
-        _ if setting.value == Value::Null || setting.value.as_text() == Some("") => {
-            (Basis::NotSet, format!("{name} is not set"))
-        }
-        _ if setting.value == Value::Unknown => {
-            other(format!("{}, whatever {name} is", describe_deciding_setting(client)))
-        }
-        _ => (
-            Basis::Default,
-            format!("{name} defaults to {value} in this release of {}", client.version.family()),
-        ),
+        _ => format!("the value of {name} is invalid or unknown"),
     }
 }

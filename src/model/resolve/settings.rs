@@ -108,12 +108,14 @@ pub fn settings_on_release<'a, 'w>(
     if supplied.is_empty() && limited.is_empty() {
         return explicit.into();
     }
+
     let supplied =
         supplied.iter().filter(|setting| setting.releases.contains(version)).map(|setting| RawSetting {
             key: &setting.key,
             value: &setting.value,
             by: SetBy::Framework { because: setting.because, of: None },
         });
+
     let is_for_other_releases = |entry| {
         let at = limited.binary_search_by_key(&entry, |(other, _)| *other);
         at.is_ok_and(|at| !limited[at].1.contains(version))

@@ -25,23 +25,25 @@ impl<'a> Template<'a> {
     /// Analyses the document's conditional blocks. Returns `None` unless the document or its worker is a
     /// template.
     pub(super) fn of(document: &'a Document) -> Option<Self> {
-        document.worker().into_iter().chain([document]).any(is_templated).then(|| {
-            let is_one_file =
-                !document.is_part() && document.client().is_none() && document.worker().is_none();
-            // In `{% if a %}acks=1{% endif %}`, the setting is part of another entry's value.
-            let has_inline_setting = document.entries().filter(is_directive).any(|entry| {
-                let line = document.text(entry.span());
-                ["}", "%>"].iter().any(|end| {
-                    line.split_once(end).is_some_and(|(_, rest)| rest.contains(char::is_alphabetic))
-                })
-            });
-            Self {
-                document,
-                boundaries: (is_one_file && !has_inline_setting)
-                    .then(|| block_boundaries(document.source().bytes()))
-                    .flatten(),
-            }
-        })
+        if !document.worker().into_iter().chain([document]).any(is_templated) {
+            return None;
+        }
+
+        let is_one_file = !document.is_part() && document.client().is_none() && document.worker().is_none();
+        // In `{% if a %}acks=1{% endif %}`, the setting is part of another entry's value.
+        let has_inline_setting = document.entries().filter(is_directive).any(|entry| {
+            let line = document.text(entry.span());
+            ["}", "%>"]
+                .iter()
+                .any(|end| line.split_once(end).is_some_and(|(_, rest)| rest.contains(char::is_alphabetic)))
+        });
+
+        let boundaries = if is_one_file && !has_inline_setting {
+            block_boundaries(document.source().bytes())
+        } else {
+            None
+        };
+        Some(Self { document, boundaries })
     }
 
     /// Whether the template may determine the value of `key`. A key is certain only if its last line is
@@ -80,9 +82,13 @@ pub(crate) fn branch_dependent_entries(document: &Document) -> Vec<Entry<'_>> {
 /// Whether two entries are in different branches of one condition, so that no rendered file has both.
 pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
     let [a, b] = [a, b].map(FileSpan::from);
-    let (start, end) = (a.span.start.min(b.span.start), a.span.start.max(b.span.start));
-    let between = a.source.bytes().get(start..end).filter(|_| a.source.name() == b.source.name());
-    let between = between.unwrap_or_default();
+    if a.source.name() != b.source.name() {
+        return false;
+    }
+    let start = a.span.start.min(b.span.start);
+    let end = a.span.start.max(b.span.start);
+    let between = a.source.bytes().get(start..end).unwrap_or_default();
+
     // `outermost` is the depth of the innermost block that contains everything so far.
     let mut depth = 0_isize;
     let mut outermost = 0;
@@ -99,6 +105,7 @@ pub(crate) fn are_exclusive(a: Entry<'_>, b: Entry<'_>) -> bool {
             Some(Tag::Output | Tag::Other) | None => {}
         }
     }
+
     is_exclusive
 }
 
@@ -157,12 +164,14 @@ fn tag_at(text: &[u8], offset: usize) -> Option<Tag> {
 /// Returns the start and end offsets of the outermost blocks, or `None` if they are unbalanced or a tag may
 /// generate arbitrary keys.
 fn block_boundaries(text: &[u8]) -> Option<Vec<usize>> {
-    let mut found = Vec::new();
+    let mut boundaries = Vec::new();
     let mut depth = 0_usize;
     let mut is_in_key = true;
+
     for (offset, byte) in text.iter().enumerate() {
-        is_in_key = *byte == b'\n' || is_in_key && !b"=#".contains(byte);
+        is_in_key = *byte == b'\n' || (is_in_key && !b"=#".contains(byte));
         let Some(tag) = tag_at(text, offset) else { continue };
+
         let was_outside = depth == 0;
         match tag {
             Tag::Open => depth += 1,
@@ -171,7 +180,9 @@ fn block_boundaries(text: &[u8]) -> Option<Vec<usize>> {
             Tag::Output if !is_in_key => {}
             Tag::Output | Tag::Other => return None,
         }
-        found.extend((was_outside != (depth == 0)).then_some(offset));
+        if was_outside != (depth == 0) {
+            boundaries.push(offset);
+        }
     }
-    (depth == 0).then_some(found)
+    (depth == 0).then_some(boundaries)
 }

@@ -100,13 +100,14 @@ fn resolve_fetch_sizes(config: &mut Resolution<'_>) {
 
 pub(super) fn check_assignors(config: &mut Resolution<'_>) {
     let Some(names) = config.text(PARTITION_ASSIGNMENT_STRATEGY).map(assignor_names) else { return };
-    let known = if config.version_at_least(&[1, 6]) { ASSIGNORS } else { &ASSIGNORS[..2] };
+    let supported = if config.version_at_least(&[1, 6]) { ASSIGNORS } else { &ASSIGNORS[..2] };
     // The built-in assignors only register for this protocol type.
-    let has_none = config.version_at_least(&[1, 6])
+    let registers_none = config.version_at_least(&[1, 6])
         && config.text(GROUP_PROTOCOL_TYPE).is_some_and(|kind| kind != "consumer");
-    if !names.iter().all(|name| known.contains(name)) {
-        config.report(FAILS, Reason::NotInEnum, &[PARTITION_ASSIGNMENT_STRATEGY]).accepted = known;
-    } else if has_none && !names.is_empty() {
+
+    if !names.iter().all(|name| supported.contains(name)) {
+        config.report(FAILS, Reason::NotInEnum, &[PARTITION_ASSIGNMENT_STRATEGY]).accepted = supported;
+    } else if registers_none && !names.is_empty() {
         config
             .report(FAILS, Reason::NotInEnum, &[PARTITION_ASSIGNMENT_STRATEGY, GROUP_PROTOCOL_TYPE])
             .accepted = &["group.protocol.type=consumer"];

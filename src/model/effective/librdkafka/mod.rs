@@ -57,6 +57,7 @@ fn finalize_common(config: &mut Resolution<'_>) {
     if config.number(backoffs[0]) < config.number(backoffs[1]) {
         config.report(FAILS, Cause::ReconnectMaxBelowBackoff, &backoffs);
     }
+
     let refresh = config.integer(property::TOPIC_METADATA_REFRESH_INTERVAL_MS);
     let max_age = refresh.map(|refresh| if refresh > 0 { refresh * 3 } else { 900_000 });
     config.derive_default(
@@ -72,6 +73,7 @@ fn finalize_common(config: &mut Resolution<'_>) {
             "follows retry.backoff.ms",
         );
     }
+
     if config.text(property::METADATA_BROKER_LIST).is_some_and(|list| list.to_lowercase().contains("azure")) {
         config.derive_default(
             property::CONNECTIONS_MAX_IDLE_MS,
@@ -79,10 +81,12 @@ fn finalize_common(config: &mut Resolution<'_>) {
             "the default for an Azure address",
         );
     }
+
     config.propagate_unknown(property::LOG_LEVEL, &[property::DEBUG]);
     if config.text(property::DEBUG).is_some() {
         config.replace(property::LOG_LEVEL, Value::Number(7), "debug is set");
     }
+
     let fallback = config.text(property::BROKER_VERSION_FALLBACK);
     if fallback.is_some_and(|version| !LEGACY_BROKERS.iter().any(|legacy| version.starts_with(legacy))) {
         let because = "always enabled if broker.version.fallback is 0.10 or later";

@@ -18,6 +18,7 @@ pub(super) fn set_property<'a>(config: &mut Resolution<'a>, entry: RawSetting<'a
         let impact = if config.has_value(property::PLUGIN_LIBRARY_PATHS) { Impact::MAY_FAIL } else { FAILS };
         return config.report_entry(impact, Cause::UnknownKey, entry);
     };
+
     let value = if is_placeholder(entry.value) {
         if definition.kind == Type::Boolean || definition.validator != Validator::Any {
             config.report_entry(Impact::MAY_FAIL, Reason::Placeholder, entry);
@@ -34,6 +35,7 @@ pub(super) fn set_property<'a>(config: &mut Resolution<'a>, entry: RawSetting<'a
         }
     };
     config.set(definition.key, value, entry.by, is_placeholder(entry.value));
+
     if is_misread(entry, config.number(definition.key)) {
         config.report_entry(Impact::STARTS, Cause::NumberMisread, entry);
     }
@@ -48,15 +50,16 @@ fn parse<'a>(
     definition: &Definition,
     text: &'a str,
 ) -> Result<Option<Value<'a>>, Reason> {
+    if definition.key == property::REQUEST_REQUIRED_ACKS && text.eq_ignore_ascii_case("all") {
+        return Ok(Some(Value::Number(-1)));
+    }
+
     let value = match (definition.kind, definition.validator) {
         (Type::Boolean, _) => match text.to_ascii_lowercase().as_str() {
             "true" | "t" | "1" => Value::Boolean(true),
             "false" | "f" | "0" => Value::Boolean(false),
             _ => return Err(Reason::NotBoolean),
         },
-        _ if definition.key == property::REQUEST_REQUIRED_ACKS && text.eq_ignore_ascii_case("all") => {
-            Value::Number(-1)
-        }
         (kind, Validator::Range { min, max }) => {
             let number = if kind == Type::Double { strtod(text) } else { strtol(text).map(f64::from) };
             let number = number.ok_or(Reason::NotANumber)?;
@@ -120,11 +123,11 @@ fn parse_string<'a>(
         }
         _ => true,
     };
-    match text {
-        _ if !is_valid => Err(Reason::NotInEnum),
-        "" => Ok(definition.default.value()),
-        _ => Ok(Value::Text(trimmed.into())),
+    if !is_valid {
+        return Err(Reason::NotInEnum);
     }
+
+    Ok(if text.is_empty() { definition.default.value() } else { Value::Text(trimmed.into()) })
 }
 
 /// Whether librdkafka parses a different number from the one intended, as with `5s`, `1e6` or `010`.

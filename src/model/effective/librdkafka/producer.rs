@@ -30,18 +30,18 @@ pub(super) fn finalize(config: &mut Resolution<'_>) {
         }
         limit_socket_timeout(config);
     }
+
     match config.value(ENABLE_IDEMPOTENCE) {
         Value::Boolean(true) => make_idempotent(config),
         Value::Unknown => config.derive_default(MAX_IN_FLIGHT, None, "depends on enable.idempotence"),
-        _ if config.flag(ENABLE_GAPLESS_GUARANTEE) == Some(true) => {
-            config.report(
-                FAILS,
-                Cause::GaplessNeedsIdempotence,
-                &[ENABLE_GAPLESS_GUARANTEE, ENABLE_IDEMPOTENCE],
-            );
+        _ => {
+            if config.flag(ENABLE_GAPLESS_GUARANTEE) == Some(true) {
+                let keys = [ENABLE_GAPLESS_GUARANTEE, ENABLE_IDEMPOTENCE];
+                config.report(FAILS, Cause::GaplessNeedsIdempotence, &keys);
+            }
         }
-        _ => {}
     }
+
     let sticky = number_value((2.0 * config.number(QUEUE_BUFFERING_MAX_MS)).trunc()).as_number();
     config.derive_default(STICKY_PARTITIONING_LINGER_MS, sticky.map(|ms| ms.min(900_000)), "twice linger.ms");
     if config.version_at_least(&[1, 6]) && !config.is_set(ALLOW_AUTO_CREATE_TOPICS) {

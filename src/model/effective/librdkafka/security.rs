@@ -50,6 +50,7 @@ fn check_oidc(config: &mut Resolution<'_>) {
     if config.flag(unsecured) == Some(true) {
         config.report(FAILS, Cause::MutuallyExclusive, &[unsecured, method]);
     }
+
     let is_default = |key, default| !config.is_set(key) || config.text(key) == Some(default);
     let mut required = Vec::new();
     if is_default(property::SASL_OAUTHBEARER_METADATA_AUTHENTICATION_TYPE, "none") {
@@ -62,6 +63,7 @@ fn check_oidc(config: &mut Resolution<'_>) {
     for key in required {
         require_setting(config, key, method);
     }
+
     config.report(Impact::MAY_FAIL, Cause::BuildOption, &[method]);
 }
 
@@ -103,8 +105,9 @@ pub(super) fn check_protocol(config: &mut Resolution<'_>) {
 fn check_sasl(config: &mut Resolution<'_>) {
     let key = property::SASL_MECHANISMS;
     let Some(mechanism) = config.text(key) else { return };
-    let known = if config.version_at_least(&[1, 1]) { MECHANISMS } else { &MECHANISMS[..4] };
+    let supported = if config.version_at_least(&[1, 1]) { MECHANISMS } else { &MECHANISMS[..4] };
     let needs_credentials = mechanism == "PLAIN" || mechanism.starts_with("SCRAM-SHA-");
+
     if needs_credentials
         && (config.is_missing(property::SASL_USERNAME) || config.is_missing(property::SASL_PASSWORD))
     {
@@ -115,7 +118,7 @@ fn check_sasl(config: &mut Resolution<'_>) {
         );
     } else if mechanism == "GSSAPI" {
         config.report(Impact::MAY_FAIL, Cause::BuildOption, &[key]);
-    } else if !known.contains(&mechanism) && mechanism != "SCRAM-SHA-1" {
-        config.report(FAILS, Reason::NotInEnum, &[key]).accepted = known;
+    } else if !supported.contains(&mechanism) && mechanism != "SCRAM-SHA-1" {
+        config.report(FAILS, Reason::NotInEnum, &[key]).accepted = supported;
     }
 }

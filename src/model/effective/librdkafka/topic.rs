@@ -21,11 +21,13 @@ use crate::{
 };
 
 pub(super) fn finalize(config: &mut Resolution<'_>, sets_topic_property: bool) {
-    let rejects_linger =
-        !config.version_at_least(&[1, 5]) || config.version_at_least(&[1, 9]) && config.is_set(LINGER_MS);
+    // A `linger.ms` that reaches `message.timeout.ms` is an error before 1.5, and from 1.9 if it is explicit.
+    let rejects_explicit_linger = config.version_at_least(&[1, 9]) && config.is_set(LINGER_MS);
+    let rejects_linger = !config.version_at_least(&[1, 5]) || rejects_explicit_linger;
     if !rejects_linger {
         config.propagate_unknown(LINGER_MS, &[MESSAGE_TIMEOUT_MS]);
     }
+
     let conflicts_early =
         sets_topic_property && config.version_at_least(&[1, 6]) && has_linger_timeout_conflict(config);
     if conflicts_early && rejects_linger {
@@ -33,6 +35,7 @@ pub(super) fn finalize(config: &mut Resolution<'_>, sets_topic_property: bool) {
     } else if conflicts_early {
         cap_linger_below_timeout(config);
     }
+
     if config.flag(ENABLE_IDEMPOTENCE) == Some(true) {
         check_idempotence(config);
     } else if config.role == Role::Producer
@@ -42,6 +45,8 @@ pub(super) fn finalize(config: &mut Resolution<'_>, sets_topic_property: bool) {
         config.report(Impact::STARTS, Cause::InvalidWhenUsed, &[REQUEST_REQUIRED_ACKS]).accepted =
             &["0", "1", "-1", "all"];
     }
+
+    // This check comes last, so it sees a `message.timeout.ms` that a transactional id has changed.
     if !conflicts_early && has_linger_timeout_conflict(config) {
         if rejects_linger {
             report_linger_timeout_conflict(config, sets_topic_property);
@@ -58,6 +63,7 @@ fn check_idempotence(config: &mut Resolution<'_>) {
     if config.text(QUEUING_STRATEGY) == Some("lifo") {
         report_idempotence_conflict(config, Cause::IdempotenceNeedsFifo, QUEUING_STRATEGY);
     }
+
     if config.has_value(TRANSACTIONAL_ID) {
         config.derive_default(
             MESSAGE_TIMEOUT_MS,

@@ -27,6 +27,7 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
         Client::Consumer => construct_consumer(config),
         Client::Admin => {}
     }
+
     check_security_protocol(config, VALUE_ERROR);
     if matches!(config.text(SECURITY_PROTOCOL), Some("SSL" | "SASL_SSL")) && config.is_missing(SSL_CONTEXT) {
         config.report(VALUE_ERROR, Reason::Missing, &[SSL_CONTEXT, SECURITY_PROTOCOL]);
@@ -45,9 +46,11 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
 fn construct_producer(config: &mut Resolution<'_>) {
     check_acks(config, VALUE_ERROR);
     check_compression(config);
+
     if config.has_value(TRANSACTIONAL_ID) {
         config.replace(ENABLE_IDEMPOTENCE, Value::Boolean(true), "transactional_id always enables it");
     }
+
     match config.flag(ENABLE_IDEMPOTENCE) {
         Some(true) => {
             config.derive_default(ACKS, Some(-1), "idempotence requires it");

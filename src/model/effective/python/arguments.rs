@@ -27,9 +27,12 @@ pub(super) fn bind_arguments(config: &mut Resolution<'_>, unknown_keyword: Impac
             config.report_entry(unknown_keyword, Cause::UnknownKey, *argument);
         }
     }
+
     // As in a dictionary, only the last value of a key counts.
     for argument in arguments.iter().rev() {
-        if let Some(definition) = config.definition_of(argument.key).filter(|one| !config.is_set(one.key)) {
+        if let Some(definition) = config.definition_of(argument.key)
+            && !config.is_set(definition.key)
+        {
             let value = convert_argument(config, definition, *argument);
             config.set(definition.key, value, argument.by, is_placeholder(argument.value));
         }
@@ -43,9 +46,12 @@ pub(super) fn producer_validation_error(config: &Resolution<'_>) -> Impact {
 }
 
 fn parse_literal(text: &str) -> Value<'_> {
+    if is_placeholder(text) {
+        return Value::Unknown;
+    }
+
     let unquoted = ['"', '\''].into_iter().find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote));
     match text {
-        _ if is_placeholder(text) => Value::Unknown,
         "None" => Value::Null,
         "True" | "true" => Value::Boolean(true),
         "False" | "false" => Value::Boolean(false),

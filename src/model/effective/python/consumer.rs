@@ -30,18 +30,9 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
         }
     }
     check_offset_reset(config);
+
     check_request_timeout(config);
-    let response = config.number(FETCH_MAX_BYTES) + config.number(MAX_PARTITION_FETCH_BYTES);
-    if config.version_at_least(&[3, 0, 13]) {
-        config.propagate_unknown(RECEIVE_MESSAGE_MAX_BYTES, &[FETCH_MAX_BYTES, MAX_PARTITION_FETCH_BYTES]);
-    }
-    if config.version_at_least(&[3, 0, 13]) && config.number(RECEIVE_MESSAGE_MAX_BYTES) < response {
-        config.replace(
-            RECEIVE_MESSAGE_MAX_BYTES,
-            number_value(response),
-            "raised to fit the largest fetch response",
-        );
-    }
+    fit_receive_limit_to_fetch_sizes(config);
     check_dns_lookup(config);
     adapt_to_api_version(config);
     check_group(config);
@@ -57,6 +48,23 @@ fn check_request_timeout(config: &mut Resolution<'_>) {
         if config.number(longer) <= config.number(shorter) {
             config.report(CONFIGURATION_ERROR, cause, &[longer, shorter]);
         }
+    }
+}
+
+/// Raises `receive_message_max_bytes` to the size of the largest fetch response, from 3.0.13.
+fn fit_receive_limit_to_fetch_sizes(config: &mut Resolution<'_>) {
+    if !config.version_at_least(&[3, 0, 13]) {
+        return;
+    }
+
+    let response = config.number(FETCH_MAX_BYTES) + config.number(MAX_PARTITION_FETCH_BYTES);
+    config.propagate_unknown(RECEIVE_MESSAGE_MAX_BYTES, &[FETCH_MAX_BYTES, MAX_PARTITION_FETCH_BYTES]);
+    if config.number(RECEIVE_MESSAGE_MAX_BYTES) < response {
+        config.replace(
+            RECEIVE_MESSAGE_MAX_BYTES,
+            number_value(response),
+            "raised to fit the largest fetch response",
+        );
     }
 }
 
@@ -108,6 +116,7 @@ fn check_coordinator(config: &mut Resolution<'_>) {
         let keys = [API_VERSION, MAX_POLL_INTERVAL_MS, SESSION_TIMEOUT_MS];
         config.report(CONFIGURATION_ERROR, Cause::ApiVersionTooOld, &keys);
     }
+
     let (is_too_slow, exception) = if config.version_at_least(&[2, 2, 15]) {
         (heartbeat >= session, CONFIGURATION_ERROR)
     } else {

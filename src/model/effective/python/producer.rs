@@ -32,6 +32,7 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
         );
     }
     check_compression(config);
+
     let is_transactional = config.has_value(TRANSACTIONAL_ID) && config.text(TRANSACTIONAL_ID) != Some("");
     if is_transactional && !config.is_set(ENABLE_IDEMPOTENCE) {
         config.replace(ENABLE_IDEMPOTENCE, Value::Boolean(true), "transactional_id requires it");
@@ -42,6 +43,7 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
             &[TRANSACTIONAL_ID, ENABLE_IDEMPOTENCE],
         );
     }
+
     match (config.value(ENABLE_IDEMPOTENCE), config.version_at_least(&[3])) {
         (Value::Boolean(true), true) => {
             resolve_idempotence_since_v3(config, is_transactional || config.is_set(ENABLE_IDEMPOTENCE));
@@ -54,6 +56,7 @@ pub(super) fn construct(config: &mut Resolution<'_>) {
         }
         _ => {}
     }
+
     if config.number(DELIVERY_TIMEOUT_MS) < config.number(LINGER_MS) + config.number(REQUEST_TIMEOUT_MS) {
         let keys = [DELIVERY_TIMEOUT_MS, LINGER_MS, REQUEST_TIMEOUT_MS];
         config.report(CONFIGURATION_ERROR, Reason::DeliveryBelowLingerPlusRequest, &keys);
@@ -66,8 +69,10 @@ fn resolve_idempotence_before_v3(config: &mut Resolution<'_>) {
     if api_version_is_below(config, &[0, 11]) {
         config.report(ASSERTION_ERROR, Cause::ApiVersionTooOld, &[API_VERSION, enabler]);
     }
+
     config.derive_default(MAX_IN_FLIGHT, Some(1), "the limit with idempotence");
     config.derive_default(ACKS, Some(-1), "idempotence requires it");
+
     for (key, conflicts, reason) in [
         (RETRIES, config.integer(RETRIES) == Some(0), Reason::IdempotenceNeedsRetries),
         (
@@ -86,19 +91,22 @@ fn resolve_idempotence_before_v3(config: &mut Resolution<'_>) {
 /// Resolves idempotence for 3.0 and later, which enable it by default. A conflicting setting is an error if
 /// idempotence was requested, and otherwise disables it.
 fn resolve_idempotence_since_v3(config: &mut Resolution<'_>, is_requested: bool) {
+    let never_retries = config.integer(RETRIES) == Some(0);
+    let exceeds_in_flight = config.number(MAX_IN_FLIGHT) > 5.0;
     let checks = [
         (ACKS, acks_is_none_of(config, &[-1]), Reason::IdempotenceNeedsAcksAll.into()),
-        (RETRIES, config.integer(RETRIES) == Some(0), Reason::IdempotenceNeedsRetries.into()),
-        (MAX_IN_FLIGHT, config.number(MAX_IN_FLIGHT) > 5.0, Reason::IdempotenceNeedsInFlight5.into()),
+        (RETRIES, never_retries, Reason::IdempotenceNeedsRetries.into()),
+        (MAX_IN_FLIGHT, exceeds_in_flight, Reason::IdempotenceNeedsInFlight5.into()),
         (API_VERSION, api_version_is_below(config, &[0, 11]), Cause::ApiVersionTooOld),
     ];
     if !is_requested && checks.iter().any(|(key, ..)| *config.value(*key) == Value::Unknown) {
         config.replace(ENABLE_IDEMPOTENCE, Value::Unknown, "a value that is not known may disable it");
     }
+
     let causes = DisablingCauses {
         acks: [0, 1].into_iter().position(|acks| config.integer(ACKS) == Some(acks)),
-        never_retries: checks[1].1,
-        exceeds_in_flight: checks[2].1,
+        never_retries,
+        exceeds_in_flight,
         has_bug: false,
     };
     for (key, _, cause) in checks.into_iter().filter(|(_, conflicts, _)| *conflicts) {
