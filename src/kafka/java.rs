@@ -87,23 +87,20 @@ pub(super) fn parse_double(text: &str) -> Option<f64> {
         b'+' => (1.0, &text[1..]),
         _ => (1.0, text),
     };
-    let magnitude = match rest {
-        "NaN" => f64::NAN,
-        "Infinity" => f64::INFINITY,
-        _ => {
-            let number = rest.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(rest);
-            match rest.strip_prefix("0x").or_else(|| rest.strip_prefix("0X")) {
-                Some(hex) => parse_hexadecimal(
-                    hex.strip_suffix(['f', 'F', 'd', 'D'])
-                        .filter(|hex| hex.contains(['p', 'P']))
-                        .unwrap_or(hex),
-                )?,
-                None if number.starts_with(|char: char| char.is_ascii_digit() || char == '.') => {
-                    number.parse().ok()?
-                }
-                None => return None,
-            }
-        }
+
+    let number = rest.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(rest);
+    let magnitude = if rest == "NaN" {
+        f64::NAN
+    } else if rest == "Infinity" {
+        f64::INFINITY
+    } else if let Some(hex) = rest.strip_prefix("0x").or_else(|| rest.strip_prefix("0X")) {
+        // `f` and `d` are also hexadecimal digits, so they are a suffix only after an exponent.
+        let without_suffix = hex.strip_suffix(['f', 'F', 'd', 'D']).filter(|hex| hex.contains(['p', 'P']));
+        parse_hexadecimal(without_suffix.unwrap_or(hex))?
+    } else if number.starts_with(|char: char| char.is_ascii_digit() || char == '.') {
+        number.parse().ok()?
+    } else {
+        return None;
     };
     Some(sign * magnitude)
 }
@@ -112,16 +109,17 @@ pub(super) fn parse_double(text: &str) -> Option<f64> {
 fn parse_hexadecimal(text: &str) -> Option<f64> {
     let (significand, exponent) = text.split_once(['p', 'P'])?;
     let exponent_digits = exponent.strip_prefix(['+', '-']).unwrap_or(exponent);
+    if exponent_digits.is_empty() || !exponent_digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
     let exponent: i32 =
-        if !exponent_digits.is_empty() && exponent_digits.bytes().all(|byte| byte.is_ascii_digit()) {
-            exponent.parse().unwrap_or(if exponent.starts_with('-') { -100_000 } else { 100_000 })
-        } else {
-            return None;
-        };
+        exponent.parse().unwrap_or(if exponent.starts_with('-') { -100_000 } else { 100_000 });
+
     let (whole, fraction) = significand.split_once('.').unwrap_or((significand, ""));
     if whole.is_empty() && fraction.is_empty() {
         return None;
     }
+
     let mut value = 0.0;
     let mut scale = 1.0;
     for char in whole.chars() {

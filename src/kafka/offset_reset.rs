@@ -27,12 +27,15 @@ fn duration_nanos(text: &str) -> Option<i128> {
         Some(_) => return None,
         None => (text, ""),
     };
+
     let mut total: i128 = 0;
     let mut has_component = false;
     if !days.is_empty() {
         total += parse_integer(days.strip_suffix(['D', 'd'])?)?.checked_mul(86_400_000_000_000)?;
         has_component = true;
     }
+
+    // Hours, minutes and seconds are each optional, but must be in this order.
     let mut rest = time;
     for (units, nanos) in
         [(['H', 'h'], 3_600_000_000_000), (['M', 'm'], 60_000_000_000), (['S', 's'], 1_000_000_000)]
@@ -49,6 +52,7 @@ fn duration_nanos(text: &str) -> Option<i128> {
     if !rest.is_empty() || !has_component {
         return None;
     }
+
     let total = if negative { -total } else { total };
     // Java's `Duration` stores its seconds in a `long`.
     i64::try_from(total.div_euclid(1_000_000_000)).ok()?;

@@ -17,7 +17,7 @@ pub fn apache_release_for_platform(version: &str) -> Option<&'static str> {
 /// releases.
 pub fn releases_beginning_with(prefix: &str) -> VersionSet {
     let prefix = if prefix.is_empty() { String::new() } else { format!("{prefix}.") };
-    VersionSet::ALL.iter().filter(|known| format!("{known}.").starts_with(&prefix)).collect()
+    VersionSet::ALL.iter().filter(|release| format!("{release}.").starts_with(&prefix)).collect()
 }
 
 #[cfg(test)]

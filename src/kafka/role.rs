@@ -61,8 +61,8 @@ impl FromStr for Role {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let known = Self::ALL.into_iter().find(|role| role.name() == text);
-        known.ok_or_else(|| {
+        let role = Self::ALL.into_iter().find(|role| role.name() == text);
+        role.ok_or_else(|| {
             format!("unknown role `{text}`; use one of {}", Self::ALL.map(Self::name).join(", "))
         })
     }

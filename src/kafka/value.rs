@@ -37,11 +37,11 @@ impl PartialEq for Value<'_> {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Null, Self::Null) | (Self::Unknown, Self::Unknown) => true,
-            (Self::Boolean(one), Self::Boolean(other)) => one == other,
-            (Self::Number(one), Self::Number(other)) => one == other,
-            (Self::Double(one), Self::Double(other)) => one == other || one.is_nan() && other.is_nan(),
-            (Self::Text(one), Self::Text(other)) => one == other,
-            (Self::List(one), Self::List(other)) => one == other,
+            (Self::Boolean(left), Self::Boolean(right)) => left == right,
+            (Self::Number(left), Self::Number(right)) => left == right,
+            (Self::Double(left), Self::Double(right)) => left == right || (left.is_nan() && right.is_nan()),
+            (Self::Text(left), Self::Text(right)) => left == right,
+            (Self::List(left), Self::List(right)) => left == right,
             _ => false,
         }
     }

@@ -89,6 +89,7 @@ impl KeyId {
             },
             Some(index) if indices.contains(&index) => Some(self),
             Some(index) => {
+                // The key belongs to another family, so it is translated through its Java equivalent.
                 let source =
                     *Family::ALL.iter().find(|source| KeyTable::of(**source).indices.contains(&index))?;
                 let names = self.aliases().chain([self.name()]);
@@ -97,7 +98,8 @@ impl KeyId {
                     .chain(KeyTable::of(source).renamed.iter().map(|(java, _)| *java));
                 match candidates.find(|java| java.counterpart(source) == Some(self)) {
                     Some(java) => java.counterpart(family),
-                    None => Self::named_in(family, self.name()).filter(|_| family.is_go()),
+                    None if family.is_go() => Self::named_in(family, self.name()),
+                    None => None,
                 }
             }
         }
@@ -175,16 +177,17 @@ pub(crate) fn closest_name(family: Family, name: &str) -> Option<&'static str> {
     // In a short name, one different letter more often makes another word.
     let tolerance = (name.len() / 8).min(2);
     let names = KeyId::all_in(family).flat_map(|key| key.aliases().chain([key.name()]));
-    let similar =
-        names.filter_map(|known| Some((spelling::distance_within(known, &name, tolerance)?, known)));
-    similar.min().map(|(_, known)| known)
+    let similar = names
+        .filter_map(|candidate| Some((spelling::distance_within(candidate, &name, tolerance)?, candidate)));
+    similar.min().map(|(_, candidate)| candidate)
 }
 
 fn lookup_exact(family: Family, name: &str) -> Option<(KeyId, VersionSet)> {
     let indices = KeyTable::of(family).indices;
     let (key, releases) = if let Ok(index) = FAMILY_NAMES[indices.clone()].binary_search(&name) {
         let key = KeyId::from_family_index(indices.start + index);
-        (key, Client::ALL.iter().fold(VersionSet::NONE, |all, client| all.union(key.releases(*client))))
+        let by_client = Client::ALL.iter().map(|client| key.releases(*client));
+        (key, by_client.fold(VersionSet::NONE, VersionSet::union))
     } else {
         ALIASES.iter().find(|(alias, ..)| *alias == name).map(|(_, key, releases)| (*key, *releases))?
     };

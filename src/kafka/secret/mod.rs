@@ -25,14 +25,9 @@ pub fn is_secret_key(key: &str) -> bool {
     let key = key.trim_matches(|char: char| char.is_whitespace() || matches!(char, '"' | '\''));
     // Use the longest suffix that is a Kafka key, and treat the rest as a prefix.
     let mut starts = std::iter::once(0).chain(key.match_indices('.').map(|(dot, _)| dot + 1));
-    let known = starts.find_map(|start| Some((&key[..start], KeyId::named(&key[start..])?)));
-    match known {
-        Some((prefix, id)) => {
-            Client::ALL
-                .into_iter()
-                .any(|client| id.definitions(client).iter().any(super::Definition::is_secret))
-                || mentions_secret(prefix)
-        }
+    let prefix_and_id = starts.find_map(|start| Some((&key[..start], KeyId::named(&key[start..])?)));
+    match prefix_and_id {
+        Some((prefix, id)) => has_secret_definition(id) || mentions_secret(prefix),
         None => mentions_secret(key),
     }
 }
@@ -47,12 +42,10 @@ pub fn secret_in_key(key: &str) -> Option<usize> {
     if KeyId::named(key).is_some() {
         return None;
     }
-    if let Some((known, at)) = key_with_trailing_text(key) {
-        let is_secret = Client::ALL
-            .into_iter()
-            .any(|client| known.definitions(client).iter().any(super::Definition::is_secret));
-        return is_secret.then_some(at);
+    if let Some((id, at)) = key_with_trailing_text(key) {
+        return has_secret_definition(id).then_some(at);
     }
+
     let lower = key.to_ascii_lowercase();
     // `contains` is much faster than `rfind`, and nearly always false.
     let words = SECRET_WORDS.iter().chain(&SECRET_SUFFIXES).filter(|word| lower.contains(**word));
@@ -61,19 +54,23 @@ pub fn secret_in_key(key: &str) -> Option<usize> {
     (!key[at..].starts_with(['.', '_', '-'])).then_some(at)
 }
 
+fn has_secret_definition(id: KeyId) -> bool {
+    Client::ALL.into_iter().any(|client| id.definitions(client).iter().any(super::Definition::is_secret))
+}
+
 /// Finds the longest Kafka key in `key`, after any prefix, that is directly followed by text other than a
 /// further dotted segment. Returns that key and the offset of the trailing text.
 pub fn key_with_trailing_text(key: &str) -> Option<(KeyId, usize)> {
     let starts = std::iter::once(0).chain(key.match_indices('.').map(|(dot, _)| dot + 1));
     starts.take(4).find_map(|start| {
         let rest = &key[start..];
-        let is_prefix = |known: &KeyId| {
-            let name = known.name();
+        let is_prefix = |id: &KeyId| {
+            let name = id.name();
             rest.len() > name.len() && rest.bytes().next() == name.bytes().next() && rest.starts_with(name)
         };
-        let known = KeyId::all().filter(is_prefix).max_by_key(|known| known.name().len())?;
-        let at = start + known.name().len();
-        (!key[at..].starts_with('.')).then_some((known, at))
+        let longest = KeyId::all().filter(is_prefix).max_by_key(|id| id.name().len())?;
+        let at = start + longest.name().len();
+        (!key[at..].starts_with('.')).then_some((longest, at))
     })
 }
 
@@ -106,12 +103,15 @@ pub fn is_common_word(text: &str) -> bool {
         "producer.override",
         "restore.consumer",
     ];
+
+    if VALUES.contains(&text.trim_start_matches(['\\', '$'])) {
+        return true;
+    }
+
     // All names consist of these characters, but few secrets do.
     let may_be_in_name =
         text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'.');
-    VALUES.contains(&text.trim_start_matches(['\\', '$']))
-        || may_be_in_name
-            && (PREFIXES.iter().any(|name| name.contains(text)) || KeyId::NAME_LINES.contains(text))
+    may_be_in_name && (PREFIXES.iter().any(|name| name.contains(text)) || KeyId::NAME_LINES.contains(text))
 }
 
 /// Words that mark a key as secret. A key segment matches if it contains one or is a misspelling of one.
@@ -165,13 +165,15 @@ fn letter_set(text: &str) -> u64 {
 /// Whether `text` is within one typo of `word`, or two if the word is long. A typo is a missing, doubled or
 /// wrong letter, or a transposition.
 fn is_misspelling_of(text: &str, word: &str) -> bool {
-    let max_edits =
-        if word.len() >= 8 { 2 } else { usize::from(word.len() >= 6 || text.len() == word.len()) };
     // Changing one of four letters usually gives another word, so only reordered letters count.
     if word.len() < 5 {
-        return text.len() == word.len() && text != word && sorted_bytes(text) == sorted_bytes(word)
-            || text == "jass";
+        let is_reordered =
+            text.len() == word.len() && text != word && sorted_bytes(text) == sorted_bytes(word);
+        return is_reordered || text == "jass";
     }
+
+    let max_edits =
+        if word.len() >= 8 { 2 } else { usize::from(word.len() >= 6 || text.len() == word.len()) };
     text.len().abs_diff(word.len()) <= max_edits && strsim::osa_distance(text, word) <= max_edits
 }
 

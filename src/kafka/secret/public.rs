@@ -71,7 +71,8 @@ fn has_public_name(key: &str) -> bool {
     let is_kafka = |prefix: &str| {
         prefix.is_empty() || is_mirror_flow || prefix.split('.').any(|word| KAFKA_WORDS.contains(&word))
     };
-    let known = splits.clone().find(|(prefix, name)| {
+
+    let exact_match = splits.clone().find(|(prefix, name)| {
         NAMES.binary_search(name).is_ok()
             // Other software has these names too: `KAFKA_USER_NAME`, `OAUTH_CLIENT_ID`.
             && match name.rsplit_once('.') {
@@ -80,7 +81,7 @@ fn has_public_name(key: &str) -> bool {
                 Some(_) => true,
             }
     });
-    match known {
+    match exact_match {
         Some((_, name)) => !is_sensitive(name),
         None => splits.any(|(prefix, name)| is_kafka(prefix) && is_misspelled_public_name(name)),
     }
@@ -90,13 +91,13 @@ fn has_public_name(key: &str) -> bool {
 fn is_misspelled_public_name(name: &str) -> bool {
     let max_edits = (name.len() / 6).min(2);
     let initial = name.bytes().next();
-    let mut similar = NAMES[NAMES.partition_point(|known| known.bytes().next() < initial)..]
+    let mut similar = NAMES[NAMES.partition_point(|setting| setting.bytes().next() < initial)..]
         .iter()
-        .take_while(|known| max_edits > 0 && known.bytes().next() == initial)
-        .filter(|known| known.len().abs_diff(name.len()) <= max_edits)
-        .filter(|known| strsim::osa_distance(known, name) <= max_edits)
+        .take_while(|setting| max_edits > 0 && setting.bytes().next() == initial)
+        .filter(|setting| setting.len().abs_diff(name.len()) <= max_edits)
+        .filter(|setting| strsim::osa_distance(setting, name) <= max_edits)
         .peekable();
-    similar.peek().is_some() && !is_sensitive(name) && !similar.any(|known| is_sensitive(known))
+    similar.peek().is_some() && !is_sensitive(name) && !similar.any(|setting| is_sensitive(setting))
 }
 
 /// Converts a key to lower-case, dot-separated words: `lingerMs` becomes `linger.ms`.
@@ -106,7 +107,7 @@ fn to_dotted_lowercase(key: &str) -> String {
     for char in key.chars() {
         if char.is_ascii_alphanumeric() {
             let starts_word =
-                !previous.is_ascii_alphanumeric() || previous.is_lowercase() && char.is_uppercase();
+                !previous.is_ascii_alphanumeric() || (previous.is_lowercase() && char.is_uppercase());
             if starts_word && !dotted.is_empty() {
                 dotted.push('.');
             }
@@ -123,6 +124,6 @@ pub(crate) fn looks_like_name(text: &[u8]) -> bool {
         let digits = word.iter().filter(|byte| byte.is_ascii_digit()).count();
         let humps =
             word.windows(2).filter(|pair| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase());
-        word.len() <= 6 || digits <= 1 && humps.count() * 5 <= word.len()
+        word.len() <= 6 || (digits <= 1 && humps.count() * 5 <= word.len())
     })
 }

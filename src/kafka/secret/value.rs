@@ -16,9 +16,11 @@ pub fn secret_parts(key: &str, value: &str) -> Vec<Range<usize>> {
     if value.is_empty() {
         return Vec::new();
     }
-    if is_secret_key(key) || value.contains('L') && value.contains("LoginModule") {
+    if is_secret_key(key) || (value.contains('L') && value.contains("LoginModule")) {
         return std::iter::once(0..value.len()).collect();
     }
+
+    // Hide the user info of each address.
     let mut parts = user_info_ranges(value);
     parts.extend(schemeless_user_info_ranges(value));
     parts.sort_by_key(|part| part.start);
@@ -26,6 +28,8 @@ pub fn secret_parts(key: &str, value: &str) -> Vec<Range<usize>> {
         parts.truncate(MAX_ADDRESSES);
         parts.push(parts[MAX_ADDRESSES - 1].end..value.len());
     }
+
+    // Hide everything from the first assigned secret or bearer token to the end.
     if let Some(start) = assigned_secret_start(key, value).into_iter().chain(bearer_token_start(value)).min()
     {
         parts.retain(|part| part.end <= start);
@@ -62,8 +66,8 @@ fn user_info_ranges(value: &str) -> Vec<Range<usize>> {
     // for all URLs up to the next delimiter.
     let mut token_end = 0;
     let mut last_at = None;
-    while let Some(found) = value[from..].find("://") {
-        let start = from + found + 3;
+    while let Some(scheme_end) = value[from..].find("://") {
+        let start = from + scheme_end + 3;
         if start >= token_end {
             token_end = value[start..].find([' ', ',', '\t', '\n']).map_or(value.len(), |end| start + end);
             last_at = value[start..token_end].rfind('@').map(|at| start + at);
@@ -92,8 +96,12 @@ fn schemeless_user_info_ranges(value: &str) -> impl Iterator<Item = Range<usize>
     pieces.into_iter().flatten().filter_map(move |piece| {
         let start = next;
         next += piece.len() + 1;
+        if piece.contains("://") {
+            return None;
+        }
+
         let bare = piece.trim_start_matches(['"', '\'', '[']);
-        let (info, address) = bare.rsplit_once('@').filter(|_| !piece.contains("://"))?;
+        let (info, address) = bare.rsplit_once('@')?;
         let (user, password) = info.split_once(':')?;
         let host = address.split([':', '/', '"', '\'', ']']).next().unwrap_or_default();
         let is_host = !host.is_empty()
@@ -131,8 +139,8 @@ fn bearer_token_start(value: &str) -> Option<usize> {
 /// mistake.
 fn assigned_secret_start(key: &str, value: &str) -> Option<usize> {
     let mut from = 0;
-    while let Some(found) = memchr2(b'=', b':', &value.as_bytes()[from..]) {
-        let sign = from + found;
+    while let Some(distance) = memchr2(b'=', b':', &value.as_bytes()[from..]) {
+        let sign = from + distance;
         let name_start = value[..sign]
             .rfind(|char: char| {
                 !(char.is_alphanumeric() || matches!(char, '.' | '_' | '-' | ' ' | '"' | '\''))
