@@ -7,53 +7,63 @@ use similar::{Algorithm, DiffOp, DiffTag, capture_diff_slices};
 use super::source::{Source, Span};
 
 pub(crate) struct LineDiff {
-    own: Source,
+    source: Source,
     pub(crate) other: Source,
-    /// The numbers and the texts of the lines of both files.
-    lines: [(Vec<usize>, Vec<Vec<u8>>); 2],
+    lines: SignificantLines,
+    other_lines: SignificantLines,
     deletions: Vec<DiffOp>,
 }
 
+/// The lines of a file that count. Both lists have the same order.
+struct SignificantLines {
+    numbers: Vec<usize>,
+    texts: Vec<Vec<u8>>,
+}
+
 impl LineDiff {
-    pub(crate) fn new(own: Source, other: Source) -> Self {
-        let lines = [&own, &other].map(significant_lines);
-        let mut deletions = capture_diff_slices(Algorithm::Myers, &lines[0].1, &lines[1].1);
+    pub(crate) fn new(source: Source, other: Source) -> Self {
+        let lines = significant_lines(&source);
+        let other_lines = significant_lines(&other);
+        let mut deletions = capture_diff_slices(Algorithm::Myers, &lines.texts, &other_lines.texts);
         deletions.retain(|edit| matches!(edit.tag(), DiffTag::Delete | DiffTag::Replace));
-        Self { own, other, lines, deletions }
+        Self { source, other, lines, other_lines, deletions }
     }
 
     /// Returns the line at which the other file would have the lines of `span`, or `None` if it has them.
     pub(crate) fn missing_at(&self, span: Span) -> Option<usize> {
-        let own = self.lines_of(span);
+        let indices = self.lines_of(span);
         let edit = self
             .deletions
             .iter()
-            .find(|edit| edit.old_range().start < own.end && own.start < edit.old_range().end)?;
-        Some(self.lines[1].0.get(edit.new_range().start).map_or(self.other.line_count() + 1, |line| *line))
+            .find(|edit| edit.old_range().start < indices.end && indices.start < edit.old_range().end)?;
+        let line = self.other_lines.numbers.get(edit.new_range().start);
+        Some(line.map_or(self.other.line_count() + 1, |line| *line))
     }
 
     /// Whether the other file has the lines of `span` less often.
     pub(crate) fn is_rarer(&self, span: Span) -> bool {
-        let own = &self.lines[0].1[self.lines_of(span)];
-        let count =
-            |side: usize| self.lines[side].1.windows(own.len()).filter(|window| *window == own).count();
-        !own.is_empty() && count(1) < count(0)
+        let passage = &self.lines.texts[self.lines_of(span)];
+        let count_in = |lines: &SignificantLines| {
+            lines.texts.windows(passage.len()).filter(|window| *window == passage).count()
+        };
+        !passage.is_empty() && count_in(&self.other_lines) < count_in(&self.lines)
     }
 
     fn lines_of(&self, span: Span) -> Range<usize> {
-        let [first, last] =
-            [span.start, span.end.saturating_sub(1).max(span.start)].map(|at| self.own.line_at(at));
-        let numbers = &self.lines[0].0;
+        let first = self.source.line_at(span.start);
+        let last = self.source.line_at(span.end.saturating_sub(1).max(span.start));
+        let numbers = &self.lines.numbers;
         numbers.partition_point(|line| *line < first)..numbers.partition_point(|line| *line <= last)
     }
 }
 
-fn significant_lines(source: &Source) -> (Vec<usize>, Vec<Vec<u8>>) {
+fn significant_lines(source: &Source) -> SignificantLines {
     let line = |number| {
         let span = source.line_span(number)?;
         let mut text = source.bytes()[span.start..span.end].to_vec();
         text.retain(|byte| !byte.is_ascii_whitespace() && !b"\"'".contains(byte));
         (!text.is_empty()).then_some((number, text))
     };
-    (1..=source.line_count()).filter_map(line).unzip()
+    let (numbers, texts) = (1..=source.line_count()).filter_map(line).unzip();
+    SignificantLines { numbers, texts }
 }

@@ -15,11 +15,19 @@ pub(crate) fn closest<'a>(
 
 /// Returns the edit distance, if neither it nor the difference in byte length exceeds `max_edits`.
 pub(crate) fn distance_within(a: &str, b: &str, max_edits: usize) -> Option<usize> {
+    if a.len().abs_diff(b.len()) > max_edits {
+        return None;
+    }
+
     // An edit removes at most one letter and adds at most one, which rules out most pairs quickly.
     let letters = |text: &str| text.bytes().fold(0_u64, |set, byte| set | 1 << (byte & 63));
-    let is_too_different = a.len().abs_diff(b.len()) > max_edits
-        || (letters(a) ^ letters(b)).count_ones() as usize > 2 * max_edits && a.is_ascii() && b.is_ascii();
-    (!is_too_different).then(|| distance(a, b)).filter(|edits| *edits <= max_edits)
+    let unshared_letters = (letters(a) ^ letters(b)).count_ones() as usize;
+    if unshared_letters > 2 * max_edits && a.is_ascii() && b.is_ascii() {
+        return None;
+    }
+
+    let edits = distance(a, b);
+    (edits <= max_edits).then_some(edits)
 }
 
 /// Returns the edit distance. The common prefix and suffix are skipped first: they cannot change the result,

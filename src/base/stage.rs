@@ -120,8 +120,10 @@ pub(crate) fn means_production(name: &str) -> Option<bool> {
         let follows_negation = NEGATIONS.contains(&std::mem::replace(&mut previous, word));
         let negated = NEGATIONS.iter().find_map(|prefix| word.strip_prefix(prefix));
         let stem = negated.unwrap_or(word).trim_end_matches(|c: char| c.is_ascii_digit());
-        (is_production(stem) || stem.starts_with("prod") && !stem.starts_with("produc"))
-            .then_some(!follows_negation && negated.is_none())
+
+        // `produs` counts, but `producer` and `products` do not.
+        let is_abbreviation = stem.starts_with("prod") && !stem.starts_with("produc");
+        (is_production(stem) || is_abbreviation).then_some(!follows_negation && negated.is_none())
     });
     mentions.max()
 }

@@ -270,6 +270,7 @@ impl Source {
         let offset = offset.min(bytes.len());
         let line = self.line_at(offset);
         let start = self.line_start(offset);
+
         let column = 1 + match &self.0.text {
             Text::Latin1 { .. } => offset - start,
             Text::Utf8 { text, .. } => {
@@ -278,10 +279,10 @@ impl Source {
                 } else {
                     self.continuations_before(offset) - self.continuations_before(start)
                 };
-                let whole = offset - start - continuations;
-                whole
-                    - usize::from(!text.is_char_boundary(offset))
-                    - usize::from(line == 1 && bytes[start..offset].starts_with(BYTE_ORDER_MARK))
+                let characters = offset - start - continuations;
+                let is_inside_character = !text.is_char_boundary(offset);
+                let follows_bom = line == 1 && bytes[start..offset].starts_with(BYTE_ORDER_MARK);
+                characters - usize::from(is_inside_character) - usize::from(follows_bom)
             }
         };
         Position { line, column }
@@ -358,14 +359,14 @@ fn count_line_ends(bytes: &[u8], from: usize, to: usize) -> usize {
     memchr::memchr_iter(b'\n', part).count() + lone.count()
 }
 
-/// Returns the start of the line that contains `offset`, searching back as far as `from`. `known` is the
-/// start of the line that contains `from`.
-fn line_start(bytes: &[u8], offset: usize, known: usize, from: usize) -> usize {
+/// Returns the start of the line that contains `offset`, searching back as far as `from`. `earlier_start` is
+/// the start of the line that contains `from`.
+fn line_start(bytes: &[u8], offset: usize, earlier_start: usize, from: usize) -> usize {
     // A line feed that is part of CR LF belongs to the line that the carriage return ends.
     let inside = offset > 0 && bytes[offset - 1] == b'\r' && bytes.get(offset) == Some(&b'\n');
     let end = (offset - usize::from(inside)).max(from);
     steps::count(1 + (end - from) / STEP);
-    memchr::memrchr2(b'\n', b'\r', &bytes[from..end]).map_or(known, |at| from + at + 1)
+    memchr::memrchr2(b'\n', b'\r', &bytes[from..end]).map_or(earlier_start, |at| from + at + 1)
 }
 
 #[cfg(test)]

@@ -20,6 +20,7 @@ pub fn normalize_path(path: impl Into<PathBuf>) -> PathBuf {
     if is_normalized(&path) {
         return path;
     }
+
     let mut normalized = PathBuf::new();
     for part in path.components() {
         match part {
@@ -43,6 +44,7 @@ pub fn slash_path(path: &Path) -> String {
     if MAIN_SEPARATOR == '/' && is_normalized(path) {
         return path.to_str().map_or_else(|| path.to_string_lossy().into_owned(), str::to_owned);
     }
+
     let mut out = String::new();
     for part in path.components() {
         if !out.is_empty() && !out.ends_with('/') {

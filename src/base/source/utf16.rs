@@ -63,9 +63,11 @@ impl Source {
     /// Converts a UTF-16 file to UTF-8, and returns any other file unchanged. A converted file cannot be
     /// written back.
     pub(crate) fn decode_utf16(self) -> Self {
-        let Some(order) = Utf16::detect(self.bytes()).filter(|_| self.utf16_original().is_none()) else {
+        if self.utf16_original().is_some() {
             return self;
-        };
+        }
+        let Some(order) = Utf16::detect(self.bytes()) else { return self };
+
         Self(Arc::new(SourceInner {
             name: self.name().into(),
             text: Text::Utf8 { text: order.decode_file(self.bytes()), with_line_feeds: OnceLock::new() },

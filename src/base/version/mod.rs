@@ -226,14 +226,14 @@ const fn release_index(name: &str) -> usize {
 }
 
 /// Compares two strings in a `const` context, where `==` is unavailable.
-const fn const_str_eq(one: &str, other: &str) -> bool {
-    let one = one.as_bytes();
-    let other = other.as_bytes();
+const fn const_str_eq(left: &str, right: &str) -> bool {
+    let left = left.as_bytes();
+    let right = right.as_bytes();
     let mut at = 0;
-    while at < one.len() && at < other.len() && one[at] == other[at] {
+    while at < left.len() && at < right.len() && left[at] == right[at] {
         at += 1;
     }
-    at == one.len() && at == other.len()
+    at == left.len() && at == right.len()
 }
 
 const _: () =

@@ -77,7 +77,10 @@ fn read_all(mut file: fs::File, size: usize) -> io::Result<Vec<u8>> {
 }
 
 fn check_size(size: u64) -> io::Result<usize> {
-    usize::try_from(size).ok().filter(|_| size <= MAX_FILE_SIZE).ok_or(io::ErrorKind::FileTooLarge.into())
+    if size > MAX_FILE_SIZE {
+        return Err(io::ErrorKind::FileTooLarge.into());
+    }
+    usize::try_from(size).map_err(|_| io::ErrorKind::FileTooLarge.into())
 }
 
 fn kind_of(file_type: fs::FileType) -> FileKind {
