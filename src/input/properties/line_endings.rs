@@ -33,9 +33,10 @@ pub(super) fn missing_final_newline(source: &Source) -> Option<&'static str> {
     let bytes = source.bytes();
     let lines = bytes.strip_suffix(b"\n").unwrap_or(bytes);
     let lines = lines.strip_suffix(b"\r").unwrap_or(lines);
-    match lines.last() {
-        Some(b'\\') => None,
-        _ if lines.len() < bytes.len() => Some(""),
-        _ => Some("\n"),
+    if lines.ends_with(b"\\") {
+        return None;
     }
+
+    let has_final_newline = lines.len() < bytes.len();
+    Some(if has_final_newline { "" } else { "\n" })
 }

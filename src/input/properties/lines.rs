@@ -77,6 +77,7 @@ impl<'a> LogicalLines<'a> {
         let mut last = first;
         let mut has_backslash = false;
         loop {
+            // Skip to the next backslash or the end of the physical line.
             let from = self.at;
             self.at = offset_or_end(self.bytes, from, memchr3(b'\\', b'\n', b'\r', &self.bytes[from..]));
             if self.at > from {
@@ -86,20 +87,25 @@ impl<'a> LogicalLines<'a> {
             if self.bytes.get(self.at) != Some(&b'\\') {
                 break;
             }
+
             has_backslash = true;
             if !self.is_line_end_at(self.at + 1) {
+                // The backslash escapes the next byte.
                 self.at += 2;
                 end = self.at;
                 last = self.line;
             } else if self.at + 2 >= self.bytes.len() {
+                // The file ends, so there is no line to join.
                 self.at = self.bytes.len();
                 break;
             } else {
+                // The entry continues after the indentation of the next line.
                 self.at += 1;
                 self.skip_line_end();
                 self.at = skip_whitespace(self.bytes, self.at);
             }
         }
+
         let (key_end, separator, value_start) = split_key_value(self.bytes, start, end);
         LogicalLine {
             key: Span::new(start, key_end),
@@ -138,6 +144,7 @@ const END_BYTES: &[u8] = b" \t\x0c=:\\";
 
 /// Splits a logical line. Returns the end of the key, the separator and the start of the value.
 fn split_key_value(bytes: &[u8], start: usize, end: usize) -> (usize, Separator, usize) {
+    // The key ends at the first `=`, `:` or whitespace that is not escaped.
     let mut at = start;
     let mut key_end = start;
     let mut separator = loop {
@@ -164,6 +171,8 @@ fn split_key_value(bytes: &[u8], start: usize, end: usize) -> (usize, Separator,
             Some(_) => break Separator::Blank,
         }
     };
+
+    // Skip the whitespace before the value. If whitespace ended the key, one `=` or `:` may still follow.
     loop {
         at = skip_continuations(bytes, at + 1);
         match bytes[..end].get(at) {
@@ -207,8 +216,8 @@ fn after_line_end(bytes: &[u8], at: usize) -> usize {
 
 /// Converts a match position relative to `from` into an absolute offset, or returns the end of `bytes` if
 /// there was no match.
-fn offset_or_end(bytes: &[u8], from: usize, found: Option<usize>) -> usize {
-    found.map_or(bytes.len(), |found| from + found)
+fn offset_or_end(bytes: &[u8], from: usize, position: Option<usize>) -> usize {
+    position.map_or(bytes.len(), |position| from + position)
 }
 
 /// Whether `Properties.load` treats the byte as whitespace: only space, tab and form feed.

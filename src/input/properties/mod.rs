@@ -3,6 +3,9 @@
 //!
 //! `Properties.load` rejects the whole file if one `\uXXXX` escape is malformed. This parser records the
 //! position and continues, dropping the backslash as it would before any other letter.
+//!
+//! The file's bytes go in, and a [`Document`] comes out. Start at [`read`]: `lines.rs` finds each key and value, and
+//! `decode.rs` resolves their escapes. `problems` detects syntax mistakes, and `grammar.rs` makes the edits for fixes.
 
 mod decode;
 mod grammar;
@@ -28,7 +31,7 @@ pub fn read(source: Source) -> Document {
     // Most lines are longer than 24 bytes, so a small file needs only one allocation.
     let mut draft = Draft::with_capacity((bytes.len() / 24).min(64));
     let mut lines = lines::LogicalLines::new(bytes);
-    let has_sections = sections::may_have_sections(bytes);
+
     while let Some(line) = lines.next(|comment| draft.comment(comment)) {
         let mut text = decode::StringDecoder::new(&source);
         let key = text.decode(line.key, line.has_backslash);
@@ -49,6 +52,8 @@ pub fn read(source: Source) -> Document {
             },
         );
     }
+
+    let has_sections = sections::may_have_sections(bytes);
     draft.finish(source, if has_sections { Box::new(sections::IniGrammar) } else { grammar() })
 }
 

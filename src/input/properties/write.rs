@@ -11,14 +11,14 @@ pub fn write_pair(out: &mut dyn Write, key: &str, value: &str) -> io::Result<()>
 /// Escapes a key for a properties file.
 #[must_use]
 pub fn escape_key(key: &str) -> String {
-    escape(key, |at, c| matches!(c, ' ' | '=' | ':') || at == 0 && matches!(c, '#' | '!'))
+    escape(key, |at, c| matches!(c, ' ' | '=' | ':') || (at == 0 && matches!(c, '#' | '!')))
 }
 
 /// Escapes a value for a properties file, using as few escapes as possible so that it stays readable.
 #[must_use]
 pub fn escape_value(value: &str) -> String {
-    let start = value.len() - value.trim_start_matches(' ').len();
-    escape(value, |at, c| at < start || at == 0 && matches!(c, '=' | ':'))
+    let leading_spaces = value.len() - value.trim_start_matches(' ').len();
+    escape(value, |at, c| at < leading_spaces || (at == 0 && matches!(c, '=' | ':')))
 }
 
 fn escape(text: &str, needs_backslash: impl Fn(usize, char) -> bool) -> String {

@@ -12,17 +12,18 @@ use crate::{
 pub(super) fn check_lost_continuation(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     let raw = search.bytes(entry.value_span);
     let trimmed_len = raw.len() - raw.iter().rev().take_while(|&&b| lines::is_whitespace(b)).count();
-    let before = raw[..trimmed_len].iter().rev().take_while(|&&b| b == b'\\').count();
+    let backslashes = raw[..trimmed_len].iter().rev().take_while(|&&b| b == b'\\').count();
     // A value never ends in a lone backslash, so an odd number is always followed by whitespace.
-    if before % 2 == 0 {
+    if backslashes % 2 == 0 {
         return;
     }
+
     let next = search.index + 1;
-    let Some(following) = entry_on_next_line(search, next - 1) else { return };
+    let Some(following) = entry_on_next_line(search, search.index) else { return };
     let value = raw[..trimmed_len - 1].trim_ascii_end();
     let is_intended = indent(search, following) > indent(search, entry)
         || value.ends_with(b",")
-        || !value.is_empty() && !is_separate_entry(search, following);
+        || (!value.is_empty() && !is_separate_entry(search, following));
     if is_intended {
         let start = entry.value_span.start + trimmed_len - 1;
         let span = Span::new(start, entry.value_span.end);
@@ -36,30 +37,32 @@ pub(super) fn check_lost_continuation(search: &mut SyntaxSearch<'_>, entry: Entr
 pub(super) fn check_missing_continuation(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     let value = search.bytes(entry.value_span).trim_ascii_end();
     let Some(next) = entry_on_next_line(search, search.index) else { return };
-    let ends = value.ends_with(b",");
-    let begins = next.key.starts_with(',');
-    if !(ends || begins) || value.is_empty() || is_separate_entry(search, next) {
+    let ends_with_comma = value.ends_with(b",");
+    let next_starts_with_comma = next.key.starts_with(',');
+    if !(ends_with_comma || next_starts_with_comma) || value.is_empty() || is_separate_entry(search, next) {
         return;
     }
+
+    // Java reads a stray `host:9092` as a key, a colon and a value.
     let is_port = next.separator == Separator::Colon
         && next.value.trim_end_matches([',', ' ']).bytes().all(|b| b.is_ascii_digit());
     let is_bare = next.separator == Separator::None;
     let continues = is_bare || is_port || indent(search, next) > indent(search, entry);
-    if begins || continues {
+    if next_starts_with_comma || continues {
         let end = entry.value_span.start + value.len();
         let index = search.index + 1;
         search.fragments_end = search.fragments_end.max(index + 1);
         search.add(
             SyntaxKind::MissingContinuation { next: index },
-            Span::new(if ends { end - 1 } else { end }, end),
+            Span::new(if ends_with_comma { end - 1 } else { end }, end),
         );
     }
 }
 
 /// Whether an entry looks like a separate setting rather than the remainder of the previous value.
 fn is_separate_entry(search: &SyntaxSearch<'_>, entry: Entry<'_>) -> bool {
-    let dotted = entry.key.contains('.') && keys::is_name(entry.key);
-    (search.is_key)(entry.key) || entry.separator == Separator::Equals && dotted
+    let is_dotted_name = entry.key.contains('.') && keys::is_name(entry.key);
+    (search.is_key)(entry.key) || (entry.separator == Separator::Equals && is_dotted_name)
 }
 
 /// Returns the entry that starts on the line directly after the entry at `index`.
@@ -125,19 +128,23 @@ fn swallowed_line_kind(
     if before.in_quotes {
         return None;
     }
+
+    // A comment starts with `#` or `!`, but `#{blue}` and `!green` can be values.
     if let Some(rest) = line.strip_prefix('#') {
         return (!rest.starts_with(['{', '['])).then_some(SyntaxKind::SwallowedComment);
     }
     if line.strip_prefix('!').is_some_and(|rest| rest.starts_with([' ', '\t'])) {
         return Some(SyntaxKind::SwallowedComment);
     }
+
+    // An entry assigns to a name. The options of a login module do too, but they belong to the value.
     let (name, rest) = line.split_at(line.find(['=', ':', ' ', '\t'])?);
     let separator = rest.trim_start_matches([' ', '\t']).chars().next();
     if !matches!(separator, Some('=' | ':')) || !keys::is_name(name) || before.in_login_module {
         return None;
     }
-    let ended = !matches!(before.last, None | Some(b',' | b';'));
-    let looks_like_key = name.contains('.') && separator == Some('=') && ended;
+    let value_seems_complete = !matches!(before.last, None | Some(b',' | b';'));
+    let looks_like_key = name.contains('.') && separator == Some('=') && value_seems_complete;
     ((search.is_key)(name) || looks_like_key).then(|| SyntaxKind::SwallowedEntry { key: name.to_owned() })
 }
 
@@ -151,11 +158,15 @@ pub(super) fn check_broken_jaas(search: &mut SyntaxSearch<'_>, entry: Entry<'_>)
     if !may_be_truncated || value.trim_end_matches(['"', '\'']).ends_with(';') {
         return;
     }
+
+    // A lost continuation already explains why the value is cut off.
     let mut entry_problems =
         search.found.iter().rev().take_while(|problem| problem.entry == Some(search.index));
     if entry_problems.any(|problem| matches!(problem.kind, SyntaxKind::LostContinuation { .. })) {
         return;
     }
+
+    // Find the stray entries, up to the semicolon that ends the login module.
     let first = search.index + 1;
     let mut end = first;
     while let Some(stray) = entry_on_next_line(search, end - 1).filter(|next| is_jaas_fragment(search, *next))
@@ -165,6 +176,7 @@ pub(super) fn check_broken_jaas(search: &mut SyntaxSearch<'_>, entry: Entry<'_>)
             break;
         }
     }
+
     if end > first {
         let span = if value.is_empty() { entry.key_span } else { entry.value_span };
         search.fragments_end = end;
@@ -194,6 +206,7 @@ fn is_jaas_fragment(search: &SyntaxSearch<'_>, entry: Entry<'_>) -> bool {
         "clientSecret",
         "scope",
     ];
+
     let key = entry.key;
     let value = entry.value.trim_end();
     let has_option_form = entry.separator == Separator::Equals

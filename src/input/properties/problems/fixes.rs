@@ -11,34 +11,16 @@ use crate::{
 pub(crate) fn fix_problem(entry: Entry<'_>, problem: &SyntaxProblem) -> Vec<Change> {
     let source = entry.document().source();
     let span = problem.span;
+
     match &problem.kind {
         SyntaxKind::ByteOrderMark { .. }
         | SyntaxKind::InvisibleCharacter { .. }
         | SyntaxKind::DoubledSeparator => {
             vec![deletion(span)]
         }
-        SyntaxKind::QuotedKey => {
-            let value = values::trimmed_range(entry.value);
-            let quoted_value =
-                values::is_quoted(&entry.value[value.clone()]).then(|| entry.value_part(value));
-            [Some(span), quoted_value]
-                .into_iter()
-                .flatten()
-                .flat_map(|span| remove_quotes(source, span))
-                .collect()
-        }
+        SyntaxKind::QuotedKey => unquote_key_and_value(entry, span),
         SyntaxKind::QuotedValue => remove_quotes(source, span),
-        SyntaxKind::InlineComment => {
-            let comment = source.text(span);
-            let comment = &comment[values::trimmed_range(&comment)];
-            let comment =
-                comment.strip_prefix("//").map_or_else(|| comment.to_owned(), |rest| format!("#{rest}"));
-            let above = Span::at(whole_lines(entry).start);
-            vec![
-                Change { span: above, text: format!("{comment}{}", line_ending(source.bytes())) },
-                deletion(span),
-            ]
-        }
+        SyntaxKind::InlineComment => move_comment_above(entry, span),
         SyntaxKind::LostContinuation { .. } => vec![deletion(Span::new(span.start + 1, span.end))],
         SyntaxKind::MissingContinuation { .. } => {
             vec![Change { span: Span::new(span.end, entry.value_span.end), text: "\\".to_owned() }]
@@ -55,11 +37,34 @@ fn deletion(span: Span) -> Change {
     Change { span, text: String::new() }
 }
 
+/// Removes the quotes of a key, and those of its value if it has any.
+fn unquote_key_and_value(entry: Entry<'_>, key: Span) -> Vec<Change> {
+    let source = entry.document().source();
+    let mut changes = remove_quotes(source, key);
+
+    let value = values::trimmed_range(entry.value);
+    if values::is_quoted(&entry.value[value.clone()]) {
+        changes.extend(remove_quotes(source, entry.value_part(value)));
+    }
+    changes
+}
+
 fn remove_quotes(source: &Source, span: Span) -> Vec<Change> {
     let text = source.text(span);
     let [first, last] =
         [text.chars().next(), text.chars().next_back()].map(|char| char.map_or(0, char::len_utf8));
     vec![deletion(Span::new(span.start, span.start + first)), deletion(Span::new(span.end - last, span.end))]
+}
+
+/// Moves an inline comment to a line of its own above the entry. A leading `//` becomes `#`.
+fn move_comment_above(entry: Entry<'_>, span: Span) -> Vec<Change> {
+    let source = entry.document().source();
+    let comment = source.text(span);
+    let comment = &comment[values::trimmed_range(&comment)];
+    let comment = comment.strip_prefix("//").map_or_else(|| comment.to_owned(), |rest| format!("#{rest}"));
+
+    let above = Span::at(whole_lines(entry).start);
+    vec![Change { span: above, text: format!("{comment}{}", line_ending(source.bytes())) }, deletion(span)]
 }
 
 fn escape_backslashes(source: &Source, value: Span) -> Vec<Change> {

@@ -22,6 +22,7 @@ pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'
     let key = entry.key;
     let value = entry.value;
     let bare = matches!(entry.separator, Separator::Blank | Separator::None);
+
     if super::values::is_quoted(key) && key.len() > 2 {
         search.add(SyntaxKind::QuotedKey, entry.key_span);
     } else if (key == "export" || key == "set") && entry.separator == Separator::Blank {
@@ -40,6 +41,7 @@ pub(super) fn check_foreign_syntax(search: &mut SyntaxSearch<'_>, entry: Entry<'
         search.in_conflict = key != ">>>>>>>";
         search.add(SyntaxKind::ConflictMarker, entry.span());
     } else if search.in_conflict && key.is_empty() && value == "======" {
+        // The marker is `=======`, but Java reads its first `=` as the separator.
         search.add(SyntaxKind::ConflictMarker, entry.span());
     } else if value.len() > 1 && search.bytes(entry.value_span).starts_with(b"=") && !key.is_empty() {
         let at = entry.value_span.start;

@@ -40,6 +40,7 @@ fn check_entry<'a>(search: &mut SyntaxSearch<'a>, entry: Entry<'a>) {
         keys::check_byte_order_mark(search, entry);
         values::check_invisible_characters(search, entry);
     }
+
     let mut joined_by_mistake = false;
     if raw.contains(&b'\\') {
         if !check_unicode_escapes(search, entry) {
@@ -48,9 +49,12 @@ fn check_entry<'a>(search: &mut SyntaxSearch<'a>, entry: Entry<'a>) {
         continuations::check_lost_continuation(search, entry);
         joined_by_mistake = continuations::check_swallowed_lines(search, entry);
     }
+
     continuations::check_missing_continuation(search, entry);
     keys::check_foreign_syntax(search, entry);
-    if search.index >= search.fragments_end {
+
+    let is_stray_fragment = search.index < search.fragments_end;
+    if !is_stray_fragment {
         values::check_quoted_value(search, entry);
     }
     if !joined_by_mistake {

@@ -46,33 +46,36 @@ pub(super) fn check_inline_comment(search: &mut SyntaxSearch<'_>, entry: Entry<'
     if memchr::memchr2(b'#', b'/', value.as_bytes()).is_none() {
         return;
     }
+
     let end = trimmed_range(value).end;
     let last_quotes = ['"', '\''].map(|quote| (quote, value.rfind(quote)));
     let detect_slashes = last_quotes.iter().all(|(_, last)| last.is_none()) && !value.contains(';');
-    let mut open = [false; 2];
+    let mut open_quotes = [false; 2];
     // The start of the whitespace before the current character, and whether that whitespace starts the value.
     let mut whitespace_start = 0;
-    let mut first = true;
+    let mut at_value_start = true;
     for (at, c) in value[..end].char_indices() {
         let rest = &value[at..end];
-        let after_whitespace = first || whitespace_start < at;
-        let in_quotes = (last_quotes.iter().zip(open)).any(|((_, last), open)| open && Some(at) < *last);
-        let comment = match c {
-            '#' if after_whitespace && !in_quotes => is_hash_comment(first, rest),
-            '/' if after_whitespace && !first && detect_slashes => is_slash_comment(rest),
+        let after_whitespace = at_value_start || whitespace_start < at;
+        // An open quote counts only if another one follows, so the apostrophe in `it's` hides no comment.
+        let in_quotes = last_quotes.iter().zip(open_quotes).any(|((_, last), open)| open && Some(at) < *last);
+        let starts_comment = match c {
+            '#' if after_whitespace && !in_quotes => is_hash_comment(at_value_start, rest),
+            '/' if after_whitespace && !at_value_start && detect_slashes => is_slash_comment(rest),
             _ => false,
         };
-        if comment {
+        if starts_comment {
             let span = entry.value_part(whitespace_start..value.len());
             search.add(SyntaxKind::InlineComment, span);
             return;
         }
-        for ((quote, _), open) in last_quotes.iter().zip(&mut open) {
+
+        for ((quote, _), open) in last_quotes.iter().zip(&mut open_quotes) {
             *open ^= *quote == c;
         }
         if !is_space_or_tab(c) {
             whitespace_start = at + c.len_utf8();
-            first = false;
+            at_value_start = false;
         }
     }
 }
@@ -80,9 +83,9 @@ pub(super) fn check_inline_comment(search: &mut SyntaxSearch<'_>, entry: Entry<'
 /// Whether the `#` at the start of `rest` begins a comment, unlike `#{…}`, `#!` or `#1`. It must be followed
 /// by whitespace or a letter. At the start of a value only whitespace counts, which excludes colours such as
 /// `#fff`.
-fn is_hash_comment(first: bool, rest: &str) -> bool {
+fn is_hash_comment(at_value_start: bool, rest: &str) -> bool {
     let rest = rest.trim_start_matches('#');
-    if first {
+    if at_value_start {
         rest.starts_with(is_space_or_tab)
     } else {
         rest.is_empty() || rest.starts_with(|c: char| is_space_or_tab(c) || c.is_alphabetic())
@@ -120,7 +123,7 @@ pub(super) fn check_invisible_characters(search: &mut SyntaxSearch<'_>, entry: E
 
 /// Whether `c` is a zero-width character, or whitespace that Java's `String.trim` does not remove.
 fn is_invisible(c: char) -> bool {
-    !c.is_ascii() && c.is_whitespace()
+    (!c.is_ascii() && c.is_whitespace())
         || matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
         || matches!(c, '\u{2060}'..='\u{2064}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
@@ -130,12 +133,13 @@ fn is_invisible(c: char) -> bool {
 /// key.
 pub(super) fn check_dropped_backslash(search: &mut SyntaxSearch<'_>, entry: Entry<'_>) {
     let raw = search.bytes(entry.value_span);
-    let path = is_path(raw);
+    let looks_like_path = is_path(raw);
+
     let mut at = 0;
-    while let Some(found) = raw[at..].iter().position(|&byte| byte == b'\\') {
-        let backslash = at + found;
+    while let Some(distance) = raw[at..].iter().position(|&byte| byte == b'\\') {
+        let backslash = at + distance;
         match raw.get(backslash + 1) {
-            Some(b't' | b'n' | b'r' | b'f') if !path => {}
+            Some(b't' | b'n' | b'r' | b'f') if !looks_like_path => {}
             Some(b'u') => {}
             Some(byte) if byte.is_ascii_alphanumeric() => {
                 let start = entry.value_span.start + backslash;
@@ -169,13 +173,16 @@ fn is_path(raw: &[u8]) -> bool {
         b".xml",
         b".json",
     ];
+
     let text = raw.trim_ascii_end();
-    let drive = text.windows(3).enumerate().any(|(at, window)| {
+    let has_drive = text.windows(3).enumerate().any(|(at, window)| {
         let at_word_start = at == 0 || !text[at - 1].is_ascii_alphanumeric();
         at_word_start && window[0].is_ascii_alphabetic() && &window[1..] == br":\"
     });
-    let server = text.starts_with(br"\\") && text.get(2).is_some_and(u8::is_ascii_alphanumeric);
+    let has_server = text.starts_with(br"\\") && text.get(2).is_some_and(u8::is_ascii_alphanumeric);
+
     let tail = text[text.len().saturating_sub(16)..].to_ascii_lowercase();
-    let file = EXTENSIONS.iter().any(|extension| tail.ends_with(extension));
-    drive || server || file && !text.iter().any(|&byte| lines::is_whitespace(byte))
+    let has_extension = EXTENSIONS.iter().any(|extension| tail.ends_with(extension));
+    let is_file_name = has_extension && !text.iter().any(|&byte| lines::is_whitespace(byte));
+    has_drive || has_server || is_file_name
 }
