@@ -4,6 +4,7 @@ mod advice;
 mod base_revision;
 mod blame;
 mod changes;
+mod commits;
 mod compared_clients;
 mod doubt;
 mod first_clients;

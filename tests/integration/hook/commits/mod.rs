@@ -1,0 +1,144 @@
+//! Runs the tables of commits in this directory, and compares what a user sees. The README has the format.
+
+use std::{fmt::Write as _, fs, path::Path};
+
+use rayon::prelude::*;
+
+use super::{CLIENT, DELETED, staged};
+use crate::generated::assert_generated;
+
+const ROW: &str = "\n=== ";
+const COMMAND: &str = "$ ackward ";
+
+/// The files and commands of one row, or those that all rows of a table share.
+#[derive(Clone, Default)]
+struct Commit<'a> {
+    before: Vec<(&'a str, String)>,
+    after: Vec<(&'a str, String)>,
+    commands: Vec<&'a str>,
+}
+
+impl<'a> Commit<'a> {
+    /// Adds the sections of `text`. A later file replaces an earlier one with its path.
+    fn with_sections(mut self, text: &'a str) -> Self {
+        let mut contents = None;
+        for line in text.lines() {
+            if let Some(path) = line.strip_prefix("--- before: ") {
+                self.before.push((path, String::new()));
+                contents = self.before.last_mut().map(|(_, text)| text);
+            } else if let Some(path) = line.strip_prefix("--- after: ") {
+                self.after.push((path, String::new()));
+                contents = self.after.last_mut().map(|(_, text)| text);
+            } else if let Some(path) = line.strip_prefix("--- deleted: ") {
+                contents = None;
+                self.after.push((path, DELETED.into()));
+            } else if let Some(arguments) = line.strip_prefix(COMMAND) {
+                contents = None;
+                self.commands.push(arguments);
+            } else if let Some(text) = &mut contents {
+                writeln!(text, "{line}").unwrap();
+            }
+        }
+        self
+    }
+
+    /// Stages the change, and returns each command with its output and exit status.
+    fn transcript(&self) -> String {
+        fn borrowed<'a>(files: &'a [(&str, String)]) -> Vec<(&'a str, &'a str)> {
+            files.iter().map(|(path, text)| (*path, text.as_str())).collect()
+        }
+        let project = staged(&borrowed(&self.before), &borrowed(&self.after));
+
+        let mut transcript = String::new();
+        for arguments in &self.commands {
+            let run = project.run_line(arguments);
+            writeln!(transcript, "{COMMAND}{arguments}\n{}{}[exit {}]", run.out, run.err, run.status)
+                .unwrap();
+        }
+        without_hashes(&transcript)
+    }
+}
+
+/// Replaces each abbreviated commit hash, which differs between runs.
+fn without_hashes(text: &str) -> String {
+    let mut result = String::new();
+    for piece in text.split_inclusive(|char: char| !char.is_ascii_alphanumeric()) {
+        let word = piece.trim_end_matches(|char: char| !char.is_ascii_alphanumeric());
+        let is_hash = word.len() == 9 && word.chars().all(|char| matches!(char, '0'..='9' | 'a'..='f'));
+
+        result.push_str(if is_hash { "HASH" } else { word });
+        result.push_str(&piece[word.len()..]);
+    }
+    result
+}
+
+/// Returns a row with the actual output of its commands.
+fn with_actual_output(row: &str, shared: &Commit<'_>) -> String {
+    let (files, _) = row.split_once(&format!("\n{COMMAND}")).expect(row);
+    format!("{files}\n{}", shared.clone().with_sections(row).transcript())
+}
+
+fn check_table(name: &str) {
+    let path = format!("tests/integration/hook/commits/{name}.txt");
+    let table =
+        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(&path)).unwrap().replace("\r\n", "\n");
+    let (heading, rows) = table.split_once(ROW).unwrap();
+
+    let (config, settings) = CLIENT;
+    let shared =
+        Commit { before: vec![(config, settings.into())], ..Commit::default() }.with_sections(heading);
+
+    let rows: Vec<_> = rows.split(ROW).collect();
+    let actual: Vec<_> = rows.par_iter().map(|row| with_actual_output(row, &shared)).collect();
+    assert_generated(path, &format!("{heading}{ROW}{}", actual.join(ROW)));
+}
+
+#[test]
+fn base() {
+    check_table("base");
+}
+
+#[test]
+fn blame() {
+    check_table("blame");
+}
+
+#[test]
+fn comments() {
+    check_table("comments");
+}
+
+#[test]
+fn notices() {
+    check_table("notices");
+}
+
+#[test]
+fn old_findings() {
+    check_table("old-findings");
+}
+
+#[test]
+fn pairs() {
+    check_table("pairs");
+}
+
+#[test]
+fn splits() {
+    check_table("splits");
+}
+
+#[test]
+fn transactions() {
+    check_table("transactions");
+}
+
+#[test]
+fn verdicts() {
+    check_table("verdicts");
+}
+
+#[test]
+fn weak_values() {
+    check_table("weak-values");
+}
