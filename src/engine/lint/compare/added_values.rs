@@ -50,10 +50,11 @@ pub(super) fn compared_lines(pairs: &[[&ListedClient; 2]]) -> HashSet<(String, u
     let cells = pairs.iter().flat_map(|[_, now]| &now.guarantees).filter_map(ListedGuarantee::weak_value);
     let settings =
         cells.filter_map(|cell| cell.location.as_ref()).map(|(path, _, line)| (path.clone(), *line));
+
     // Within one file, a value can move to another container or release, which the rows do not show.
     let overrides = pairs.iter().filter(|[old, _]| old.role.is_some()).flat_map(|[old, now]| {
         let is_in_new_place = |line: &&WeakLine| {
-            old.lines.weak.iter().all(|known| known.at.source.name() != line.at.source.name())
+            old.lines.weak.iter().all(|old_line| old_line.at.source.name() != line.at.source.name())
         };
         now.lines.weak.iter().filter(|line| line.is_override).filter(is_in_new_place)
     });
@@ -73,14 +74,18 @@ pub(super) fn report_added_values(
     if values.is_empty() {
         return;
     }
+
     let rows = OldRows::new(&base.pass.clients, &bases[0]);
     let users = KafkaUsers::new(base, &bases[0], current_files);
     let values = values.iter().filter(|value| !bases[0].splits.may_be_weaker(&value.file));
     for (name, values) in group_by_key(values.map(|value| (&*value.file, value))) {
-        let Some((_, source)) = report.peek(name).filter(|_| report.includes(name, Edition::V2026_4)) else {
+        if !report.includes(name, Edition::V2026_4) {
             continue;
-        };
+        }
+        let Some((_, source)) = report.peek(name) else { continue };
         let source = source.clone();
+
+        // A file that is no longer named after development counts as new, because its values were not for production.
         let old: Vec<_> = bases
             .iter()
             .map(|base| base.source(name).filter(|old| !leaves_development(old.name(), name)))
@@ -88,6 +93,7 @@ pub(super) fn report_added_values(
         let added: Vec<_> = old.iter().map(|old| added_spans(&source, old.as_ref())).collect();
         let has_own_clients = is_source_code(name) && !changes_spring_client(&source);
         let text = LazyCell::new(|| ChangedText::new(bases[0].path(name), old[0].as_ref(), &source));
+
         for value in values {
             let is_added = added.iter().all(|spans| spans.contains(&value.span))
                 && !compared.contains(&(name.to_owned(), source.line_at(value.span.start)));
@@ -97,6 +103,7 @@ pub(super) fn report_added_values(
             if value.needs_reader && !users.may_read(value, &text) {
                 continue;
             }
+            // A module without the value's role has no client to weaken, unless the change adds an address, group or topic.
             if value.has_own_prefix
                 && rows.has_only_other_roles(value)
                 && !text.gains_connection_near(value.span)
@@ -115,30 +122,34 @@ fn added_spans(source: &Source, old: Option<&Source>) -> Vec<Span> {
     if old.is_some_and(|old| old.bytes() == source.bytes()) {
         return Vec::new();
     }
+
+    let text = String::from_utf8_lossy(source.bytes());
+    let owners: HashSet<_> = text.lines().map(|line| line.trim().trim_start_matches("- ")).collect();
+    let continues = |current: &Evidence, earlier: &Evidence| {
+        // A value has moved to another container or release if the one that had it still exists.
+        let has_moved = owner(earlier).is_some_and(|old| Some(old) != owner(current) && owners.contains(old));
+        let settings = [earlier, current].map(|evidence| evidence.weakening().map(|weak| &*weak.setting));
+        let is_raised = settings == [Some("acks=0"), Some("acks=1")];
+        (earlier.weakening() == current.weakening() || is_raised) && !has_moved
+    };
+
     let line = |source: &Source, span: Span| source.text(source.whole_line(span.start)).trim().to_owned();
     let mut before: Vec<_> = old
         .iter()
-        .flat_map(|old| weak_evidence(old).into_iter().map(|one| (line(old, one.span), one)))
+        .flat_map(|old| weak_evidence(old).into_iter().map(|earlier| (line(old, earlier.span), earlier)))
         .collect();
     let mut now = weak_evidence(source);
-    let text = String::from_utf8_lossy(source.bytes());
-    let owners: HashSet<_> = text.lines().map(|line| line.trim().trim_start_matches("- ")).collect();
+
+    // Each old value cancels one current value. Unchanged lines go first, so that the changed ones remain.
     for needs_same_line in [true, false] {
-        now.retain(|one| {
-            let same = before.iter().position(|(text, other)| {
-                // A value has moved to another container or release if the one that had it still exists.
-                let has_moved =
-                    owner(other).is_some_and(|old| Some(old) != owner(one) && owners.contains(old));
-                let is_raised = [other, one].map(|own| own.weakening().map(|weak| &*weak.setting))
-                    == [Some("acks=0"), Some("acks=1")];
-                (other.weakening() == one.weakening() || is_raised)
-                    && !has_moved
-                    && (!needs_same_line || *text == line(source, one.span))
+        now.retain(|current| {
+            let same = before.iter().position(|(old_line, earlier)| {
+                continues(current, earlier) && (!needs_same_line || *old_line == line(source, current.span))
             });
-            same.map(|at| before.swap_remove(at)).is_none()
+            same.map(|index| before.swap_remove(index)).is_none()
         });
     }
-    now.into_iter().map(|one| one.span).collect()
+    now.into_iter().map(|added| added.span).collect()
 }
 
 /// Returns the line that names the container or release around a value, unless that is the value's own name.
@@ -159,45 +170,50 @@ impl<'a> OldRows<'a> {
         Self { all: rows, by_directory }
     }
 
+    /// Returns the rows that a value can reach: those in its `scopes`, which are the modules that it names or is in.
+    fn in_scope_of(&self, value: &WeakValue) -> impl Iterator<Item = &'a ListedClient> {
+        value.scopes.iter().filter_map(|scope| self.by_directory.get(&**scope)).flatten().copied()
+    }
+
     /// Whether the module of a value had clients, but no client or gap that may have the value's role.
     fn has_only_other_roles(&self, value: &WeakValue) -> bool {
-        let scoped = value.scopes.iter().filter_map(|scope| self.by_directory.get(&**scope));
-        let rows: Vec<_> = scoped.flatten().collect();
-
-        rows.iter().any(|row| row.role.is_some())
-            && !rows.iter().any(|row| row.may_need(value.weakening.guarantee))
+        self.in_scope_of(value).any(|row| row.role.is_some())
+            && !self.in_scope_of(value).any(|row| row.may_need(value.weakening.guarantee))
     }
 
     /// Whether a value may reach a client that had its guarantee, or may have had it. Otherwise it is for a new client.
-    ///
-    /// The value's `scopes` are the modules that it names or is in. The old rows in them are the clients that it can reach.
     fn may_lose(&self, value: &WeakValue, is_new_file: bool, has_own_clients: bool) -> bool {
         let guarantee = value.weakening.guarantee;
-        let scoped =
-            value.scopes.iter().filter_map(|scope| self.by_directory.get(&**scope)).flatten().copied();
-        let mut related: Vec<_> = scoped.filter(|row| row.may_need(guarantee)).collect();
+        let mut related: Vec<_> = self.in_scope_of(value).filter(|row| row.may_need(guarantee)).collect();
         // An outside source only stands in for the clients of a service if none of them is listed.
         if related.iter().any(|row| !row.is_outside_source) {
             related.retain(|row| !row.is_outside_source);
         }
-        let may_hold = |row: &ListedClient| row.has_guarantee_as_written(guarantee) != Some(false);
+
         if has_own_clients {
             // Code configures its own client, so the value cannot override one that was read.
             let mut unread = related.into_iter().chain(self.all.iter().filter(|row| row.path == value.file));
             return !is_new_file && unread.any(|row| row.has_guarantee_as_written(guarantee).is_none());
         }
+
+        let may_hold = |row: &ListedClient| row.has_guarantee_as_written(guarantee) != Some(false);
         // A value that a row has configures that client, so it can only override the related ones.
         if !related.is_empty() || value.has_row {
             return related.into_iter().any(may_hold);
         }
-        // An old file may configure a client that was never listed. A new one without a scope may reach any client.
-        !is_new_file
-            || value.scopes.is_empty() && self.all.iter().any(|row| row.may_need(guarantee) && may_hold(row))
+
+        // An old file may configure a client that was never listed.
+        if !is_new_file {
+            return true;
+        }
+        // A new file without a scope may reach any client.
+        value.scopes.is_empty() && self.all.iter().any(|row| row.may_need(guarantee) && may_hold(row))
     }
 }
 
 fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut LossReport<'_>) {
     let Some(file) = report.file(file).filter(|file| !report.has_finding_at(*file, *span)) else { return };
+
     let role = weakening.guarantee.role();
     let arguments = [
         (Argument::Client, format!("a {}", role.name())),
@@ -212,15 +228,8 @@ fn add_finding(WeakValue { file, span, weakening, .. }: &WeakValue, report: &mut
         help: None,
         ..engine_finding(FileRule::GuaranteeLost, file, Some(*span), &details)
     };
-    report.add(
-        finding,
-        &[],
-        UNDO_LINE,
-        Shortfall {
-            is_set: true,
-            is_certain: true,
-            value: Some(weakening.setting.clone()),
-            ..Shortfall::default()
-        },
-    );
+
+    let value = Some(weakening.setting.clone());
+    let shortfall = Shortfall { is_set: true, is_certain: true, value, ..Shortfall::default() };
+    report.add(finding, &[], UNDO_LINE, shortfall);
 }

@@ -119,7 +119,10 @@ impl<'a> History<'a> {
                 display_path(submodule, &self.scope.here)
             ));
         }
-        self.request.lookup.roots.iter().for_each(|root| revision.files.accept_spelling(root));
+
+        for root in &*self.request.lookup.roots {
+            revision.files.accept_spelling(root);
+        }
         if self.request.lookup.gate.renderer.is_some() {
             reveal_downloads(&self.work_tree, &mut revision.files);
         }
@@ -132,6 +135,7 @@ impl<'a> History<'a> {
         let lookup = &self.request.lookup;
         let Some(recordings) = &self.request.recordings else { return true };
         let now = &*lookup.file_system;
+
         let mut replaced: Vec<PathBuf> = recordings
             .iter()
             .flat_map(|recording| recording.paths_where(|path| old.replaces(path)))
@@ -139,6 +143,8 @@ impl<'a> History<'a> {
         // Baselines and policies are compared later, so they may not have been read yet.
         let is_policy = |path: &&PathBuf| path.extension().is_some_and(|end| end == "json" || end == "toml");
         replaced.extend(revision.changed.iter().filter(is_policy).cloned());
+
+        // A document that comes or goes only matters if its directory does too.
         let changes_listing = |path: &PathBuf| match (old.kind(path), now.kind(path)) {
             (None, Some(FileKind::File)) | (Some(FileKind::File), None) if is_document(path) => {
                 path.parent().is_some_and(|directory| old.kind(directory) != now.kind(directory))
@@ -147,13 +153,14 @@ impl<'a> History<'a> {
         };
         let has_same_content =
             |path: &Path| old.read(path).is_ok_and(|old| now.read(path).is_ok_and(|now| old == now));
+        let changes_content =
+            |path: &PathBuf| old.kind(path).or(now.kind(path)).is_some() && !has_same_content(path);
+
         revision.has_changed_links
             || !self.scope.given.is_empty()
             || lookup.roots.iter().any(|root| old.path_in_repository(root).is_none())
             || revision.changed.iter().any(changes_listing)
-            || replaced
-                .iter()
-                .any(|path| old.kind(path).or(now.kind(path)).is_some() && !has_same_content(path))
+            || replaced.iter().any(changes_content)
     }
 
     fn check_revision(&self, commit: &str, revision: Revision, run: &Run) -> Result<BasePass, Error> {
@@ -161,11 +168,14 @@ impl<'a> History<'a> {
         let Revision { files, changed, renames, .. } = revision;
         let snapshot = Arc::new(files);
         let mut files = Memory::over(snapshot.clone());
+
+        // If the commit lacks a file that an option names, or any `ackward.toml`, the current one stands in.
         let options = self.scope.config.iter().chain(&self.brokers.file).map(|path| self.absolute(path));
         self.copy_current(options.filter(|path| snapshot.kind(path).is_none()), &mut files);
         let mut configs = self.work_tree.files_named(FILE_NAME).chain(changed.iter().cloned());
         let has_config = configs.any(|path| path.ends_with(FILE_NAME) && snapshot.is_file(&path));
         let mut uses_current_config = !has_config && self.copy_current(config_files(run), &mut files);
+
         let mut checked = self.check_files(files.clone(), &paths, &changed);
         // An invalid configuration in the old commit must not fail this run.
         if matches!(checked, Err(Error::Project(_))) && self.copy_current(config_files(run), &mut files) {
@@ -176,6 +186,8 @@ impl<'a> History<'a> {
         let (request, mut pass) = checked?;
         pass.emit_final_notices(&request, &mut NoNotices);
         pass.run.report.findings.append(&mut pass.unaffected);
+
+        // Give the rows and the renames the paths of the current check.
         let names = self.current_names(&snapshot, &renames, &pass.run, run);
         for client in &mut pass.clients {
             let renamed =
@@ -188,6 +200,7 @@ impl<'a> History<'a> {
         let renames = renames.iter().map(|(old, new)| (slash_path(old), slash_path(new))).chain(names);
         let renames =
             renames.map(|(old, new)| (root.relative_path(&old), root.relative_path(&new))).collect();
+
         let had_no_config = !has_config && uses_current_config;
         Ok(BasePass {
             commit: commit.into(),
@@ -247,6 +260,7 @@ impl<'a> History<'a> {
                 })
         };
         let mut paths: Vec<PathBuf> = self.scope.roots().into_iter().filter(is_in_commit).collect();
+
         let real = |path: &Path| Some(self.git.top().join(files.path_in_repository(&self.absolute(path))?));
         let roots: HashSet<PathBuf> = paths.iter().filter_map(|path| real(path)).collect();
         let old_paths: HashMap<_, _> = renames.iter().map(|(old, new)| (new, old)).collect();
@@ -286,7 +300,7 @@ impl<'a> History<'a> {
 }
 
 fn is_document(path: &Path) -> bool {
-    DOCUMENT_EXTENSIONS.iter().any(|known| path.extension().unwrap_or_default() == *known)
+    DOCUMENT_EXTENSIONS.iter().any(|extension| path.extension().unwrap_or_default() == *extension)
         && !is_candidate(file_name(path))
         && !file_name(path).starts_with("Dockerfile")
         && !file_name(path).starts_with("env.")
@@ -301,14 +315,15 @@ fn config_files(run: &Run) -> HashSet<PathBuf> {
 /// Adds the commit's files that the search skipped as ignored, because git no longer tracks them.
 fn add_ignored_files(request: &mut FileRequest, changed: &[PathBuf]) {
     let Lookup { here, file_system, .. } = &request.lookup;
-    let found: HashSet<PathBuf> = request.inputs.iter().map(|input| input.path(here)).collect();
+    let listed: HashSet<PathBuf> = request.inputs.iter().map(|input| input.path(here)).collect();
     let skipped = changed.iter().filter(|path| {
         is_candidate(file_name(path))
-            && !found.contains(*path)
+            && !listed.contains(*path)
             && request.covers(path)
             && file_system.is_file(path)
             && !is_copy(path, &**file_system)
     });
+
     let input = |path: &PathBuf| Input {
         shown: display_path(path, here),
         place: InputSource::Disk(path.clone()),

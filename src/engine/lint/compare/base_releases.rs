@@ -40,6 +40,8 @@ impl BaseReleases {
         let work_tree = WorkTree::at(&working_dir)?;
         let Revision { files, renames, .. } = work_tree.revision(&work_tree.git.base(revision)?)?;
         let files = Arc::new(files);
+
+        // If the base lacks the file that `--config` names, the current one stands in.
         let config = scope.config.as_deref();
         let mut with_config = Memory::over(files.clone());
         if let Some(path) = config.map(|path| normalize_path(working_dir.join(path)))
@@ -48,6 +50,7 @@ impl BaseReleases {
         {
             with_config.insert(path, current);
         }
+
         let lookup = Lookup::new_in(
             Arc::new(with_config),
             &working_dir,
@@ -72,11 +75,14 @@ impl BaseReleases {
         let applied = self.lookup.settings_for(&input, &mut NoNotices)?;
         let old = self.files.read(previous).ok().map(|bytes| Source::new(input.shown, bytes));
         self.files.verify()?;
+
         let declared =
             [old.map(|old| applied.releases_for(&read(old))), Some(task.applied.releases_for(document))];
         Ok(match declared {
             [Some(previous), Some(now)]
-                if [&previous, &now].iter().all(|one| matches!(one.from, ReleaseOrigin::File)) =>
+                if [&previous, &now]
+                    .iter()
+                    .all(|selection| matches!(selection.from, ReleaseOrigin::File)) =>
             {
                 [previous, now]
             }

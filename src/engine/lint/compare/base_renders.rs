@@ -60,11 +60,12 @@ struct Uncompared {
 
 impl UncomparedRenders {
     pub(crate) fn find(history: &History<'_>, old: &BasePass, pass: &Pass) -> Self {
-        let mut found = Self::default();
+        let mut uncompared = Self::default();
         let mut seen = HashSet::new();
         for file in pass.renders.files.values().filter(|file| seen.insert(&file.environment.id)) {
             let now = &*file.render;
             let Some(base) = failed_base(file, history, old) else { continue };
+
             let mut changed = changed_inputs(base, now, history);
             if now.output.is_err() {
                 changed.extend(deleted_inputs(base, now, old));
@@ -72,30 +73,37 @@ impl UncomparedRenders {
             let is_declaration =
                 |path: &&Path| is_lock(path) || matches!(file_name(path), "Chart.yaml" | "requirements.yaml");
             let is_edited = !changed.iter().all(is_declaration);
+
             let lacks_downloads = chart_copies(now.unit.directory(), &*now.file_system)
                 .iter()
                 .any(|(chart, _)| !downloads_for(chart, &*base.file_system, &*now.file_system).is_empty());
-            let (reason, hides_edit) = match (&now.output, &base.output) {
-                (Err(_), _) if changed.is_empty() => continue,
-                (Err(cause), _) => (format!("it has changed, and renders neither now nor at the base revision: {cause}"), true),
-                _ if lacks_downloads => (
-                    "the base revision has other dependencies and cannot be rendered, so no guarantees were compared"
-                        .into(),
-                    is_edited,
-                ),
-                (_, old) => {
-                    let cause = old.as_ref().err().map_or("", String::as_str);
-                    (format!("the base revision cannot be rendered, so no guarantees were compared: {cause}"), false)
+            let (reason, hides_edit) = if let Err(cause) = &now.output {
+                if changed.is_empty() {
+                    continue;
                 }
+                (format!("it has changed, and renders neither now nor at the base revision: {cause}"), true)
+            } else if lacks_downloads {
+                let reason = "the base revision has other dependencies and cannot be rendered, so no guarantees were compared";
+                (reason.into(), is_edited)
+            } else {
+                let cause = base.output.as_ref().err().map_or("", String::as_str);
+                let reason =
+                    format!("the base revision cannot be rendered, so no guarantees were compared: {cause}");
+                (reason, false)
             };
+
             if now.output.is_ok() && !is_edited {
-                found.environments.insert(file.environment.id.clone());
+                uncompared.environments.insert(file.environment.id.clone());
             }
-            let new = Uncompared { reason, is_unlisted: now.output.is_ok(), hides_edit };
-            let known = found.manifests.remove(&now.unit.manifest).filter(|known| known.hides_edit);
-            found.manifests.insert(now.unit.manifest.clone(), known.unwrap_or(new));
+
+            // The environments of a chart share one entry. An entry that hides an edit stays, because it is a finding.
+            let manifest = &now.unit.manifest;
+            if !uncompared.manifests.get(manifest).is_some_and(|earlier| earlier.hides_edit) {
+                let entry = Uncompared { reason, is_unlisted: now.output.is_ok(), hides_edit };
+                uncompared.manifests.insert(manifest.clone(), entry);
+            }
         }
-        found
+        uncompared
     }
 
     /// Reports each of these charts and overlays as a gap. From preset 2026.5, a gap that hides an edit is also a
@@ -112,25 +120,23 @@ impl UncomparedRenders {
                 let gap = Gap::new("render", "failed renders", reason.clone());
                 pass.run.report.not_checked.push(NotChecked::new(name, gap));
             }
+
             let fails_on_gaps =
                 request.lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
-            if (hides_edit || is_unlisted && fails_on_gaps)
-                && task.applied.settings.preset.value.includes(Edition::V2026_5)
-            {
-                add_unread_file(name, &mut pass.unread, &mut pass.run);
-                let file = pass.run.tasks.iter().position(|other| other.input.shown == *name);
-                let details = Details::new([(Argument::Fault, reason)]);
-                if let Some(file) = file {
-                    let is_requested = request.inputs.iter().any(|input| input.shown == *name);
-                    pass.requested.extend(is_requested.then_some(FileId(file)));
-                    add_finding(
-                        engine_finding(FileRule::NotChecked, FileId(file), None, &details),
-                        &mut pass.run,
-                    );
-                }
-            } else {
+            let needs_finding = hides_edit || (is_unlisted && fails_on_gaps);
+            if !needs_finding || !task.applied.settings.preset.value.includes(Edition::V2026_5) {
                 notices.warning(&format!("{name}: {reason}"));
+                continue;
             }
+
+            add_unread_file(name, &mut pass.unread, &mut pass.run);
+            let index = pass.run.tasks.iter().position(|other| other.input.shown == *name);
+            let Some(file) = index.map(FileId) else { continue };
+            if request.inputs.iter().any(|input| input.shown == *name) {
+                pass.requested.insert(file);
+            }
+            let details = Details::new([(Argument::Fault, reason)]);
+            add_finding(engine_finding(FileRule::NotChecked, file, None, &details), &mut pass.run);
         }
     }
 }
@@ -143,11 +149,14 @@ fn failed_base<'a>(file: &RenderedFile, history: &History<'_>, old: &'a BasePass
     let top = history.git.top();
     let renamed = old.renames.iter().find(|(_, new)| normalize_path(top.join(new)) == file.manifest());
     let manifest = renamed.map_or_else(|| file.manifest().into(), |(old, _)| normalize_path(top.join(old)));
-    let mut all = old.pass.renders.files.values().filter(|other| other.manifest() == manifest);
-    let has_failed = |other: &&RenderedFile| other.environment.has_failed;
-    let same = all.clone().find(|other| other.environment.name == file.environment.name);
-    let base = same.or_else(|| all.clone().all(|other| has_failed(&other)).then(|| all.next())?);
-    base.filter(has_failed).map(|base| &*base.render)
+
+    let mut of_chart = old.pass.renders.files.values().filter(|other| other.manifest() == manifest);
+    let base = match of_chart.clone().find(|other| other.environment.name == file.environment.name) {
+        Some(same) => same,
+        None if of_chart.clone().all(|other| other.environment.has_failed) => of_chart.next()?,
+        None => return None,
+    };
+    base.environment.has_failed.then_some(&*base.render)
 }
 
 /// Returns the inputs of either render that differ between the revisions.

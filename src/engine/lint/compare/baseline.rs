@@ -83,7 +83,7 @@ impl Pass {
             baselines.suppress_known(lookup, coverage, run, notices)
         };
         run.report.findings.retain(|finding| !unaffected.contains(finding));
-        run.report.suppressed.retain(|known| !unaffected.contains(&known.finding));
+        run.report.suppressed.retain(|suppressed| !unaffected.contains(&suppressed.finding));
         result?;
 
         if let Some(update) = update {
@@ -118,7 +118,7 @@ impl Baselines {
 
     fn path_to_write(&self, lookup: &Lookup, run: &Run) -> PathBuf {
         let configured = configured_paths(lookup, run);
-        let only = configured.first().filter(|_| configured.len() == 1);
+        let only = if let [only] = &configured[..] { Some(only) } else { None };
 
         self.target.as_ref().or(self.known.as_ref()).or(only).cloned().unwrap_or_else(|| DEFAULT_FILE.into())
     }
@@ -126,7 +126,7 @@ impl Baselines {
     fn note_next_step(&self, written: &Path, lookup: &Lookup, run: &Run, notices: &mut dyn Notices) {
         let absolute = |path: &Path| normalize_path(lookup.here.join(path));
         let is_configured =
-            configured_paths(lookup, run).iter().any(|one| absolute(one) == absolute(written));
+            configured_paths(lookup, run).iter().any(|path| absolute(path) == absolute(written));
 
         let name = slash_path(written);
         if is_configured {
@@ -149,18 +149,23 @@ impl Baselines {
             if self.write { files_for_writing(lookup) } else { Arc::clone(&lookup.file_system) };
         let working_dir = &lookup.here;
         let baselines = self.paths_to_read(lookup, run);
-        for path in baselines.iter().filter(|_| lookup.gate.tracked_only) {
-            let file = normalize_path(working_dir.join(path));
-            if Disk.is_file(&file) && !file_system.is_file(&file) {
-                let flag = if lookup.gate.reads_index { "--staged" } else { "--tracked" };
-                notices.note(&format!("{flag} hides {}; add it to git", slash_path(path)));
-            }
-        }
-        let files = BaselineFiles { file_system, working_dir };
-        let ran = coverage.fully_checked_rules(run);
         if baselines.is_empty() {
             return Ok(());
         }
+
+        if lookup.gate.tracked_only {
+            let flag = if lookup.gate.reads_index { "--staged" } else { "--tracked" };
+            for path in &baselines {
+                let file = normalize_path(working_dir.join(path));
+                if Disk.is_file(&file) && !file_system.is_file(&file) {
+                    notices.note(&format!("{flag} hides {}; add it to git", slash_path(path)));
+                }
+            }
+        }
+
+        let files = BaselineFiles { file_system, working_dir };
+        let ran = coverage.fully_checked_rules(run);
+
         // Compare each baseline with all findings, so that an entry does not look stale because another
         // baseline covers it too.
         let mut covered = restore_old_findings(&mut run.report);
@@ -171,9 +176,12 @@ impl Baselines {
                 None if self.known.is_some() => return Err(not_found_error(path)),
                 None => return Err(not_written_error(path)),
             };
+
             let comparison =
                 baseline.compare(&run.report, &files.root_for_pruning(path, &baseline, &run.tasks), ran);
-            covered.iter_mut().zip(comparison.covered).for_each(|(by_any, by_this)| *by_any |= by_this);
+            for (by_any, by_this) in covered.iter_mut().zip(comparison.covered) {
+                *by_any |= by_this;
+            }
             if coverage != Coverage::NewFindings && !run.incomplete {
                 report_stale(path, &comparison.stale, notices);
             }
@@ -243,14 +251,15 @@ impl Baselines {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
         let paths = self.paths_to_read(lookup, run);
         let report = &mut run.report;
-        let suppressed_by = |by| report.suppressed.iter().filter(move |one| one.by == by);
+        let suppressed_by = |by| report.suppressed.iter().filter(move |suppressed| suppressed.by == by);
         let mut exceptions: Vec<_> = suppressed_by(SuppressedBy::Comment).cloned().collect();
         if paths.is_empty() {
             return exceptions;
         }
-        let hidden = suppressed_by(SuppressedBy::Baseline).map(|one| &one.finding);
-        let all = hidden.chain(&report.findings).cloned().collect();
-        let reported = std::mem::replace(&mut report.findings, all);
+
+        let hidden = suppressed_by(SuppressedBy::Baseline).map(|suppressed| &suppressed.finding);
+        let with_hidden = hidden.chain(&report.findings).cloned().collect();
+        let reported = std::mem::replace(&mut report.findings, with_hidden);
         for path in paths {
             // The base revision may have no valid baseline.
             let Ok(Some(baseline)) = files.read(&path) else { continue };
@@ -277,20 +286,22 @@ impl Baselines {
         let target =
             self.target.as_ref().or(self.known.as_ref()).cloned().unwrap_or_else(|| DEFAULT_FILE.into());
         let update = self.write.then(|| files.begin_update(target)).transpose()?;
-        let known =
-            self.known.as_ref().map(|path| files.read(path).map(|known| (path, known))).transpose()?;
+        let existing =
+            self.known.as_ref().map(|path| files.read(path).map(|baseline| (path, baseline))).transpose()?;
 
         // An incomplete run may lack any finding, so it removes no entry.
-        let mut stale_entries = |known: &Baseline, path: &Path| {
-            let stale = known.apply(report, &files.root_for_pruning(path, known, &run.tasks), ran);
+        let mut stale_entries = |baseline: &Baseline, path: &Path| {
+            let stale = baseline.apply(report, &files.root_for_pruning(path, baseline, &run.tasks), ran);
             if run.incomplete { Vec::new() } else { stale }
         };
 
-        match (known, update) {
-            (Some((path, Some(known))), None) => report_stale(path, &stale_entries(&known, path), notices),
-            (Some((path, Some(known))), Some(update)) => {
-                let stale = stale_entries(&known, path);
-                let remaining = known.without(&stale);
+        match (existing, update) {
+            (Some((path, Some(baseline))), None) => {
+                report_stale(path, &stale_entries(&baseline, path), notices);
+            }
+            (Some((path, Some(baseline))), Some(update)) => {
+                let stale = stale_entries(&baseline, path);
+                let remaining = baseline.without(&stale);
                 update.write(&remaining)?;
 
                 let left = pluralize(remaining.len(), "finding");
@@ -302,11 +313,11 @@ impl Baselines {
                 let is_checked = |id: &str| !run.incomplete && (coverage == Coverage::All || ran(id));
                 let (of_checked_rules, of_other_rules) = earlier.split_by_rule(is_checked);
 
-                let found =
-                    Baseline::of(report, &base).with_unchecked_files(&of_checked_rules, report, &base);
-                let found = found.union(of_other_rules);
-                update.write_and_note(&found, notices)?;
-                found.apply(report, &base, ran);
+                let rewritten = Baseline::of(report, &base)
+                    .with_unchecked_files(&of_checked_rules, report, &base)
+                    .union(of_other_rules);
+                update.write_and_note(&rewritten, notices)?;
+                rewritten.apply(report, &base, ran);
             }
             (Some((path, None)), None) => return Err(not_found_error(path)),
             (None, None) => {}
@@ -324,7 +335,8 @@ fn add_blocking_findings(
     run: &mut Run,
     notices: &mut dyn Notices,
 ) -> Result<(), Error> {
-    let mut is_accepted: Vec<_> = run.report.findings.iter().map(|one| run.is_failed_by(one)).collect();
+    let mut is_accepted: Vec<_> =
+        run.report.findings.iter().map(|finding| run.is_failed_by(finding)).collect();
     // If nothing blocks, as under `fail-on = "never"`, the user can only mean the findings that are new.
     if !is_accepted.contains(&true) {
         is_accepted.fill(true);
@@ -338,7 +350,7 @@ fn add_blocking_findings(
     baseline.add(report, &root, &is_accepted);
 
     // An entry is still needed if any finding matches it, including one that this run does not show.
-    let hidden = report.suppressed.iter().map(|one| &one.finding).chain(unaffected);
+    let hidden = report.suppressed.iter().map(|suppressed| &suppressed.finding).chain(unaffected);
     report.findings.extend(hidden.cloned());
     let replaced = if run.incomplete { Vec::new() } else { baseline.replaced_by(&added, report, &root) };
     report.findings.truncate(is_accepted.len());
@@ -373,8 +385,8 @@ fn name_accepted_findings(report: &Report, is_accepted: &[bool], notices: &mut d
 ///
 /// They come first, so that they use up their baseline entries. Otherwise such an entry would cover a new copy.
 fn restore_old_findings(report: &mut Report) -> Vec<bool> {
-    let old = report.suppressed.extract_if(.., |one| one.by == SuppressedBy::Baseline);
-    let old: Vec<_> = old.map(|one| one.finding).collect();
+    let old = report.suppressed.extract_if(.., |suppressed| suppressed.by == SuppressedBy::Baseline);
+    let old: Vec<_> = old.map(|suppressed| suppressed.finding).collect();
 
     let was_old = [vec![true; old.len()], vec![false; report.findings.len()]].concat();
     report.findings.splice(..0, old);

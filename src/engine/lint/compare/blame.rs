@@ -8,7 +8,7 @@ use super::{
     guarantee_changes::ChangedClient,
     loss_report::{LossReport, UNDO_LINE},
     release_changes::describe_release_change,
-    verdict::{CellChange, Verdict},
+    verdict::{CellChange, CellVerdict},
 };
 use crate::{
     analysis::{
@@ -54,7 +54,7 @@ type FileGaining<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 struct Loss<'a> {
     change: CellChange<'a>,
-    verdict: Verdict<'a>,
+    verdict: CellVerdict<'a>,
 }
 
 /// The cause that the losses of one finding or notice share.
@@ -78,58 +78,31 @@ pub(super) fn report_changes<'a>(
     may_have_moved: MayHaveMoved<'_>,
     report: &mut LossReport<'_>,
 ) {
-    let mut all = Vec::new();
+    let mut to_report = Vec::new();
     for client in changed {
+        // A start-up error is the only finding for its client.
         let has_startup_error = report.has_startup_error(&client.now);
         if has_startup_error {
             report.remove_misfit(&client.now);
         }
-        let losses = client.guarantees.iter().map(|&guarantee| {
-            let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
-            let end =
-                matches!(guarantee, DeliveryGuarantee::Transactional | DeliveryGuarantee::ReadCommitted)
-                    .then(|| ExactlyOnceEnd::find(client, lines, may_have_moved));
-            let change = CellChange { client, guarantee, old, now, lines, end: end.flatten() };
-            let verdict = change.verdict(has_startup_error);
-            let base = client.before.original_path();
-            log::debug!(
-                "{}: paired with {base}: {}: {}",
-                client.now.path,
-                guarantee.name(),
-                verdict.as_ref()
-            );
-            Loss { change, verdict }
-        });
-        let mut losses: Vec<_> = losses.collect();
-        // A weak value also rules out what was unknown, such as transactions.
-        if losses
-            .iter()
-            .any(|loss| matches!(loss.verdict, Verdict::Lost(_) | Verdict::WeakValue(_) | Verdict::GaveUp(_)))
-        {
-            losses.retain(|loss| {
-                !matches!(loss.verdict, Verdict::Doubt) || loss.change.own_answers().was_yes()
-            });
-        }
-        // The finding of a weak line stands for the doubt that it casts on other guarantees.
-        if losses.iter().any(|loss| {
-            matches!(loss.verdict, Verdict::WeakLine(_))
-                && loss.consequence(report) == Some(Consequence::Blocks)
-        }) {
-            losses.retain(|loss| !matches!(loss.verdict, Verdict::Doubt));
-        }
-        all.extend(losses.into_iter().filter_map(|loss| {
+
+        let mut losses = decide_verdicts(client, lines, may_have_moved, has_startup_error);
+        drop_explained_doubts(&mut losses, report);
+
+        for loss in losses {
             let consequence = loss.consequence(report);
-            if consequence == Some(Consequence::Blocks)
-                || consequence.is_some() && loss.has_cause()
-                || has_startup_error
-            {
+            // A line that the user is told about needs no second notice.
+            if has_startup_error || loss.is_shown(consequence) {
                 report.account_for(loss.change.places());
             }
-            let consequence = consequence?;
-            Some(((consequence, loss.cause(consequence, report)), loss))
-        }));
+            if let Some(consequence) = consequence {
+                to_report.push(((consequence, loss.cause(consequence, report)), loss));
+            }
+        }
     }
-    for ((consequence, _), mut losses) in group_by_key(all) {
+
+    for ((consequence, _), mut losses) in group_by_key(to_report) {
+        // The message describes the first loss, so the clearest one goes first.
         losses.sort_by_key(|loss| (!loss.is_certain(), !loss.has_cause()));
         match consequence {
             Consequence::Blocks => add_finding(&losses, file_gaining, report),
@@ -142,27 +115,83 @@ pub(super) fn report_changes<'a>(
     }
 }
 
+/// Returns the verdict for each guarantee of a client that is compared.
+fn decide_verdicts<'a>(
+    client: &'a ChangedClient,
+    lines: &'a ChangedLines<'a>,
+    may_have_moved: MayHaveMoved<'_>,
+    has_startup_error: bool,
+) -> Vec<Loss<'a>> {
+    let losses = client.guarantees.iter().map(|&guarantee| {
+        let [old, now] = [&client.before, &client.now].map(|row| row.cell(guarantee));
+        let end = match guarantee {
+            DeliveryGuarantee::Transactional | DeliveryGuarantee::ReadCommitted => {
+                ExactlyOnceEnd::find(client, lines, may_have_moved)
+            }
+            _ => None,
+        };
+        let change = CellChange { client, guarantee, old, now, lines, end };
+        let verdict = change.verdict(has_startup_error);
+
+        let base = client.before.original_path();
+        log::debug!("{}: paired with {base}: {}: {}", client.now.path, guarantee.name(), verdict.as_ref());
+        Loss { change, verdict }
+    });
+    losses.collect()
+}
+
+/// Removes the doubts about a client that another of its losses explains.
+fn drop_explained_doubts(losses: &mut Vec<Loss<'_>>, report: &LossReport<'_>) {
+    // A weak value also rules out what was unknown, such as transactions.
+    let is_definite = |loss: &Loss<'_>| {
+        matches!(loss.verdict, CellVerdict::Lost(_) | CellVerdict::WeakValue(_) | CellVerdict::GaveUp(_))
+    };
+    if losses.iter().any(is_definite) {
+        losses.retain(|loss| !loss.is_doubt() || loss.change.own_answers().was_yes());
+    }
+
+    // The finding of a weak line stands for the doubt that it casts on other guarantees.
+    let is_blocking_line = |loss: &Loss<'_>| {
+        matches!(loss.verdict, CellVerdict::WeakLine(_))
+            && loss.consequence(report) == Some(Consequence::Blocks)
+    };
+    if losses.iter().any(is_blocking_line) {
+        losses.retain(|loss| !loss.is_doubt());
+    }
+}
+
 impl<'a> Loss<'a> {
     /// Applies the preset. Older presets compare fewer answers, and block on doubt.
     fn consequence(&self, report: &LossReport<'_>) -> Option<Consequence> {
         let change = &self.change;
         let doubt = Consequence::Notice("guarantee-in-doubt");
         let includes = |edition| report.includes(&change.client.now.path, edition);
-        Some(match self.verdict {
-            Verdict::FailsToStart | Verdict::DidNotRun | Verdict::NoLoss => return None,
-            Verdict::InferredLineRemoved => doubt,
-            Verdict::LineRemoved
+        match self.verdict {
+            CellVerdict::FailsToStart | CellVerdict::DidNotRun | CellVerdict::NoLoss => return None,
+            CellVerdict::InferredLineRemoved => return Some(doubt),
+            // Source code may supply the value that the line gave. The end of exactly-once blocks all the same.
+            CellVerdict::LineRemoved
                 if includes(Edition::V2027_2)
                     && change.client.now.is_left_to_code(change.guarantee)
                     && change.end.is_none() =>
             {
+                return Some(doubt);
+            }
+            _ => {}
+        }
+
+        // Before preset 2026.4, only a guarantee that was proved can be lost.
+        if !includes(Edition::V2026_4) && !change.proved_answers().was_yes() {
+            return Some(doubt);
+        }
+
+        Some(match self.verdict {
+            CellVerdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
+            CellVerdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,
+            // No preset blocks on doubt that an override adds or hides.
+            CellVerdict::Doubt if change.own_answers().is_worse() != change.written_answers().is_worse() => {
                 doubt
             }
-            _ if !includes(Edition::V2026_4) && !change.proved_answers().was_yes() => doubt,
-            Verdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
-            Verdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,
-            // No preset blocks on doubt that an override adds or hides.
-            Verdict::Doubt if change.own_answers().is_worse() != change.written_answers().is_worse() => doubt,
             _ => Consequence::Blocks,
         })
     }
@@ -175,14 +204,23 @@ impl<'a> Loss<'a> {
         if common.is_empty() { now.environments.clone() } else { common }
     }
 
+    const fn is_doubt(&self) -> bool {
+        matches!(self.verdict, CellVerdict::Doubt)
+    }
+
     fn has_cause(&self) -> bool {
-        !matches!(self.verdict, Verdict::Doubt) || self.change.is_doubt_worth_showing()
+        !self.is_doubt() || self.change.is_doubt_worth_showing()
+    }
+
+    /// Whether text output shows this loss without `-v`.
+    fn is_shown(&self, consequence: Option<Consequence>) -> bool {
+        consequence.is_some_and(|consequence| consequence == Consequence::Blocks || self.has_cause())
     }
 
     fn is_certain(&self) -> bool {
         match self.verdict {
-            Verdict::Lost(_) => true,
-            Verdict::GaveUp(_) => self.change.own_answers().now == Some(false),
+            CellVerdict::Lost(_) => true,
+            CellVerdict::GaveUp(_) => self.change.own_answers().now == Some(false),
             _ => false,
         }
     }
@@ -190,18 +228,18 @@ impl<'a> Loss<'a> {
     /// Returns the cell that explains the loss, unless the client is no longer read.
     fn cell(&self) -> Option<&'a ListedGuarantee> {
         match self.verdict {
-            Verdict::Lost(cell) | Verdict::WeakValue(cell) => Some(cell),
-            Verdict::LineRemoved => self.change.now.map(ListedGuarantee::without_overrides),
-            Verdict::OutsideSource => self.change.now,
+            CellVerdict::Lost(cell) | CellVerdict::WeakValue(cell) => Some(cell),
+            CellVerdict::LineRemoved => self.change.now.map(ListedGuarantee::without_overrides),
+            CellVerdict::OutsideSource => self.change.now,
             _ => self.change.now.map(ListedGuarantee::as_written),
         }
     }
 
     fn reason(&self) -> String {
-        if let Verdict::WeakLine(line) = self.verdict {
+        if let CellVerdict::WeakLine(line) = self.verdict {
             return line.reason.clone();
         }
-        if let Verdict::GaveUp(end) = self.verdict {
+        if let CellVerdict::GaveUp(end) = self.verdict {
             return end.describe().into();
         }
         let client = self.change.client;
@@ -212,8 +250,8 @@ impl<'a> Loss<'a> {
     /// Whether a framework derived the lost settings from the `deleted` line. Its users never write those themselves.
     fn ends_exactly_once(&self, deleted: &SettingLine) -> bool {
         match self.verdict {
-            Verdict::GaveUp(_) => true,
-            Verdict::Lost(_) => deleted.key == STREAMS_SWITCH,
+            CellVerdict::GaveUp(_) => true,
+            CellVerdict::Lost(_) => deleted.key == STREAMS_SWITCH,
             _ => false,
         }
     }
@@ -221,7 +259,10 @@ impl<'a> Loss<'a> {
     /// Returns the reason, with the setting that the change deleted.
     fn reason_with_deletion(&self) -> String {
         let reason = self.reason();
-        match self.change.deleted_line().filter(|_| !matches!(self.verdict, Verdict::WeakLine(_))) {
+        if matches!(self.verdict, CellVerdict::WeakLine(_)) {
+            return reason;
+        }
+        match self.change.deleted_line() {
             None => reason,
             Some(line) if self.is_only_unset(&line.quote) || self.ends_exactly_once(line) => {
                 format!("this change deletes `{}`", line.quote)
@@ -240,10 +281,10 @@ impl<'a> Loss<'a> {
     /// Returns the current line that is responsible.
     fn line(&self) -> Option<(&'a str, Span)> {
         let place = |at: &'a FileSpan| (at.source.name(), at.span);
-        if let Verdict::WeakLine(line) = self.verdict {
+        if let CellVerdict::WeakLine(line) = self.verdict {
             return Some(place(&line.at));
         }
-        if let Verdict::GaveUp(end) = self.verdict {
+        if let CellVerdict::GaveUp(end) = self.verdict {
             return end.current_line().map(place);
         }
 
@@ -254,10 +295,13 @@ impl<'a> Loss<'a> {
 
     /// Returns the changed variable or constant that an unchanged setting reads, unless a rule reports that setting.
     fn changed_supplier(&self, report: &LossReport<'_>) -> Option<(&'a str, Span)> {
+        if matches!(self.verdict, CellVerdict::WeakLine(_)) {
+            return None;
+        }
+
         let CellChange { client, lines, .. } = &self.change;
         let cell = self.cell()?;
-        let setting =
-            self.change.current_line(cell).filter(|_| !matches!(self.verdict, Verdict::WeakLine(_)))?;
+        let setting = self.change.current_line(cell)?;
         let via = setting.via.as_ref().filter(|via| lines.is_new(via) && !lines.is_new(&setting.at))?;
         report.place_of_mistake(&client.now, cell.answer.key).is_none().then(|| (via.source.name(), via.span))
     }
@@ -265,10 +309,10 @@ impl<'a> Loss<'a> {
     /// Returns the step that gives the client its guarantee back.
     fn remedy(&self, report: &LossReport<'_>) -> String {
         let CellChange { client: ChangedClient { before, now, .. }, lines, .. } = self.change;
-        if self.changed_supplier(report).is_some() || matches!(self.verdict, Verdict::WeakLine(_)) {
+        if self.changed_supplier(report).is_some() || matches!(self.verdict, CellVerdict::WeakLine(_)) {
             return UNDO_LINE.into();
         }
-        if let Verdict::GaveUp(end) = self.verdict
+        if let CellVerdict::GaveUp(end) = self.verdict
             && self.change.lost_answer().is_none()
         {
             return end.remedy(lines).into();
@@ -276,29 +320,28 @@ impl<'a> Loss<'a> {
 
         let current = self.cell().and_then(|cell| self.change.current_line(cell));
         let removed = self.change.removed_line();
-        match (current.filter(|line| removed.is_none() || lines.is_new(&line.at)), removed) {
+        // Beside a removed line, a line that the change left as it was is not the one to correct.
+        let current = current.filter(|line| removed.is_none() || lines.is_new(&line.at));
+
+        match (current, removed) {
             (Some(SettingLine { remedy: Some(line), key, .. }), _) => self.step_to_set(key, line),
             (None, Some(SettingLine { remedy: Some(line), key, .. })) => {
+                // If the prefix of the file changed, the old spelling would not bring the guarantee back.
                 let is_respelled = now.is_of_plain_file() && before.lines.remedies != now.lines.remedies;
-                let current = now.lines.remedies.iter().find(|(own, _)| is_respelled && own == key);
-                self.step_to_set(key, current.map_or(line, |(_, line)| line))
+                let respelled = now.lines.remedies.iter().find(|(name, _)| is_respelled && name == key);
+                self.step_to_set(key, respelled.map_or(line, |(_, line)| line))
             }
             (Some(line), _) if lines.is_new(&line.at) => UNDO_LINE.into(),
             (_, Some(deleted)) => match &self.conflicts_with(deleted.key)[..] {
                 [] => "restore the deleted setting".into(),
                 lines => format!("restore the deleted setting, and set {}", join_and(lines)),
             },
-            _ if before.releases != now.releases && !now.releases.is_empty() => {
-                let or_setting = self
-                    .idempotence_setting()
-                    .map(|line| format!(", or {}", self.step_to_set(key::ENABLE_IDEMPOTENCE.name(), line)));
-                format!(
-                    "go back to {}{}",
-                    before.releases.format_with_library(),
-                    or_setting.unwrap_or_default()
-                )
+            (_, None) if self.change.client.has_other_release() => {
+                let go_back = format!("go back to {}", before.releases.format_with_library());
+                let Some(line) = self.idempotence_setting() else { return go_back };
+                format!("{go_back}, or {}", self.step_to_set(key::ENABLE_IDEMPOTENCE.name(), line))
             }
-            _ => "undo this change".into(),
+            (_, None) => "undo this change".into(),
         }
     }
 
@@ -332,6 +375,7 @@ impl<'a> Loss<'a> {
         report.file_accepting_losses(&self.change.client.now, self.change.lines.base())
     }
 
+    /// Returns the key by which losses are grouped. The doubts of one file share a notice, whatever their reasons.
     fn cause(&self, consequence: Consequence, report: &LossReport<'_>) -> Cause<'a> {
         let path = &self.change.client.now.path;
         if consequence != Consequence::Blocks {
@@ -340,10 +384,12 @@ impl<'a> Loss<'a> {
         if let Some(file) = self.accepting_file(report) {
             return Cause::AcceptedIn(file);
         }
+
         let line = self.changed_supplier(report).or_else(|| self.line());
         if let Some((path, span)) = line.filter(|(_, span)| !span.is_empty()) {
             return Cause::Line(path, span.start);
         }
+
         let release = release_clause(self.change.client);
         match self.change.removed_line() {
             Some(old) => Cause::DeletedLine(old.at.source.name(), old.at.span),
@@ -355,35 +401,39 @@ impl<'a> Loss<'a> {
 
     /// Returns the place of the finding. It is that of a plain run's finding, if there is one, so that one comment covers both.
     fn place(&self, report: &mut LossReport<'_>) -> Option<(FileId, Option<Span>)> {
-        let CellChange { client: ChangedClient { now, .. }, lines, .. } = self.change;
+        let now = &self.change.client.now;
         let plain = self.cell().and_then(|cell| report.place_of_mistake(now, cell.answer.key));
         for (path, span) in self.changed_supplier(report).into_iter().chain(self.line()) {
             if let Some(file) = report.file(path) {
-                return Some((
-                    file,
-                    Some(span).filter(|span| span.end > 0 || now.identity.rendered.is_none()),
-                ));
+                // A rendered value that no line of the chart decides has an empty span at the start of the manifest.
+                let has_line = span.end > 0 || now.identity.rendered.is_none();
+                return Some((file, has_line.then_some(span)));
             }
         }
-        let deleted = || {
-            let old = match self.verdict {
-                Verdict::GaveUp(end) => end.removed_line()?,
-                _ => &self.change.removed_line()?.at,
-            };
-            let (source, line) = lines.successor(old)?;
-            let (file, span) = report.place_near(source.name(), line)?;
-            // A comment for another setting that this change wrote must not accept this loss too.
-            let is_other_change = |own: &SettingLine| {
-                own.at.source.name() == source.name() && Some(own.at.span) == span && lines.is_new(&own.at)
-            };
-            Some((
-                file,
-                span.filter(|_| {
-                    now.lines.settings.iter().all(|own| own.key == STREAMS_SWITCH || !is_other_change(own))
-                }),
-            ))
+
+        plain
+            .or_else(|| self.place_near_deleted_line(report))
+            .or_else(|| Some((report.file(&now.path)?, now.span)))
+    }
+
+    /// Returns the neighbour of the line that the change removed, where a comment can go.
+    fn place_near_deleted_line(&self, report: &mut LossReport<'_>) -> Option<(FileId, Option<Span>)> {
+        let CellChange { client: ChangedClient { now, .. }, lines, .. } = self.change;
+        let old = match self.verdict {
+            CellVerdict::GaveUp(end) => end.removed_line()?,
+            _ => &self.change.removed_line()?.at,
         };
-        plain.or_else(deleted).or_else(|| Some((report.file(&now.path)?, now.span)))
+        let (source, line) = lines.successor(old)?;
+        let (file, span) = report.place_near(source.name(), line)?;
+
+        // A comment for another setting that this change wrote must not accept this loss too.
+        let is_other_change = now.lines.settings.iter().any(|SettingLine { key, at, .. }| {
+            *key != STREAMS_SWITCH
+                && at.source.name() == source.name()
+                && Some(at.span) == span
+                && lines.is_new(at)
+        });
+        Some((file, if is_other_change { None } else { span }))
     }
 }
 
@@ -393,6 +443,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
     let cell = first.cell();
     let accepted = first.accepting_file(report).map(|file| (file, None));
     let Some((file, span)) = accepted.or_else(|| first.place(report)) else { return };
+
     let is_written = first.is_certain() && now.answers(first.change.guarantee).only_written() == Some(false);
     let details = Details {
         variant: Some(if first.is_certain() { Variant::Lost } else { Variant::Unknown }),
@@ -403,6 +454,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
             (Argument::Instead, describe_effect(first.change.guarantee).into()),
         ])
     };
+
     let mut finding = Finding {
         keys: Vec::from_iter(cell.map(|cell| cell.answer.key.name().to_owned())),
         roles: Vec::from_iter(before.role),
@@ -410,6 +462,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         help: None,
         ..engine_finding(FileRule::GuaranteeLost, file, span, &details)
     };
+
     // Without a line to blame, the place only says where a comment goes.
     if first.line().is_none() && (now.call.is_none() || first.change.deleted_line().is_some()) {
         finding.label = None;
@@ -424,6 +477,7 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
             format!("restore the file of {service}, or add `{comment}` above {}:{line}", source.name());
         finding.help = Some(help.into());
     }
+
     let mut shortfall = cell.map(|cell| Shortfall::of_loss(&cell.answer)).unwrap_or_default();
     if now.identity.rendered.is_some() {
         shortfall.environments = sorted_unique(now.environments.clone());
@@ -433,14 +487,20 @@ fn add_finding(losses: &[Loss<'_>], file_gaining: FileGaining<'_>, report: &mut 
         let change = describe_release_change(before, now);
         shortfall.release_note = change.map(|change| format!("this finding is new because {change}{others}"));
     }
+
+    // The deleted line may have moved to a file that the client loads. A plain file does not show what else is loaded.
     let mut remedy = first.remedy(report);
-    let deleted = first.change.deleted_line().filter(|_| now.is_of_plain_file() && !now.identity.is_declared);
-    if let Some(other) = deleted.and_then(|line| file_gaining(&line.quote)).filter(|other| *other != now.path)
+    if now.is_of_plain_file()
+        && !now.identity.is_declared
+        && let Some(deleted) = first.change.deleted_line()
+        && let Some(other) = file_gaining(&deleted.quote)
+        && other != now.path
     {
         remedy = format!(
             "{remedy}; if this client loads {other} too, declare that with [[properties]] in ackward.toml"
         );
     }
+
     let rows: Vec<_> = losses.iter().map(|loss| &loss.change.client.now).collect();
     report.add(finding, &rows, &remedy, shortfall);
 }
@@ -469,7 +529,7 @@ const fn describe_effect(guarantee: DeliveryGuarantee) -> &'static str {
 
 fn describe_doubt(losses: &[Loss<'_>]) -> String {
     let ChangedClient { before, now, .. } = losses[0].change.client;
-    if !matches!(losses[0].verdict, Verdict::OutsideSource) {
+    if !matches!(losses[0].verdict, CellVerdict::OutsideSource) {
         let reason = losses[0].reason_with_deletion();
         let others = describe_others(losses);
         return format!(
@@ -478,7 +538,8 @@ fn describe_doubt(losses: &[Loss<'_>]) -> String {
             describe_guarantees(losses)
         );
     }
-    let added = now.outside_sources.iter().filter(|one| !before.outside_sources.contains(one));
+
+    let added = now.outside_sources.iter().filter(|reason| !before.outside_sources.contains(reason));
     let sources = added.map(|reason| Gap::without_consequence(reason)).collect::<Vec<_>>().join("; ");
     let cause = if sources.is_empty() { "an outside source can now override the value" } else { &sources };
     let names = sorted_unique(losses.iter().map(|loss| format!("`{}`", loss.change.guarantee.name())));
@@ -491,16 +552,17 @@ fn describe_doubt(losses: &[Loss<'_>]) -> String {
 
 /// Names the guarantees that the first client has lost.
 fn describe_guarantees(losses: &[Loss<'_>]) -> String {
-    let own = losses.iter().filter(|loss| {
+    let like_first = losses.iter().filter(|loss| {
         ptr::eq(loss.change.client, losses[0].change.client) && loss.is_certain() == losses[0].is_certain()
     });
-    join_and(&own.map(|loss| format!("`{}`", loss.change.guarantee.name())).collect::<Vec<_>>())
+    join_and(&like_first.map(|loss| format!("`{}`", loss.change.guarantee.name())).collect::<Vec<_>>())
 }
 
 /// Names the further services that a cause affects. Within one service, it counts the further clients or environments.
 fn describe_others(losses: &[Loss<'_>]) -> String {
     let first = &losses[0].change.client.now;
     let rows = || losses.iter().map(|loss| &loss.change.client.now);
+
     let mut others = sorted_unique(
         rows().map(|row| row.identity.service.clone()).filter(|name| *name != first.identity.service),
     );
@@ -514,21 +576,22 @@ fn describe_others(losses: &[Loss<'_>]) -> String {
         let rest = others.split_off(MAX_SERVICES).len();
         others.push(pluralize(rest, kind));
     }
+
     let clients = sorted_unique(rows().map(|row| (row.id(), row.role))).len() - 1;
     if first.identity.is_declared {
         let named = environments_of_first(losses);
         let further =
             sorted_unique(losses.iter().flat_map(Loss::environments).filter(|name| !named.contains(name)));
-        others.extend((others.is_empty() && clients > 0).then(|| pluralize(clients, "more client")));
-        others.extend((!further.is_empty()).then(|| describe_environments(&further)));
+        if others.is_empty() && clients > 0 {
+            others.push(pluralize(clients, "more client"));
+        }
+        if !further.is_empty() {
+            others.push(describe_environments(&further));
+        }
     }
-    let environments = sorted_unique(
-        rows()
-            .filter(|row| !row.identity.is_declared)
-            .flat_map(|row| &row.environments)
-            .filter(|name| !first.environments.contains(name)),
-    )
-    .len();
+
+    let undeclared = rows().filter(|row| !row.identity.is_declared).flat_map(|row| &row.environments);
+    let environments = sorted_unique(undeclared.filter(|name| !first.environments.contains(name))).len();
     match (others.len(), clients, environments) {
         (0, 0, 0) => String::new(),
         (0, 0, _) => format!("; this also affects {}", pluralize(environments, "more environment")),
@@ -540,21 +603,21 @@ fn describe_others(losses: &[Loss<'_>]) -> String {
 /// Describes the first client and its environment for a message, such as `the producer (service orders, profile prod)`.
 fn describe_client(losses: &[Loss<'_>]) -> String {
     let ChangedClient { before, now, .. } = losses[0].change.client;
+    let render = now.identity.rendered.as_ref();
+    let has_failed = render.is_some_and(|render| render.has_failed);
+    let title = if has_failed { before.title() } else { now.title() };
+
     let container = now.identity.container.as_ref().or(before.identity.container.as_ref());
     // The settings without a profile take over from a removed profile.
     let profile =
         (now.profile.is_empty() && !before.profile.is_empty()).then(|| format!("profile {}", before.profile));
-    let has_failed = now.identity.rendered.as_ref().is_some_and(|own| own.has_failed);
-    let title = if has_failed { before.title() } else { now.title() };
-    let rendered = now
-        .identity
-        .rendered
-        .as_ref()
-        .map(|_| describe_environments(&sorted_unique(now.environments.clone())));
+    let rendered = render.map(|_| describe_environments(&sorted_unique(now.environments.clone())));
     let declared = now.identity.is_declared.then(|| environments_of_first(losses));
     let declared = declared.and_then(|names| describe_declared_environments(&names));
     let environment =
         rendered.or(declared).or_else(|| container.map(|id| id.environment.clone())).or(profile);
+
+    // No name appears twice, such as that of a container which is called like its service.
     let environment =
         environment.filter(|name| title.iter().flat_map(|title| title.split(", ")).all(|part| part != name));
     let names =

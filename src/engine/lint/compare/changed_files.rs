@@ -35,62 +35,56 @@ pub(super) fn changed_files(base: &BasePass, old: &OldFiles<'_>, request: &FileR
         let counts = path.ancestors().any(|above| changed.contains(above))
             && is_for_production(&base.root.relative_path(&input.shown))
             && !lookup.is_excluded_or_test(&path);
-        let bytes = counts.then(|| lookup.file_system.read(&path).ok())??;
-        Some(Source::new(&input.shown, bytes))
+        if !counts {
+            return None;
+        }
+        Some(Source::new(&input.shown, lookup.file_system.read(&path).ok()?))
     };
+
     let before = base.request.inputs.iter().filter_map(|input| read(input, &base.request.lookup));
     let by_current_path = before.flat_map(|source| {
         old.current_paths(source.name()).into_iter().map(move |path| (path, source.clone()))
     });
     let mut before: BTreeMap<_, _> = by_current_path.collect();
-    let known = base
-        .pass
-        .clients
-        .iter()
-        .map(|row| &row.path)
-        .chain(base.pass.run.report.not_checked.iter().map(|gap| &gap.path));
-    let known: Vec<_> = known.map(|name| old.path(name)).collect();
-    let with_clients: HashSet<_> = known.iter().flat_map(|path| path.ancestors()).collect();
+
+    let rows = base.pass.clients.iter().map(|row| &row.path);
+    let gaps = base.pass.run.report.not_checked.iter().map(|gap| &gap.path);
+    let kafka_files: Vec<_> = rows.chain(gaps).map(|name| old.path(name)).collect();
+    let with_clients: HashSet<_> = kafka_files.iter().flat_map(|path| path.ancestors()).collect();
     let is_module = |directory: &Path| {
-        request
-            .lookup
-            .file_system
-            .list(directory)
-            .is_ok_and(|all| all.iter().any(|entry| is_module_file(entry.name())))
+        let listing = request.lookup.file_system.list(directory);
+        listing.is_ok_and(|entries| entries.iter().any(|entry| is_module_file(entry.name())))
     };
-    let now = request.inputs.iter().filter_map(|input| {
-        let now = read(input, &request.lookup)?;
+    let is_in_module_without_clients = |path: &Path| {
+        let directories = path.ancestors().skip(1);
+        directories
+            .take_while(|above| above.starts_with(&old.top) && !with_clients.contains(above))
+            .any(is_module)
+    };
+
+    // Each current file takes its old text. The texts that remain are those of deleted files.
+    let mut files = Vec::new();
+    for input in &request.inputs {
+        let Some(now) = read(input, &request.lookup) else { continue };
         let path = old.path(&input.shown);
-        let mut without_clients = path
-            .ancestors()
-            .skip(1)
-            .take_while(|above| above.starts_with(&old.top) && !with_clients.contains(above));
-        let old = before.remove(&path);
-        Some(ChangedFile {
-            is_in_new_module: old.is_none() && without_clients.any(is_module),
-            old,
-            now: Some(now),
-        })
-    });
-    let mut files: Vec<_> = now.collect();
-    files.extend(before.into_values().map(|old| ChangedFile {
-        old: Some(old),
-        now: None,
-        is_in_new_module: false,
-    }));
-    files.retain(|file| {
-        file.old
-            .iter()
-            .chain(&file.now)
-            .any(|source| is_searched(source.file_name()) && !source.bytes().contains(&0))
-    });
+        let old_text = before.remove(&path);
+        // Only a new file needs this answer, which costs a listing of each directory above it.
+        let is_in_new_module = old_text.is_none() && is_in_module_without_clients(&path);
+        files.push(ChangedFile { old: old_text, now: Some(now), is_in_new_module });
+    }
+    for deleted in before.into_values() {
+        files.push(ChangedFile { old: Some(deleted), now: None, is_in_new_module: false });
+    }
+
+    let is_searched_text = |source: &Source| is_searched(source.file_name()) && !source.bytes().contains(&0);
+    files.retain(|file| file.old.iter().chain(&file.now).any(is_searched_text));
     files
 }
 
 /// Returns the settings that properties files gain, as `key=value`, each with the name of one such file.
 pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> {
     let settings = |source: &Option<Source>| -> HashSet<_> {
-        let file = source.clone().filter(|own| own.name().ends_with(".properties")).map(reader::parse);
+        let file = source.clone().filter(|source| source.name().ends_with(".properties")).map(reader::parse);
         file.iter()
             .flat_map(|file| file.entries().map(|entry| format!("{}={}", entry.key, entry.value.trim())))
             .collect()
@@ -106,8 +100,10 @@ pub(super) fn gained_settings(files: &[ChangedFile]) -> HashMap<String, String> 
 /// Whether a path in the repository is not that of documentation, an example or a stage before production.
 fn is_for_production(path: &str) -> bool {
     // A package may be called `example` or `dev`.
-    let outside_packages =
-        path.split_once("src/").filter(|_| is_source_code(path)).map_or(path, |(above, _)| above);
+    let outside_packages = match path.split_once("src/") {
+        Some((above, _)) if is_source_code(path) => above,
+        _ => path,
+    };
     let is_test_code = is_source_code(path)
         && path.rsplit('/').take(1).flat_map(split_words).any(|word| matches!(word, "spec" | "test"));
     !is_documentation(path.as_ref())

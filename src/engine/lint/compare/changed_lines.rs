@@ -69,8 +69,8 @@ impl ChangedLines<'_> {
         self.compare(&at.source, true, others)
     }
 
-    fn compare(&self, own: &Source, is_old: bool, others: impl Iterator<Item = Option<Source>>) -> Diffs {
-        let diffs = || others.map(|other| Some(LineDiff::new(own.clone(), other?))).collect();
-        self.diffs.borrow_mut().entry((own.bytes().as_ptr(), is_old)).or_insert_with(diffs).clone()
+    fn compare(&self, source: &Source, is_old: bool, others: impl Iterator<Item = Option<Source>>) -> Diffs {
+        let diffs = || others.map(|other| Some(LineDiff::new(source.clone(), other?))).collect();
+        self.diffs.borrow_mut().entry((source.bytes().as_ptr(), is_old)).or_insert_with(diffs).clone()
     }
 }

@@ -73,7 +73,7 @@ impl Changes {
 
         let mut clients = compare(&binding, theirs, inherited);
         clients.retain(|ChangedClient { now, .. }| {
-            now.identity.rendered.as_ref().is_none_or(|own| !uncompared.environments.contains(&own.id))
+            now.identity.rendered.as_ref().is_none_or(|render| !uncompared.environments.contains(&render.id))
         });
         defer_to_observed_peers(&mut clients, &pairing.pairs);
 
@@ -83,7 +83,8 @@ impl Changes {
 
         // In a merge, a client must have been in a pipeline of both parents.
         let exits = bases.iter().map(|base| pipeline_exits(&base.pairing.pairs, [&base.pass.pass, pass]));
-        let exits = exits.reduce(|all, own| all.into_iter().filter(|exit| own.contains(exit)).collect());
+        let exits =
+            exits.reduce(|ours, theirs| ours.into_iter().filter(|exit| theirs.contains(exit)).collect());
 
         let fits = [&old.pass.fits, &pass.fits];
         Self {
@@ -153,7 +154,7 @@ fn weaker_since_all(
     request: &FileRequest,
     now: &Pass,
 ) -> BTreeSet<WeakerLine> {
-    let each = bases.iter().zip(old_files).map(|(Base { pass: base, pairing }, old)| {
+    let by_base = bases.iter().zip(old_files).map(|(Base { pass: base, pairing }, old)| {
         let files = changed_files(base, old, request);
         let users = || LineUsers::new(&base.pass.clients, &now.clients, pairing);
         let mut lines = weaker_lines(&files, users);
@@ -161,6 +162,7 @@ fn weaker_since_all(
         lines.extend(deleted_logins(&files, &base.pass, now, &pairing.pairs));
         lines
     });
-    each.reduce(|all, lines| all.into_iter().filter(|line| lines.contains(line)).collect())
+    by_base
+        .reduce(|ours, theirs| ours.into_iter().filter(|line| theirs.contains(line)).collect())
         .unwrap_or_default()
 }

@@ -44,8 +44,8 @@ pub(super) fn pair_revisions<'a>(
 ) -> Pairing<'a> {
     let (splits, by_id) = Splits::between(before, now);
     let pair = |is_test: bool| {
-        let rows = |all: &'a [ListedClient]| -> Vec<_> {
-            all.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect()
+        let rows = |revision: &'a [ListedClient]| -> Vec<_> {
+            revision.iter().filter(|row| (row.evidence == EvidenceLevel::Test) == is_test).collect()
         };
         pair_rows(&rows(before), rows(now), &splits, renames)
     };
@@ -63,6 +63,8 @@ fn pair_rows<'a>(
     remove_abandoned_files(before, &mut now);
     // `Splits` has already paired these rows.
     now.retain(|row| !splits.has_shared_id(row));
+
+    // Pair the rows by their keys, and drop the pairs that only look alike.
     let places = splits.places(before, &now).into_iter();
     let (before, old_keys): (Vec<_>, Vec<_>) =
         places.map(|[old, place]| (old, key_in_place(old, place))).unzip();
@@ -73,8 +75,10 @@ fn pair_rows<'a>(
             && !is_other_section(before[old], now[new])
             && (old_keys[old].service == keys[new].service || !share_only_a_name(before[old], now[new]))
     });
+
     let sides = [before, now];
     pair_renamed_services(&sides, &mut pairs, renames);
+
     // A client that moved to another service is known by its name, its settings, its file, its group, or the reason why it
     // is not read. All but the name rank no higher than a pair by role alone.
     pair_across_services(&sides, &mut pairs, PairedBy::Name, distinctive_name);
@@ -86,10 +90,12 @@ fn pair_rows<'a>(
     pair_across_services(&sides, &mut pairs, PairedBy::Role, |row| {
         Some((row.unread_role, row.unread.as_ref()?))
     });
+
     pair_default_launches(&sides, &mut pairs);
     pair_new_environments(&sides, &mut pairs);
     pair_with_failed_renders(&sides, &mut pairs);
     pair_with_unread(&sides, &mut pairs);
+
     let [before, now] = &sides;
     let rows_of = |([old, new], _): Pair| {
         let deployed = as_deployed(before[old], now[new], before);
@@ -126,6 +132,7 @@ fn outside_development<'a>(
     if !is_early(old) || is_early(new) {
         return old;
     }
+
     let id = old.id();
     let others = before
         .iter()
@@ -154,6 +161,7 @@ fn pairing_key(client: &ListedClient) -> PairingKey<'_> {
     // The environments of a conditional bean are the profiles that create it.
     let is_conditional = !client.is_deployment && client.environments != ["default"];
     let profiles = if is_conditional { &client.environments } else { &client.profiles };
+
     PairingKey {
         service: &client.identity.service,
         location: &client.identity.location,
@@ -182,14 +190,15 @@ fn key_in_place<'a>(client: &'a ListedClient, place: &'a ListedClient) -> Pairin
 /// Returns the name of a client's class, function, channel or binding. Unrelated services share other names,
 /// such as that of a container.
 fn distinctive_name(row: &ListedClient) -> Option<&str> {
-    row.identity.name.as_deref().filter(|_| row.call.is_some() || row.identity.endpoint.is_some())
+    let is_distinctive = row.call.is_some() || row.identity.endpoint.is_some();
+    if is_distinctive { row.identity.name.as_deref() } else { None }
 }
 
 /// Returns the clients of one revision that are still unpaired, each as the indices of its rows. Only pairs that were
 /// made by `by` or a better criterion count.
 fn unpaired_clients(rows: &[&ListedClient], side: usize, pairs: &[Pair], by: PairedBy) -> Vec<Vec<usize>> {
     let paired: HashSet<usize> =
-        pairs.iter().filter(|(_, own)| *own <= by).map(|(pair, _)| pair[side]).collect();
+        pairs.iter().filter(|(_, paired_by)| *paired_by <= by).map(|(pair, _)| pair[side]).collect();
     if paired.len() == rows.len() {
         return Vec::new();
     }
@@ -211,6 +220,7 @@ fn pair_across_services<'a, K: Eq + std::hash::Hash>(
     let mut moved =
         take_known_matches(&mut unpaired, |(first, _)| Some((first.role, &first.inner, mark(first)?)));
     moved.retain(|[(old, _), (new, _)]| old.identity.service != new.identity.service);
+
     let old_rows: HashSet<_> = moved.iter().flat_map(|[(_, rows), _]| *rows).collect();
     let new_rows: HashSet<_> = moved.iter().flat_map(|[_, (_, rows)]| *rows).collect();
     pairs.retain(|([old, new], _)| !old_rows.contains(old) && !new_rows.contains(new));
@@ -227,8 +237,8 @@ fn pair_as_one_service(
     let key = |row| PairingKey { service: "", ..pairing_key(row) };
     let old_keys: Vec<_> = old_rows.iter().map(|old| key(before[*old])).collect();
     let new_keys: Vec<_> = new_rows.iter().map(|new| key(now[*new])).collect();
-    let found = pair_clients([&old_keys, &new_keys]).into_iter().filter(|(_, by)| *by != PairedBy::Surplus);
-    found.map(|([old, new], by)| ([old_rows[old], new_rows[new]], by)).collect()
+    let pairs = pair_clients([&old_keys, &new_keys]).into_iter().filter(|(_, by)| *by != PairedBy::Surplus);
+    pairs.map(|([old, new], by)| ([old_rows[old], new_rows[new]], by)).collect()
 }
 
 /// Returns the class of a listener, or the name of its file without the extension.
@@ -249,6 +259,7 @@ struct UnpairedService<'a> {
 impl<'a> UnpairedService<'a> {
     fn all(rows: &[&'a ListedClient], paired: impl Iterator<Item = usize>) -> Vec<Self> {
         let paired: HashSet<_> = paired.map(|row| &rows[row].identity.service).collect();
+
         let mut services = BTreeMap::<_, Self>::new();
         for (index, &row) in
             rows.iter().enumerate().filter(|(_, row)| !paired.contains(&row.identity.service))
@@ -256,13 +267,9 @@ impl<'a> UnpairedService<'a> {
             let service = services.entry(&row.identity.service).or_default();
             service.location = &row.identity.location;
             service.rows.push(index);
-            service.names.extend(
-                row.listeners
-                    .iter()
-                    .filter_map(listener_class)
-                    .chain(distinctive_name(row))
-                    .chain(row.group.as_deref()),
-            );
+            service.names.extend(row.listeners.iter().filter_map(listener_class));
+            service.names.extend(distinctive_name(row));
+            service.names.extend(row.group.as_deref());
             service.settings.extend(&row.distinctive_settings);
         }
         services.into_values().collect()
@@ -277,8 +284,8 @@ impl<'a> UnpairedService<'a> {
     /// Whether the two share a name, or several settings that make up at least half of each.
     fn resembles(&self, other: &Self) -> bool {
         let shared = self.settings.intersection(&other.settings).count();
-        !self.names.is_disjoint(&other.names)
-            || shared > 1 && shared * 2 >= self.settings.len().max(other.settings.len())
+        let shares_most_settings = shared > 1 && shared * 2 >= self.settings.len().max(other.settings.len());
+        shares_most_settings || !self.names.is_disjoint(&other.names)
     }
 
     /// Returns the name of a source file that belongs to this service.
@@ -301,6 +308,8 @@ fn pair_renamed_services(
 ) {
     let [mut gone, mut added] =
         [0, 1].map(|side| UnpairedService::all(&sides[side], pairs.iter().map(|(rows, _)| rows[side])));
+
+    // A removed service continues in the added one that got most of its source files.
     gone.retain(|old| {
         let moved: Vec<_> =
             renames.iter().filter_map(|(from, to)| Some((old.source_name(from)?, to))).collect();
@@ -312,6 +321,7 @@ fn pair_renamed_services(
         pairs.extend(pair_as_one_service(sides, [&old.rows, &added.remove(index).rows]));
         false
     });
+
     if let ([old], [new]) = (&gone[..], &added[..])
         && old.resembles(new)
         && !old.is_unrelated_to(new)
@@ -326,12 +336,12 @@ fn pair_default_launches(sides @ [before, now]: &[Vec<&ListedClient>; 2], pairs:
         let launched = rows.iter().enumerate().filter(|(_, row)| row.is_default_launch && !row.is_deployment);
         launched.map(|(index, row)| ((row.id(), &row.application), index)).collect()
     });
-    let known: HashSet<_> = pairs.iter().map(|(rows, _)| *rows).collect();
-    let launches = old_launches
-        .iter()
-        .filter_map(|(id, old)| Some([*old, *new_launches.get(id)?]))
-        .filter(|rows @ [old, new]| before[*old].profiles != now[*new].profiles && !known.contains(rows));
-    pairs.extend(sorted_unique(launches).into_iter().map(|rows| (rows, PairedBy::Name)));
+    let already_paired: HashSet<_> = pairs.iter().map(|(rows, _)| *rows).collect();
+    let launches = old_launches.iter().filter_map(|(id, old)| Some([*old, *new_launches.get(id)?]));
+    let switched = launches.filter(|rows @ [old, new]| {
+        before[*old].profiles != now[*new].profiles && !already_paired.contains(rows)
+    });
+    pairs.extend(sorted_unique(switched).into_iter().map(|rows| (rows, PairedBy::Name)));
 }
 
 /// Pairs each client that vanished with a new unread client that may hide it.
@@ -343,27 +353,33 @@ fn pair_with_unread([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pai
         .enumerate()
         .filter(|(index, row)| row.role.is_none() && !paired_now.contains(index))
         .collect();
+
     for (index, old) in before.iter().enumerate().filter(|(index, _)| !paired_before.contains(index)) {
-        let hiding =
-            unread.iter().find(|(_, new)| match new.unread_role.filter(|role| role.client().is_some()) {
-                None => new.path == old.path,
-                role => {
-                    role == old.role
-                        && (new.path == old.path
-                            || new.identity.service == old.identity.service && !old.is_deployment)
-                }
-            });
+        let hiding = unread.iter().find(|(_, new)| may_hide(new, old));
         pairs.extend(hiding.map(|(new, _)| ([index, *new], PairedBy::Role)));
     }
+}
+
+/// Whether an `unread` row may be the client that `old` was.
+fn may_hide(unread: &ListedClient, old: &ListedClient) -> bool {
+    let is_same_file = unread.path == old.path;
+    let Some(role) = unread.unread_role.filter(|role| role.client().is_some()) else { return is_same_file };
+
+    // New unread code casts no doubt on a container that is removed.
+    let is_in_same_service = unread.identity.service == old.identity.service && !old.is_deployment;
+    old.role == Some(role) && (is_same_file || is_in_same_service)
 }
 
 /// Handles the environments that no longer render. Each old client of such an environment is paired with the row of
 /// the failed render, and its other pairs are removed.
 fn pair_with_failed_renders([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
     for (new, row) in now.iter().enumerate() {
-        let Some(failed) = row.identity.rendered.as_ref().filter(|own| own.has_failed) else { continue };
-        let was_rendered =
-            |old: &usize| before[*old].identity.rendered.as_ref().is_some_and(|own| own.id == failed.id);
+        let Some(failed) = row.identity.rendered.as_ref().filter(|render| render.has_failed) else {
+            continue;
+        };
+        let was_rendered = |old: &usize| {
+            before[*old].identity.rendered.as_ref().is_some_and(|render| render.id == failed.id)
+        };
         pairs.retain(|([old, _], _)| !was_rendered(old));
         pairs.extend((0..before.len()).filter(was_rendered).map(|old| ([old, new], PairedBy::Name)));
     }
@@ -375,15 +391,22 @@ fn pair_with_failed_renders([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut
 /// `prod` for `prod-eu`. Otherwise, the pair with the fewest lost guarantees is chosen.
 fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Vec<Pair>) {
     let environment = |old: usize| before[old].identity.rendered.as_deref();
-    let known: HashSet<_> = (0..before.len()).filter_map(environment).map(|old| &old.id).collect();
+    let old_ids: HashSet<_> = (0..before.len()).filter_map(environment).map(|old| &old.id).collect();
     for (new, row) in now.iter().enumerate().filter(|(_, row)| row.role.is_some()) {
-        let Some(own) = row.identity.rendered.as_ref().filter(|own| !known.contains(&own.id)) else {
+        let Some(added) = row.identity.rendered.as_ref().filter(|render| !old_ids.contains(&render.id))
+        else {
             continue;
         };
-        let paired = || pairs.iter().filter(|([_, own], _)| *own == new).map(|([old, _], _)| *old);
+
+        // A row keeps its pair if its environment only moved, or replaces one that no longer exists.
+        let paired = || pairs.iter().filter(|([_, current], _)| *current == new).map(|([old, _], _)| *old);
         let is_renamed = paired()
             .filter_map(environment)
-            .any(|old| old.name == own.name || !own.alternatives.contains(&old.name));
+            .any(|old| old.name == added.name || !added.alternatives.contains(&old.name));
+        if is_renamed {
+            continue;
+        }
+
         let id = row.id();
         let siblings = (0..before.len()).filter(|old| environment(*old).is_some() && before[*old].id() == id);
         // A client in code has no row for an environment that changes none of its settings.
@@ -395,14 +418,14 @@ fn pair_new_environments([before, now]: &[Vec<&ListedClient>; 2], pairs: &mut Ve
                 held.filter(|listed| row.has_guarantee_as_written(listed.guarantee) != Some(true)).count();
             (
                 name != "default",
-                !own.name.starts_with(name),
+                !added.name.starts_with(name),
                 old.profile != row.profile,
                 losses,
                 !old.has_same_guarantees(row),
             )
         });
-        if let Some(old) = nearest.filter(|_| !is_renamed) {
-            pairs.retain(|([_, own], _)| *own != new);
+        if let Some(old) = nearest {
+            pairs.retain(|([_, current], _)| *current != new);
             pairs.push(([old, new], PairedBy::Name));
         }
     }

@@ -21,12 +21,14 @@ pub(super) fn deleted_logins(
     now: &Pass,
     pairs: &[[&ListedClient; 2]],
 ) -> Vec<WeakerLine> {
-    let is_lowered =
-        |one: &&Finding| one.rule == rule_id::JAAS_CONFIG_MISSING && one.severity == Severity::Info;
+    let is_lowered = |finding: &&Finding| {
+        finding.rule == rule_id::JAAS_CONFIG_MISSING && finding.severity == Severity::Info
+    };
     let findings = now.run.report.findings.iter().filter(is_lowered);
     let subjects = findings.filter_map(|finding| now.subjects.get(&finding.file)?.get(finding));
     let without_login: HashSet<_> = subjects.flat_map(|subject| &subject.clients).collect();
     let affected = pairs.iter().filter(|[_, row]| without_login.contains(&row.identity));
+
     let notice = |[before, row]: &[&ListedClient; 2]| {
         let name = file_with_login(before, old)?;
         let file = files.iter().find(|file| file.old.as_ref().map(Source::name) == Some(name))?;

@@ -72,12 +72,13 @@ pub(crate) fn apply(
     let merged = if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
     let theirs = merged.as_ref().map(|other| other.pair_with(&pass.clients));
     let mut bases = vec![Base { pass: &old, pairing: &pairing }];
-    if let Some((other, theirs)) = merged.as_ref().zip(theirs.as_ref()) {
+    if let (Some(other), Some(theirs)) = (&merged, &theirs) {
         let is_old = find_old(&other.parent, pass, &BTreeMap::new(), theirs);
         old_findings.suppress(&other.parent, is_old, &mut pass.run, notices);
         removed.retain(|client| !other.has_removed(client));
         bases.push(Base { pass: &other.parent, pairing: theirs });
     }
+
     name_new_environments(pairs, &pass.subjects, &mut pass.run.report);
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
 
@@ -200,6 +201,7 @@ fn check_removed_applications(
 ) -> Result<Vec<ChangedClient>, Error> {
     let kept: BTreeSet<_> = pairs.iter().map(|[_, now]| &now.identity.service).collect();
     let exists = |name: &str| request.lookup.file_system.is_file(&request.lookup.here.join(name));
+
     let mut removed = BTreeMap::<_, BTreeSet<_>>::new();
     let mut empty_files = Vec::new();
     for part in old.pass.run.report.files.iter().flat_map(|file| file.document.parts()) {
@@ -214,6 +216,7 @@ fn check_removed_applications(
             }
         }
     }
+
     for (service, shared) in &removed {
         notices.warning(&format!(
             "service {service} is no longer checked, because its file was removed; if it still runs, the config server gives it only {}",
@@ -223,6 +226,8 @@ fn check_removed_applications(
     if removed.is_empty() {
         return Ok(Vec::new());
     }
+
+    // Each removed file is replaced by one that only names its application, which then gets only the shared settings.
     let served = history.check_with(&empty_files)?;
     let mut pairs = pair_revisions(&old.pass.clients, &served.clients, &old.renames).pairs;
     pairs.retain(|[before, _]| removed.contains_key(&before.identity.service));
@@ -233,8 +238,8 @@ fn check_removed_applications(
 fn accept_unchanged(commit: &str, pass: &mut Pass, notices: &mut dyn Notices) {
     let report = &mut pass.run.report;
     note_comparison(commit, false, notices);
-    let all = vec![true; report.findings.len()];
-    Baseline::suppress(report, &all);
+    let is_old = vec![true; report.findings.len()];
+    Baseline::suppress(report, &is_old);
 }
 
 fn note_comparison(commit: &str, uses_current_config: bool, notices: &mut dyn Notices) {

@@ -56,14 +56,14 @@ impl ChangedText {
 
     /// Whether the change adds an address, a group or a topic that may be under the same prefix as the key at `span`.
     pub(super) fn gains_connection_near(&self, span: Span) -> bool {
-        let own = self.source.text(self.source.whole_line(span.start));
-        let prefix = own.split('.').next().unwrap_or_default();
+        let key_line = self.source.text(self.source.whole_line(span.start));
+        let prefix = key_line.split('.').next().unwrap_or_default();
 
         // An indented line does not show its prefix.
         let is_indented = |line: &str| line.starts_with([' ', '\t']);
         self.now.lines(&self.source).iter().any(|line| {
             !self.old_connection_lines.contains(line)
-                && (is_indented(&own) || is_indented(line) || line.starts_with(prefix))
+                && (is_indented(&key_line) || is_indented(line) || line.starts_with(prefix))
         })
     }
 }
@@ -93,6 +93,7 @@ impl<'a> KafkaUsers<'a> {
         if let Some(container) = text.now.container_at(value.span.start) {
             return self.is_first_in_container(container, text);
         }
+
         // Outside a container and a module, any client may get a variable.
         if value.is_variable && value.scopes.is_empty() && !self.base.pass.clients.is_empty() {
             return false;
@@ -120,8 +121,8 @@ impl<'a> KafkaUsers<'a> {
             return false;
         }
 
-        let own = terraform_files(directory, self.current_files);
-        !own.is_empty() && !own.iter().any(calls_module)
+        let module_files = terraform_files(directory, self.current_files);
+        !module_files.is_empty() && !module_files.iter().any(calls_module)
     }
 
     fn is_first_in_container(&self, container: &Container, text: &ChangedText) -> bool {
@@ -135,20 +136,20 @@ impl<'a> KafkaUsers<'a> {
 
     fn containers(&self) -> &HashMap<String, bool> {
         self.containers.get_or_init(|| {
-            let mut known = HashMap::new();
+            let mut by_label = HashMap::new();
             for (_, source) in self.settings_files() {
                 if !source.contains_any(&["image", "build"]) {
                     continue;
                 }
-                let found = Connections::of(&source);
-                for container in &found.containers {
-                    let is_connected = found.has_any_in(container.span) || container.imports_variables;
+                let connections = Connections::of(&source);
+                for container in &connections.containers {
+                    let is_connected = connections.has_any_in(container.span) || container.imports_variables;
                     for label in container.labels() {
-                        *known.entry(label.clone()).or_default() |= is_connected;
+                        *by_label.entry(label.clone()).or_default() |= is_connected;
                     }
                 }
             }
-            known
+            by_label
         })
     }
 

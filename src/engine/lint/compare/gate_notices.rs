@@ -56,23 +56,27 @@ pub(super) fn weakenings(
     let lookup = &request.lookup;
     let absolute = |name: &str| normalize_path(lookup.here.join(name));
     let old_names: HashMap<&str, &str> = renamed.iter().map(|(old, new)| (&**new, &**old)).collect();
+
     let kept = kafka_files(&base.pass.run.report).map(|name| renamed.get(name).map_or(name, String::as_str));
     let excluded = request.excluded.iter().map(String::as_str);
     let added = excluded
         .filter(|name| !old_names.contains_key(name) && !old_lookup.file_system.is_file(&absolute(name)));
+
     let [old_services, services] = [&base.pass.clients, &pass.clients].map(services_by_file);
-    let roles_by_file = [&base.pass, pass].map(|pass| -> HashMap<_, _> {
+    let [old_roles, roles] = [&base.pass, pass].map(|pass| -> HashMap<_, _> {
         pass.run.report.files.iter().map(|file| (file.source().name(), &file.roles[..])).collect()
     });
     let old_assumed = files_with_assumed_release(&base.pass.clients);
     let assumed = files_with_assumed_release(&pass.clients);
+
     let defaults = Project {
         layers: Vec::new(),
         top: lookup.here.clone(),
         here: lookup.here.clone(),
         notices: Vec::new(),
     };
-    let mut found = BTreeSet::new();
+
+    let mut statements = BTreeSet::new();
     for name in sorted_unique(kafka_files(&pass.run.report).chain(kept).chain(added)) {
         let old_name = old_names.get(name).copied().unwrap_or(name);
         let old_path = absolute(old_name);
@@ -84,29 +88,30 @@ pub(super) fn weakenings(
         if !lookup.file_system.is_file(&path) {
             continue;
         }
+
+        // A base without `ackward.toml` was checked with the current one, but its own policy was the default.
         let old_project = if base.had_no_config { &defaults } else { &**old_project };
-        let old_roles = roles_by_file[0].get(old_name).copied().unwrap_or_default();
-        let roles = roles_by_file[1].get(name).copied().unwrap_or_default();
         for (old_service, service) in pair_services(old_services.get(name), services.get(name)) {
             let before = GovernedFile {
                 project: old_project,
                 path: &old_path,
                 service: old_service,
-                roles: old_roles,
+                roles: old_roles.get(old_name).copied().unwrap_or_default(),
                 is_release_assumed: old_assumed.contains(old_name),
             };
             let now = GovernedFile {
                 project,
                 path: &path,
                 service,
-                roles,
+                roles: roles.get(name).copied().unwrap_or_default(),
                 is_release_assumed: assumed.contains(name),
             };
-            let texts = now.weakenings_since(before);
-            found.extend(texts.into_iter().map(|text| ((layer.shown.to_string(), text), name.to_owned())));
+            for text in now.weakenings_since(before) {
+                statements.insert(((layer.shown.to_string(), text), name.to_owned()));
+            }
         }
     }
-    found
+    statements
 }
 
 /// Returns the names of the files with a client whose release is assumed.
@@ -119,7 +124,9 @@ fn pair_services<'a>(
     before: Option<&BTreeSet<ServiceName<'a>>>,
     now: Option<&BTreeSet<ServiceName<'a>>>,
 ) -> Vec<(Option<ServiceName<'a>>, Option<ServiceName<'a>>)> {
-    let Some((before, now)) = before.or(now).zip(now.or(before)) else { return vec![(None, None)] };
+    // If only one revision has services for the file, they stand for both.
+    let (Some(before), Some(now)) = (before.or(now), now.or(before)) else { return vec![(None, None)] };
+
     let mut gone = before.difference(now);
     now.iter()
         .map(|name| (Some(*before.get(name).or_else(|| gone.next()).unwrap_or(name)), Some(*name)))
@@ -128,26 +135,26 @@ fn pair_services<'a>(
 
 /// Returns the files that have a requirement although a rule that enforces it is disabled.
 pub(super) fn ignored_requirements(request: &FileRequest, pass: &Pass) -> BTreeSet<FileStatement> {
-    let mut found = BTreeSet::new();
+    let mut statements = BTreeSet::new();
     for rule in [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule) {
         for task in pass.run.tasks.iter().filter(|task| !task.applied.selection.rules.contains(rule)) {
             let project = &task.applied.project;
             let name = &task.input.shown;
             if request.lookup.gate.required.is_some() || !project.requirements(Path::new(name)).is_empty() {
                 let config = project.layers.first().map_or(name.as_str(), |layer| &layer.shown);
-                found.insert(((config.to_owned(), format!("`{}` is disabled", rule.id)), name.clone()));
+                statements.insert(((config.to_owned(), format!("`{}` is disabled", rule.id)), name.clone()));
             }
         }
     }
-    found
+    statements
 }
 
 /// Merges the statements that differ only in the file name into one notice.
 pub(super) fn summarize(
     kind: &'static str,
-    all: BTreeSet<FileStatement>,
+    statements: BTreeSet<FileStatement>,
 ) -> impl Iterator<Item = GateNotice> {
-    group_by_key(all).into_iter().map(move |((path, text), files)| {
+    group_by_key(statements).into_iter().map(move |((path, text), files)| {
         let others = match files.len() - 1 {
             0 => String::new(),
             count => format!(" and {}", pluralize(count, "more file")),

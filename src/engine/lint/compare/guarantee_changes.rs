@@ -60,7 +60,7 @@ impl ChangedClient {
 
     /// Whether `other` is the same client, and changed in the same way because of the same lines.
     fn has_same_change(&self, other: &Self) -> bool {
-        let [own, theirs] = [self, other].map(|client| {
+        let [ours, theirs] = [self, other].map(|client| {
             let cells =
                 client.now.guarantees.iter().flat_map(|cell| [cell, cell.weak_value().unwrap_or(cell)]);
             cells.map(|cell| (&cell.answer.because, &cell.location))
@@ -69,7 +69,7 @@ impl ChangedClient {
             == (other.before.id(), other.now.id(), &other.now.unread)
             && self.before.has_same_guarantees(&other.before)
             && self.now.has_same_guarantees(&other.now)
-            && own.eq(theirs)
+            && ours.eq(theirs)
     }
 
     /// Returns each changed guarantee with its old and new answer: the written one, unless only the proved one differs.
@@ -115,28 +115,28 @@ impl ChangedClient {
 /// Returns all that a comparison of one guarantee depends on.
 fn state(row: &ListedClient, guarantee: DeliveryGuarantee) -> impl PartialEq {
     let cell = row.cell(guarantee);
-    let own = cell.and_then(|cell| cell.without_overrides().answer.holds);
-    let value = cell
-        .and_then(ListedGuarantee::weak_value)
-        .filter(|_| own.is_none())
-        .map(|weak| weak.answer.setting());
-    let lines = row
-        .lines
-        .weak
-        .iter()
-        .filter(|line| line.guarantee == guarantee)
-        .map(|line| (line.reason.clone(), line.is_for_development()));
+    let own_answer = cell.and_then(|cell| cell.without_overrides().answer.holds);
+    // An unknown answer does not show a weak value, so the value itself is compared.
+    let weak_value = if own_answer.is_none() { cell.and_then(ListedGuarantee::weak_value) } else { None };
+    let weak_setting = weak_value.map(|weak| weak.answer.setting());
+
+    let weak_lines = row.lines.weak.iter().filter(|line| line.guarantee == guarantee);
+    let weak_lines: Vec<_> =
+        weak_lines.map(|line| (line.reason.clone(), line.is_for_development())).collect();
     let is_exactly_once = guarantee == DeliveryGuarantee::Transactional && row.lines.mode.is_exactly_once();
-    (row.answers(guarantee), own, value, lines.collect::<Vec<_>>(), is_exactly_once)
+    (row.answers(guarantee), own_answer, weak_setting, weak_lines, is_exactly_once)
 }
 
 /// Returns the row of a library's factory if Spring Boot's default now takes over from it, and otherwise `before`.
 fn running_before<'a>(before: &'a ListedClient, now: &ListedClient) -> &'a ListedClient {
-    before.replacement.as_deref().filter(|_| now.replacement.is_none()).unwrap_or(before)
+    match (&before.replacement, &now.replacement) {
+        (Some(factory), None) => factory,
+        _ => before,
+    }
 }
 
-fn differs(one: &ListedClient, other: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
-    state(one, guarantee) != state(other, guarantee)
+fn differs(row: &ListedClient, other: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
+    state(row, guarantee) != state(other, guarantee)
 }
 
 /// Returns the pairs of an old and a current client whose guarantees differ.
@@ -154,6 +154,7 @@ pub(crate) fn compare(
     let remaining =
         pairs.iter().filter(|[before, now]| before.is_unlinked_container() || !now.is_unlinked_container());
     let remaining: HashSet<_> = remaining.map(|[before, _]| &before.identity.service).collect();
+
     let differing = pairs.iter().filter(|[before, now]| {
         now.evidence != EvidenceLevel::Test
             && before.guarantees.iter().any(|old| differs(running_before(before, now), now, old.guarantee))
@@ -161,35 +162,44 @@ pub(crate) fn compare(
     let changed = differing.map(|&[before, now]| {
         let mut client = ChangedClient::new(running_before(before, now), now);
         client.was_replaced = before.replacement.is_some();
+        // A library's factory runs instead of this default, so the guarantees that it gives are kept.
         if let Some(factory) = &now.replacement {
             client.guarantees.retain(|&guarantee| factory.has_guarantee_as_written(guarantee) != Some(true));
         }
+
         // If a module is gone but its container remains, only the container's environment variables can cause a loss.
         if !remaining.contains(&before.identity.service) {
             let is_decided =
                 |cell: &ListedGuarantee| cell.answer.holds.is_some() || cell.weak_value().is_some();
             client.guarantees.retain(|&guarantee| now.cell(guarantee).is_some_and(is_decided));
         }
+
+        // A merge is responsible if it departs from the other parent, or if that parent left the guarantee as it was.
         for &theirs in merged.get(&ptr::from_ref(now)).into_iter().flatten() {
+            let at_fork = inherited.get(&ptr::from_ref(theirs));
             client.guarantees.retain(|&guarantee| {
-                let differs = |other: &&ListedClient| differs(other, theirs, guarantee);
-                differs(&now)
-                    || inherited.get(&ptr::from_ref(theirs)).is_some_and(|base| !base.iter().any(differs))
+                differs(now, theirs, guarantee)
+                    || at_fork.is_some_and(|rows| rows.iter().all(|row| !differs(row, theirs, guarantee)))
             });
         }
         client
     });
+    merge_rendered_environments(changed)
+}
+
+/// Makes one entry of the rendered environments in which a client changed in the same way.
+fn merge_rendered_environments(changed: impl Iterator<Item = ChangedClient>) -> Vec<ChangedClient> {
     let mut distinct: Vec<ChangedClient> = Vec::new();
-    let mut rendered = HashMap::<String, Vec<usize>>::new();
+    let mut indices_by_id = HashMap::<String, Vec<usize>>::new();
     for client in changed {
-        let Some(earlier) =
-            client.now.identity.rendered.as_ref().map(|_| rendered.entry(client.now.id()).or_default())
-        else {
+        if client.now.identity.rendered.is_none() {
             distinct.push(client);
             continue;
-        };
-        if let Some(&known) = earlier.iter().find(|known| distinct[**known].has_same_change(&client)) {
-            distinct[known].now.environments.extend(client.now.environments);
+        }
+
+        let earlier = indices_by_id.entry(client.now.id()).or_default();
+        if let Some(&same) = earlier.iter().find(|index| distinct[**index].has_same_change(&client)) {
+            distinct[same].now.environments.extend(client.now.environments);
         } else {
             earlier.push(distinct.len());
             distinct.push(client);
@@ -206,6 +216,7 @@ pub(super) fn newly_listed_clients(
 ) -> Vec<ChangedClient> {
     let paired: HashSet<_> =
         pairs.iter().filter(|[old, _]| old.role.is_some()).map(|[_, new]| ptr::from_ref(*new)).collect();
+
     let had_settings = |row: &&ListedClient| {
         if row.evidence == EvidenceLevel::Test || row.lines.has_code || row.identity.endpoint.is_some() {
             return false;
@@ -219,6 +230,8 @@ pub(super) fn newly_listed_clients(
             old.identity.service == row.identity.service && (row.application.is_some() || old.role.is_none())
         })
     };
+
+    // Each row is compared with a copy of itself that has neither answers nor lines.
     let first = now.iter().filter(|row| !paired.contains(&ptr::from_ref(*row))).filter(had_settings);
     first
         .map(|row| ChangedClient {

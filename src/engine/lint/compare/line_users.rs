@@ -53,32 +53,20 @@ impl<'a> LineUsers<'a> {
             });
             group_by_key(lines).into_iter().collect()
         });
+
         let partners =
             pairs.iter().flat_map(|&[old, new]| [(ptr::from_ref(old), new), (ptr::from_ref(new), old)]);
-        let mut holds_below = HashMap::new();
-        for guarantee in DeliveryGuarantee::ALL {
-            let concerned = || rows.iter().filter(|row| !row.is_redundant && row.may_need(guarantee));
-            let lacking: HashSet<_> =
-                concerned().filter(|row| !keeps(row, guarantee)).map(|row| &row.identity.service).collect();
-            for row in concerned() {
-                for path in Path::new(&row.path).ancestors() {
-                    *holds_below.entry((path, guarantee)).or_insert(true) &=
-                        !lacking.contains(&row.identity.service);
-                }
-            }
-        }
-        let unread = old_rows.iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
         let partners: HashMap<_, _> = group_by_key(partners).into_iter().collect();
         let plain = rows.iter().filter(|row| row.is_of_plain_file() && !row.is_redundant);
         let (paired_plain, new_plain) = plain.partition(|row| partners.contains_key(&ptr::from_ref(*row)));
-        let overrides = pairs
-            .iter()
-            .flat_map(|[_, new]| &new.lines.weak)
-            .map(|line| (line.at.source.name(), line.at.line()))
-            .collect();
+
+        let weak_lines = pairs.iter().flat_map(|[_, new]| &new.lines.weak);
+        let overrides = weak_lines.map(|line| (line.at.source.name(), line.at.line())).collect();
+        let unread = old_rows.iter().filter(|row| row.role.is_none()).map(|row| &*row.path).collect();
         let old_services = old_rows.iter().map(|row| &*row.identity.service).collect();
         let old_files =
             old_rows.iter().map(|row| &*row.path).chain(before.keys().map(|(name, _)| *name)).collect();
+
         Self {
             before,
             now,
@@ -90,15 +78,18 @@ impl<'a> LineUsers<'a> {
             old_files,
             paired_plain,
             new_plain,
-            holds_below,
+            holds_below: guarantees_by_directory(rows),
         }
     }
 
     /// Returns the files whose new client lacks the guarantee of an old line, and may continue the client of that line.
     pub(super) fn weaker_new_files(&self, at: &FileSpan, guarantee: DeliveryGuarantee) -> Vec<&'a str> {
         let users = self.before.get(&(at.source.name(), at.line())).map_or(&[][..], Vec::as_slice);
+        // An old client without a pair may have been merged into a file that has one.
         let may_be_merged = users.iter().any(|old| self.partners(old).is_empty());
-        let candidates = self.paired_plain.iter().take_while(|_| may_be_merged).chain(&self.new_plain);
+        let merge_targets = if may_be_merged { &self.paired_plain[..] } else { &[] };
+
+        let candidates = merge_targets.iter().chain(&self.new_plain);
         let weaker = candidates.filter(|new| new.cell(guarantee).is_some() && !keeps(new, guarantee));
         let related = weaker.filter(|new| users.iter().any(|old| share_an_id(old, new) != Some(false)));
         related.map(|new| &*new.path).collect()
@@ -120,6 +111,8 @@ impl<'a> LineUsers<'a> {
             {
                 return false;
             }
+
+            // The line takes nothing if each guarantee that it decides was already lacking, or still holds.
             let lacked =
                 |guarantee| partners.iter().all(|old| old.has_guarantee_as_written(guarantee) == Some(false));
             lacked(guarantee)
@@ -159,11 +152,11 @@ impl<'a> LineUsers<'a> {
         if self.overrides.contains(&place) || rows.iter().any(|row| !self.partners(row).is_empty()) {
             return false;
         }
-        is_in_new_module
-            || !rows.is_empty()
-                && rows
-                    .iter()
-                    .all(|row| row.declared.is_some() && !self.old_services.contains(&*row.identity.service))
+
+        let is_newly_declared = |row: &&ListedClient| {
+            row.declared.is_some() && !self.old_services.contains(&*row.identity.service)
+        };
+        is_in_new_module || (!rows.is_empty() && rows.iter().all(is_newly_declared))
     }
 
     /// Whether every client that an old line can concern has its guarantee without it. If no client is known to have
@@ -174,6 +167,7 @@ impl<'a> LineUsers<'a> {
         let Some(rows) = self.before.get(&(at.source.name(), at.line())) else {
             return nearest == Some(true) && !self.unread.contains(path);
         };
+
         rows.iter().filter(|old| old.may_need(guarantee) && !old.never_starts()).all(|old| {
             match self.partners(old) {
                 // An inferred client may lose its row with the line, and still exist.
@@ -196,10 +190,28 @@ impl<'a> LineUsers<'a> {
     }
 }
 
+/// Returns [`LineUsers::holds_below`].
+fn guarantees_by_directory(rows: &[ListedClient]) -> HashMap<(&Path, DeliveryGuarantee), bool> {
+    let mut holds_below = HashMap::new();
+    for guarantee in DeliveryGuarantee::ALL {
+        let concerned = || rows.iter().filter(|row| !row.is_redundant && row.may_need(guarantee));
+        let lacking: HashSet<_> =
+            concerned().filter(|row| !keeps(row, guarantee)).map(|row| &row.identity.service).collect();
+        for row in concerned() {
+            for path in Path::new(&row.path).ancestors() {
+                *holds_below.entry((path, guarantee)).or_insert(true) &=
+                    !lacking.contains(&row.identity.service);
+            }
+        }
+    }
+    holds_below
+}
+
 fn decides(setting: &str, guarantee: DeliveryGuarantee) -> bool {
     guarantee.keys().iter().any(|key| setting.starts_with(key.name()))
 }
 
+/// Whether a row has a guarantee as written, or need not have it.
 fn keeps(row: &ListedClient, guarantee: DeliveryGuarantee) -> bool {
     row.runs_only_before_production() || row.has_guarantee_as_written(guarantee) == Some(true)
 }

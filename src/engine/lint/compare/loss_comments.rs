@@ -35,20 +35,19 @@ pub(super) fn expired_comments(
     if comments.is_empty() {
         return Expired::default();
     }
-    let own = old.source(source.name());
-    let before = own.as_ref().map_or_else(|| removed.to_vec(), |own| vec![own]);
+
+    let old_text = old.source(source.name());
+    let before = old_text.as_ref().map_or_else(|| removed.to_vec(), |old_text| vec![old_text]);
     comments.retain(|span| {
         let text = source.bytes()[span.start..span.end].trim_ascii();
         let count = |source: &Source| {
-            source
-                .bytes()
-                .split(|byte| *byte == b'\n')
-                .filter(|line| line.trim_ascii().ends_with(text))
-                .count()
+            let lines = source.bytes().split(|byte| *byte == b'\n');
+            lines.filter(|line| line.trim_ascii().ends_with(text)).count()
         };
         before.iter().any(|before| count(before) >= count(source))
     });
-    Expired { comments, is_file_changed: own.is_none_or(|own| own.bytes() != source.bytes()) }
+
+    Expired { comments, is_file_changed: old_text.is_none_or(|old_text| old_text.bytes() != source.bytes()) }
 }
 
 pub(super) fn unneeded_comment(file: FileId, comment: Span) -> Finding {
@@ -67,14 +66,16 @@ pub(super) fn newly_accepted(
     old: &OldFiles<'_>,
     removed: &[&Source],
 ) -> Vec<Suppressed> {
-    let by_comment = suppressed.iter().filter(|one| one.by == SuppressedBy::Comment).map(|one| &one.finding);
+    let by_comment = suppressed.iter().filter(|exception| exception.by == SuppressedBy::Comment);
+    let in_file = by_comment.map(|exception| &exception.finding).filter(|finding| finding.file == file);
     let findings: Vec<_> =
-        by_comment.filter(|one| one.file == file && !Rule::reports_requirement(one.rule)).cloned().collect();
+        in_file.filter(|finding| !Rule::reports_requirement(finding.rule)).cloned().collect();
     if findings.is_empty() {
         return Vec::new();
     }
     let expired = expired_comments(document.source(), suppress::all_comments(document), old, removed);
-    suppress::silence_except(document, file, findings, &expired.comments).1
+    let (_, accepted) = suppress::silence_except(document, file, findings, &expired.comments);
+    accepted
 }
 
 /// Whether a rule's finding is about the setting that causes `loss`. `has_line` is false if a default causes it.
@@ -89,12 +90,12 @@ pub(super) fn has_same_cause(finding: &Finding, loss: &Finding, has_line: bool) 
     if finding.outcome == Outcome::RefusesToStart && !has_line {
         return true;
     }
+
     let related = finding.related.iter().filter(|related| related.file == loss.file);
     let mut spans = related.map(|related| Some(related.span)).chain([finding.span]);
-    let is_same_place = spans.any(|span| match (span, loss.span) {
-        (Some(own), Some(other)) => own.start < other.end && other.start < own.end || own == other,
-        (own, other) => own == other,
-    });
+    let overlaps_loss =
+        |span: Span| loss.span.is_some_and(|lost| span.start < lost.end && lost.start < span.end);
+    let is_same_place = spans.any(|span| span == loss.span || span.is_some_and(overlaps_loss));
     // The loss of a deleted line is reported at its neighbour, which may have a comment about another guarantee.
     is_same_place && (has_line || names.iter().any(|name| decides_same_guarantee(name, loss)))
 }
@@ -112,5 +113,7 @@ fn decides_same_guarantee(name: &str, loss: &Finding) -> bool {
         .map(DeliveryGuarantee::keys)
         .filter(|keys| keys.iter().any(is_lost))
         .flatten();
-    keys.any(|key| delivery_name_endings().any(|(own, ending)| own == key.name() && name.contains(ending)))
+    keys.any(|key| {
+        delivery_name_endings().any(|(key_name, ending)| key_name == key.name() && name.contains(ending))
+    })
 }

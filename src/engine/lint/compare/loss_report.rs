@@ -69,12 +69,13 @@ impl<'a> LossReport<'a> {
     pub(super) fn new(pass: &'a mut Pass) -> Self {
         let names = pass.run.report.files.iter().map(|file| file.source().name().to_owned());
         let ids = names.zip((0..).map(FileId)).collect();
+
         let report = &pass.run.report;
         let mut by_client = HashMap::<_, Vec<_>>::new();
-        let excused = report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment);
+        let excused = excused_by_comments(&report.suppressed);
         let reported = report.findings.iter().map(|finding| (finding, false));
-        for (finding, is_excused) in reported.chain(excused.map(|one| (&one.finding, true))) {
-            let subject = pass.subjects.get(&finding.file).and_then(|all| all.get(finding));
+        for (finding, is_excused) in reported.chain(excused.map(|finding| (finding, true))) {
+            let subject = pass.subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
             for client in subject.into_iter().flat_map(|subject| &subject.clients) {
                 by_client
                     .entry(client.clone())
@@ -82,6 +83,7 @@ impl<'a> LossReport<'a> {
                     .push(RuleFinding { finding: finding.clone(), is_excused });
             }
         }
+
         Self {
             pass,
             ids,
@@ -124,9 +126,11 @@ impl<'a> LossReport<'a> {
 
     /// Whether a loss in a file is sure to fail the run. Before preset 2026.5, an old comment may excuse it.
     pub(super) fn is_failed_by_loss_in(&self, name: &str) -> bool {
-        let Some(&file) = self.ids.get(name).filter(|_| self.includes(name, Edition::V2026_5)) else {
+        let Some(&file) = self.ids.get(name) else { return false };
+        if !self.includes(name, Edition::V2026_5) {
             return false;
-        };
+        }
+
         let mut loss = any_loss_in(file);
         let settings = FindingSettings::of_file(&self.pass.run.tasks[file.0]);
         settings.adjust(&mut loss);
@@ -138,12 +142,12 @@ impl<'a> LossReport<'a> {
         let accepts = |file: &FileId| {
             let document = &self.pass.run.report.file(*file).document;
             let expired = expired_comments(document.source(), suppress::loss_comments(document), old, &[]);
-            suppress::silence_except(document, *file, vec![any_loss_in(*file)], &expired.comments)
-                .0
-                .is_empty()
+            let loss = vec![any_loss_in(*file)];
+            let (reported, _) = suppress::silence_except(document, *file, loss, &expired.comments);
+            reported.is_empty()
         };
-        let own = row.declared.iter().flat_map(|client| client.own_files().rev());
-        own.filter_map(|source| self.ids.get(source.name()).copied()).find(accepts)
+        let own_files = row.declared.iter().flat_map(|client| client.own_files().rev());
+        own_files.filter_map(|source| self.ids.get(source.name()).copied()).find(accepts)
     }
 
     /// Returns the settings for a finding in `file` that is about `rows`, unless there are none.
@@ -172,8 +176,9 @@ impl<'a> LossReport<'a> {
     pub(super) fn has_startup_error(&self, row: &ListedClient) -> bool {
         let run = &self.pass.run;
         self.findings_about(row).any(|RuleFinding { finding, is_excused }| {
-            let prevents_start = finding.rule == rule_id::BROKEN_SYNTAX
-                || finding.outcome == Outcome::RefusesToStart && finding.clients.overlaps(row.failing_on);
+            let is_rejected =
+                finding.outcome == Outcome::RefusesToStart && finding.clients.overlaps(row.failing_on);
+            let prevents_start = is_rejected || finding.rule == rule_id::BROKEN_SYNTAX;
             prevents_start && !is_excused && run.is_failed_by(finding)
         })
     }
@@ -183,20 +188,21 @@ impl<'a> LossReport<'a> {
         let misfit = Rule::of(FileRule::TransactionTimeoutDoesNotFit).id;
         let Pass { run, subjects, .. } = &mut *self.pass;
         let is_about_row = |finding: &Finding| {
-            let subject = subjects.get(&finding.file).and_then(|all| all.get(finding));
+            let subject = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
             subject.is_some_and(|subject| subject.clients.contains(&row.identity))
         };
-        run.report.findings.retain(|one| one.rule != misfit || !is_about_row(one));
+        run.report.findings.retain(|finding| finding.rule != misfit || !is_about_row(finding));
     }
 
     /// Returns the place at which a rule or a requirement reports a client's setting, even if a comment excuses it.
     pub(super) fn place_of_mistake(&self, row: &ListedClient, key: KeyId) -> Option<(FileId, Option<Span>)> {
         let report = &self.pass.run.report;
-        let own = self.findings_about(row).map(|one| &one.finding).filter(|finding| {
+        let about_key = self.findings_about(row).map(|entry| &entry.finding).filter(|finding| {
             finding.outcome == Outcome::WeakerGuarantee
                 && finding.keys.iter().any(|name| squash(name).ends_with(&squash(key.name())))
         });
-        own.min_by_key(|finding| (report.shortfall(finding).is_none(), finding.rule))
+        about_key
+            .min_by_key(|finding| (report.shortfall(finding).is_none(), finding.rule))
             .map(|finding| (finding.file, finding.span))
     }
 
@@ -209,6 +215,7 @@ impl<'a> LossReport<'a> {
             if !is_source_code(source.file_name()) {
                 return document.entry_on(line).map(|entry| entry.span());
             }
+            // Blank lines and comments are skipped.
             let span = source.line_span(line)?;
             let code = source.bytes()[span.start..span.end].trim_ascii_start();
             (!b"#/*".contains(code.first()?)).then(|| Span::new(span.end - code.len(), span.end))
@@ -236,8 +243,8 @@ impl<'a> LossReport<'a> {
             .collect()
         };
         self.explained.extend(settings(&mut report.findings.iter().chain(&self.findings)));
-        let by_comment = report.suppressed.iter().filter(|one| one.by == SuppressedBy::Comment);
-        let excused = settings(&mut by_comment.map(|one| &one.finding));
+        let excused = settings(&mut excused_by_comments(&report.suppressed));
+
         for WeakerLine { path, key, is_lowered, message } in lines {
             let setting = (path, key);
             // A comment that accepted `acks=1` does not accept `acks=0`.
@@ -252,7 +259,7 @@ impl<'a> LossReport<'a> {
         let details = Details::new([(Argument::Fault, reason)]);
         let finding = engine_finding(FileRule::NotChecked, file, span, &details);
         let report = &self.pass.run.report;
-        if self.findings.iter().chain(&report.findings).all(|known| known.message != finding.message) {
+        if self.findings.iter().chain(&report.findings).all(|earlier| earlier.message != finding.message) {
             self.findings.push(Finding { clients: self.releases_of(file), ..finding });
         }
     }
@@ -273,6 +280,7 @@ impl<'a> LossReport<'a> {
         let run = &mut self.pass.run;
         let document = &run.report.file(finding.file).document;
         self.lines.extend(finding.span.map(|span| (finding.file, document.source().line_at(span.start))));
+
         let mut advice = Advice::new(finding.help.as_deref().unwrap_or(remedy));
         if finding.help.is_none() {
             advice.exception =
@@ -286,6 +294,7 @@ impl<'a> LossReport<'a> {
                 facts.insert_threshold(&finding, settings.threshold(&finding));
             }
         });
+
         self.settings.extend(settings.map(|settings| ((finding.file, FindingKey::of(&finding)), settings)));
         self.findings.push(finding);
     }
@@ -295,8 +304,11 @@ impl<'a> LossReport<'a> {
     pub(super) fn finish(mut self, old: &OldFiles<'_>) -> Vec<GateNotice> {
         let run = &mut self.pass.run;
         let mut by_file: HashMap<_, _> =
-            group_by_key(self.findings.into_iter().map(|one| (one.file, one))).into_iter().collect();
+            group_by_key(self.findings.into_iter().map(|finding| (finding.file, finding)))
+                .into_iter()
+                .collect();
         let removed: Vec<_> = old.reported().filter(|source| !self.ids.contains_key(source.name())).collect();
+
         for (index, task) in run.tasks.iter().enumerate() {
             let id = FileId(index);
             let of_file = FindingSettings::of_file(task);
@@ -304,37 +316,43 @@ impl<'a> LossReport<'a> {
                 |finding: &Finding| self.settings.get(&(id, FindingKey::of(finding))).unwrap_or(&of_file);
             let document = Arc::clone(&run.report.file(id).document);
             let mut findings = by_file.remove(&id).unwrap_or_default();
+
+            // A comment that the base already had excuses nothing. It is reported once its file changes.
             let expired = if task.applied.settings.preset.value.includes(Edition::V2026_5) {
                 expired_comments(document.source(), suppress::loss_comments(&document), old, &removed)
             } else {
                 Expired::default()
             };
-            findings.extend(
-                expired
-                    .comments
-                    .iter()
-                    .filter(|_| expired.is_file_changed)
-                    .map(|span| unneeded_comment(id, *span)),
-            );
+            if expired.is_file_changed {
+                findings.extend(expired.comments.iter().map(|span| unneeded_comment(id, *span)));
+            }
+
+            // A loss is still a notice if its rule is disabled.
             let disabled = findings.extract_if(.., |finding| !settings(finding).is_selected(finding));
             let notice = |loss: &Finding| {
                 GateNotice::new(rule_id::GUARANTEE_LOST, &task.input.shown, loss.message.clone())
             };
-            self.notices
-                .extend(disabled.filter(|one| one.rule == rule_id::GUARANTEE_LOST).map(|one| notice(&one)));
+            let disabled_losses = disabled.filter(|finding| finding.rule == rule_id::GUARANTEE_LOST);
+            self.notices.extend(disabled_losses.map(|loss| notice(&loss)));
             if findings.is_empty() {
                 continue;
             }
+
             for finding in &mut findings {
                 settings(finding).adjust(finding);
             }
             let (reported, suppressed) = suppress::silence_except(&document, id, findings, &expired.comments);
             let accepted = newly_accepted((id, &document), &run.report.suppressed, old, &removed);
             run.report.suppressed.extend(suppressed);
+
+            // A new comment for another rule also excuses the losses that the same setting causes.
             let mut seen = HashSet::new();
-            for finding in reported.into_iter().filter(|one| seen.insert((one.span, one.message.clone()))) {
+            for finding in reported {
+                if !seen.insert((finding.span, finding.message.clone())) {
+                    continue;
+                }
                 let has_line = run.report.shortfall(&finding).is_some_and(|facts| facts.is_set);
-                match accepted.iter().find(|one| has_same_cause(&one.finding, &finding, has_line)) {
+                match accepted.iter().find(|comment| has_same_cause(&comment.finding, &finding, has_line)) {
                     Some(comment) => {
                         // The comment may be copied from a file for development.
                         self.notices.push(notice(&finding));
@@ -344,9 +362,15 @@ impl<'a> LossReport<'a> {
                 }
             }
         }
+
         run.report.sort();
         sorted_unique(self.notices)
     }
+}
+
+fn excused_by_comments(exceptions: &[Suppressed]) -> impl Iterator<Item = &Finding> {
+    let by_comment = exceptions.iter().filter(|exception| exception.by == SuppressedBy::Comment);
+    by_comment.map(|exception| &exception.finding)
 }
 
 /// Returns a loss without a line or details, to ask what would happen to one in `file`.

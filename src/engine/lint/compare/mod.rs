@@ -21,8 +21,8 @@
 //!    finding that remains blocks as it does in a plain run.
 //! 4. `guarantee_changes` keeps the pairs whose cells or weak lines differ.
 //! 5. `verdict` decides for each cell what happened, with `changed_lines` to tell which lines are new or gone. Yes to no
-//!    is `Verdict::Lost`. An answer that only became unknown is `Verdict::Doubt`, unless a line is to blame.
-//!    `exactly_once` finds a sink or a Streams application that gives that up, even if its answers are unknown.
+//!    is `CellVerdict::Lost`. An answer that only became unknown is `CellVerdict::Doubt`, unless a line is to
+//!    blame. `exactly_once` finds a sink or a Streams application that gives that up, even if its answers are unknown.
 //! 6. `blame` turns a verdict into a finding or a notice, as the preset says. It makes one finding for each cause, at the
 //!    line that changed. Here, that is `guarantee-lost`. It quotes the deleted line, and stands at the nearest setting,
 //!    where a comment can go.

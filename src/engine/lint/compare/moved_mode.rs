@@ -108,7 +108,8 @@ fn may_select_mode(line: &str, source: &Source) -> bool {
             return false;
         };
         let is_quoted = index % 2 == 1;
-        if words[at].contains('=') || !is_quoted && is_source_code(source.file_name()) {
+        let is_identifier = !is_quoted && is_source_code(source.file_name());
+        if words[at].contains('=') || is_identifier {
             return true;
         }
 
@@ -124,6 +125,6 @@ fn may_select_mode(line: &str, source: &Source) -> bool {
 
 /// Whether a word may be part of a sentence. Outside quotes, a colon ends a key.
 fn is_prose(word: &str, is_quoted: bool) -> bool {
-    let letters = word.trim_end_matches(|char| ",.!".contains(char) || char == ':' && is_quoted);
+    let letters = word.trim_end_matches(|char| ",.!".contains(char) || (char == ':' && is_quoted));
     letters.chars().all(char::is_alphabetic) && letters.chars().any(char::is_lowercase)
 }

@@ -58,12 +58,14 @@ impl Uncovered {
         if !is_old.contains(&true) {
             return;
         }
+
         let is_covered = baselines.covered_with_old_first(lookup, run, is_old);
         let matches = match_in_place(
             (&base.pass.run.report, &base.root, &base.renames),
             (&run.report, &base.root, &BTreeMap::new()),
         );
         let effects = OldEffects::of(baselines, base, &matches);
+
         for (index, matched) in matches.into_iter().enumerate() {
             if !is_old[index] || is_covered[index] {
                 continue;
@@ -123,6 +125,7 @@ impl OldEffects {
         };
         let is_covered = baselines.covered(&base.request.lookup, run);
         let each: Vec<_> = run.report.findings.iter().zip(is_covered).map(effect).collect();
+
         let in_place: HashSet<_> = matches.iter().flatten().collect();
         let mut moved = HashMap::new();
         let mut by_rule = HashMap::new();

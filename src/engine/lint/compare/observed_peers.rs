@@ -17,6 +17,7 @@ pub(super) fn defer_to_observed_peers(changed: &mut [ChangedClient], pairs: &[[&
         pairs.iter().filter(|[_, now]| now.evidence == EvidenceLevel::Observed && !now.is_redundant);
     let by_service = group_by_key(observed.map(|pair @ [_, now]| ((&now.identity.service, now.role), *pair)));
     let by_service: HashMap<_, _> = by_service.into_iter().collect();
+
     for ChangedClient { before, now, guarantees, kept_by_peers, .. } in changed {
         let peers = by_service.get(&(&now.identity.service, now.role)).map_or(&[][..], Vec::as_slice);
         let is_inferred = matches!(now.evidence, EvidenceLevel::Inferred(_));

@@ -25,13 +25,20 @@ impl OffsetReset {
         {
             return None;
         }
+
         let [old, new] = [before, now].map(|row| {
-            row.lines.setting(key::AUTO_OFFSET_RESET.name()).filter(|_| row.identity.rendered.is_none())
+            if row.identity.rendered.is_some() {
+                None
+            } else {
+                row.lines.setting(key::AUTO_OFFSET_RESET.name())
+            }
         });
         let written = new.and_then(|line| line.places().find(|at| lines.is_new(at)));
+        // A layer only counts if the change writes its line, because other rows describe the consumers that get it.
         if written.is_none() && is_only_a_layer(now) {
             return None;
         }
+
         let changed = written.or_else(|| old?.places().find(|at| lines.is_gone(at)));
         Some(Self { client_file: now.path.clone(), changed_file: changed.map(|at| at.source.name().into()) })
     }

@@ -51,7 +51,7 @@ impl<'a> OldFiles<'a> {
     pub(super) fn reached_client(&self, at: &FileSpan) -> bool {
         let rows = self.base.pass.clients.iter().filter(|row| !row.is_redundant);
         let mut places = rows.flat_map(|row| &row.lines.settings).flat_map(SettingLine::places);
-        places.any(|own| own.line() == at.line() && own.source.bytes() == at.source.bytes())
+        places.any(|place| place.line() == at.line() && place.source.bytes() == at.source.bytes())
     }
 
     /// Returns the current path of a file that the base revision's report calls `name`. If the file was split, returns

@@ -40,6 +40,7 @@ pub(super) fn find_old(
         (&old.pass.run.report, &old.root, &old.renames),
         (&now.run.report, &old.root, renames),
     );
+
     // Git can take a production file for the renamed file of an earlier stage. That file's findings must not carry over.
     let retired = old.pass.clients.iter().filter(|row| pairing.splits.is_retired(row));
     let retired: HashSet<_> = retired.map(ListedClient::original_path).collect();
@@ -51,8 +52,10 @@ pub(super) fn find_old(
     if matches.iter().all(Option::is_some) {
         return vec![true; matches.len()];
     }
+
+    // A finding without a match is still old if it only changed its form, or moved with its clients.
     let mut moved = MovedFindings::new(&old.pass, &matches.iter().flatten().copied().collect(), now, pairing);
-    let by_file = old.pass.run.report.findings.iter().map(|one| (path_of(one, &old.pass), one));
+    let by_file = old.pass.run.report.findings.iter().map(|finding| (path_of(finding, &old.pass), finding));
     let by_file: HashMap<_, _> = group_by_key(by_file).into_iter().collect();
     let findings = now.run.report.findings.iter().zip(matches);
     findings
@@ -78,7 +81,8 @@ fn unmatch_new_clients(matches: &mut [Option<usize>], old: &Pass, now: &Pass, pa
 
     let is_only_about = |pass: &Pass, finding: &Finding, clients: &HashSet<_>| {
         !finding.keys.is_empty()
-            && subject(pass, finding).is_some_and(|own| own.clients.iter().all(|one| clients.contains(one)))
+            && subject(pass, finding)
+                .is_some_and(|subject| subject.clients.iter().all(|client| clients.contains(client)))
     };
     for (finding, matched) in now.run.report.findings.iter().zip(matches) {
         matched.take_if(|index| {
@@ -104,9 +108,12 @@ pub(super) fn name_new_environments(
             ))
         })
         .collect();
+
     for index in 0..report.findings.len() {
         let finding = &report.findings[index];
-        let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
+        let Some(subject) = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding)) else {
+            continue;
+        };
         if let Some(clause) = subject.clients.iter().find_map(|client| clauses.get(client)) {
             report.add_note(index, clause);
         }
@@ -115,14 +122,15 @@ pub(super) fn name_new_environments(
 
 /// Whether the change only repaired the quotes of a line that kept its client from starting. Its value is then old.
 fn was_hidden_by_quotes(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) -> bool {
-    let Some(own) = reported_line(finding, now).filter(|_| finding.outcome == Outcome::WeakerGuarantee)
-    else {
+    if finding.outcome != Outcome::WeakerGuarantee {
         return false;
-    };
-    let failures = earlier.iter().filter(|one| one.outcome == Outcome::RefusesToStart);
+    }
+    let Some(line) = reported_line(finding, now) else { return false };
+
+    let failures = earlier.iter().filter(|old_finding| old_finding.outcome == Outcome::RefusesToStart);
     failures
-        .filter_map(|one| reported_line(one, old))
-        .any(|text| text != own && text.replace('"', "") == own.replace('"', ""))
+        .filter_map(|failure| reported_line(failure, old))
+        .any(|old_line| old_line != line && old_line.replace('"', "") == line.replace('"', ""))
 }
 
 /// Whether the change only raised a reported `acks` from 0 to 1. That is still weak, but it is an improvement.
@@ -136,11 +144,12 @@ fn raises_acks(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) 
     if !is_about_acks || !has(finding, now, "acks=1") {
         return false;
     }
-    let clients = subject(now, finding).map(|own| &own.clients);
-    earlier.iter().any(|one| {
-        (one.rule, one.severity, &one.keys) == (finding.rule, finding.severity, &finding.keys)
-            && subject(old, one).map(|own| &own.clients) == clients
-            && has(one, old, "acks=0")
+
+    let clients = subject(now, finding).map(|subject| &subject.clients);
+    earlier.iter().any(|before| {
+        (before.rule, before.severity, &before.keys) == (finding.rule, finding.severity, &finding.keys)
+            && subject(old, before).map(|subject| &subject.clients) == clients
+            && has(before, old, "acks=0")
     })
 }
 
@@ -206,6 +215,7 @@ impl<'a> MovedFindings<'a> {
         moved.declared.extend(group_by_key(
             old.clients.iter().filter(|row| row.declared.is_some()).map(|row| (row.id(), row)),
         ));
+
         for &[old, new] in pairs {
             // The mistakes of a declared stage before production do not excuse production.
             if old.declared.is_some()
@@ -214,6 +224,7 @@ impl<'a> MovedFindings<'a> {
             {
                 continue;
             }
+
             moved
                 .predecessors
                 .entry(&new.identity)
@@ -221,12 +232,13 @@ impl<'a> MovedFindings<'a> {
                 .push(Predecessor { row: old, has_same_settings: old.settings_hash == new.settings_hash });
             if splits.is_copy(new)
                 && old.path == new.path
-                && old.declared.as_ref().is_some_and(|own| own.files.len() == 1)
+                && old.declared.as_ref().is_some_and(|declared| declared.files.len() == 1)
             {
                 moved.renamed.insert(&new.identity, old);
             }
             moved.services.entry(&new.identity.service).or_insert(&old.identity.service);
         }
+
         for (index, finding) in old.run.report.findings.iter().enumerate() {
             let Some(Subject { mistake, clients, .. }) = subject(old, finding) else { continue };
             *moved.vacated.entry(mistake).or_default() += usize::from(!matched.contains(&index));
@@ -251,7 +263,7 @@ impl<'a> MovedFindings<'a> {
                 && (mistake.yields_to(old) || mistake.only_adds_strong_values_to(old))
         };
         let had = |client: &ClientIdentity| {
-            self.mistakes.get(client).is_some_and(|all| all.iter().any(is_other_form))
+            self.mistakes.get(client).is_some_and(|mistakes| mistakes.iter().any(is_other_form))
         };
 
         clients.iter().all(|client| match self.predecessors.get(&**client) {
@@ -275,6 +287,8 @@ impl<'a> MovedFindings<'a> {
             };
             self.declared[&row.id()].iter().filter(counts).any(|real| had(Owner::Client(&real.identity)))
         };
+
+        // A layer only decides if the finding has no other client.
         let has_real_client = clients.iter().any(|client| !self.layers.contains(&**client));
         let mut real = clients.iter().filter(|client| !has_real_client || !self.layers.contains(&***client));
         let is_old = real.all(|client| {
@@ -284,19 +298,23 @@ impl<'a> MovedFindings<'a> {
             if let Some(rows) = self.predecessors.get(&**client) {
                 // An old row may lack the finding although its settings are unchanged. Such a row was outside the
                 // requirement's profiles.
+                let was_not_required = |old: &Predecessor<'_>| {
+                    old.has_same_settings && !old.row.is_anticipated() && mistake.is_about_requirement()
+                };
                 return rows.iter().any(|old| row_had(old.row))
-                    && rows.iter().all(|Predecessor { row, has_same_settings }| {
-                        row_had(row)
-                            || *has_same_settings && !row.is_anticipated() && mistake.is_about_requirement()
-                    });
+                    && rows.iter().all(|old| row_had(old.row) || was_not_required(old));
             }
+            // Settings without a row, such as those of an admin client, are compared by their service.
             let service = self.services.get(&*client.service).copied().unwrap_or(&client.service);
             !service.is_empty() && had(Owner::Service(service, &client.environments))
         });
+
         let is_split = clients.iter().any(|client| client.is_declared || self.copies.contains(&**client));
         if !is_old || mistake.is_omission() || is_split {
             return is_old;
         }
-        self.vacated.get_mut(mistake).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
+        let Some(count @ 1..) = self.vacated.get_mut(mistake) else { return false };
+        *count -= 1;
+        true
     }
 }

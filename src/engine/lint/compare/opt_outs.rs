@@ -24,10 +24,13 @@ pub(super) fn remove_opt_outs(
     for pair @ [_, now] in pairs {
         by_client.entry(&now.identity).or_default().push(*pair);
     }
+
     for index in 0..report.findings.len() {
         let finding = &report.findings[index];
         let Some(opt_out) = rule(finding.rule).and_then(|rule| rule.definition().opt_out) else { continue };
-        let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
+        let Some(subject) = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding)) else {
+            continue;
+        };
         let mut compared = subject.clients.iter().filter_map(|client| by_client.get(&**client)).flatten();
         if compared.any(|pair| would_be_a_loss(opt_out.gives_up, finding, *pair)) {
             report.change_advice(index, |advice| advice.opt_out = None);

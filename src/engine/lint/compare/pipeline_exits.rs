@@ -33,8 +33,12 @@ pub(super) fn pipeline_exits(
 
     let exit = |[before, now]: &[&ListedClient; 2]| {
         let id = before.id();
-        let former = old.pipeline_members.get(&id).filter(|_| !staying.contains(&id))?.clone();
-        let role = now.role.filter(|_| now.evidence != EvidenceLevel::Test && !now.is_redundant)?;
+        if staying.contains(&id) || now.evidence == EvidenceLevel::Test || now.is_redundant {
+            return None;
+        }
+
+        let former = old.pipeline_members.get(&id)?.clone();
+        let role = now.role?;
         // A producer that loses its saved window gets a notice or a finding for that.
         if role == Role::Producer && former.has_saved_window {
             return None;

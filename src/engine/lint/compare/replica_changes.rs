@@ -9,17 +9,19 @@ pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
     let files = files.iter().filter(|file| file.old.iter().chain(&file.now).any(ReplicaSettings::may_be_in));
     let sides = files.clone().map(|file| [&file.old, &file.now]);
     let settings: Vec<_> = sides
-        .map(|sides| sides.map(|own| own.as_ref().map(ReplicaSettings::of).unwrap_or_default()))
+        .map(|sides| sides.map(|source| source.as_ref().map(ReplicaSettings::of).unwrap_or_default()))
         .collect();
+
     let added = settings
         .iter()
         .flat_map(|[old, new]| new.values.iter().filter(|(id, _)| !old.values.contains_key(*id)));
     // A cluster's setting may move below other keys.
-    let added = added.flat_map(|((own, key), (value, _))| {
-        [&own.path[..], &[]].map(|path| ((&own.name, path, key), *value))
+    let added = added.flat_map(|((owner, key), (value, _))| {
+        [&owner.path[..], &[]].map(|path| ((&owner.name, path, key), *value))
     });
     let added: BTreeMap<_, _> = added.collect();
-    let mut found = Vec::new();
+
+    let mut lowered = Vec::new();
     for (file, [old, new]) in files.zip(&settings) {
         let Some(now) = &file.now else { continue };
         let mut add = |(Owner { name, path }, key): &(Owner, &'static str), change: String| {
@@ -27,8 +29,9 @@ pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
             let owner = if owner.is_empty() { owner } else { format!(" ({owner})") };
             let message =
                 format!("{change}{owner}, so fewer replicas may have a record that acks=all confirms");
-            found.push(WeakerLine { path: now.name().into(), key, is_lowered: true, message });
+            lowered.push(WeakerLine { path: now.name().into(), key, is_lowered: true, message });
         };
+
         for (id @ (owner, key), (before, _)) in &old.values {
             let Some(before @ 2..) = *before else { continue };
             let moved = added.get(&(&owner.name, &owner.path[..], key));
@@ -44,6 +47,7 @@ pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
                 _ => {}
             }
         }
+
         // A topic's own minimum replaces that of its cluster.
         for (id @ (owner, key), (value, line)) in &new.values {
             let is_old_topic = old.values.contains_key(&(owner.clone(), TOPIC_REPLICAS));
@@ -52,5 +56,5 @@ pub(super) fn lowered_replicas(files: &[ChangedFile]) -> Vec<WeakerLine> {
             }
         }
     }
-    found
+    lowered
 }

@@ -22,7 +22,9 @@ pub(super) fn remove_steps_for_restored_names(
 
     for index in 0..report.findings.len() {
         let finding = &report.findings[index];
-        let Some(subject) = subjects.get(&finding.file).and_then(|all| all.get(finding)) else { continue };
+        let Some(subject) = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding)) else {
+            continue;
+        };
         let Some(corrected) = &subject.corrected_group else { continue };
         let compared = subject.clients.iter().filter_map(|client| former_groups.get(&**client));
         let former: Vec<&str> = compared.flatten().copied().collect();

@@ -46,6 +46,8 @@ pub(crate) fn review(
     let Comparison { changed, notices: of_clients, mut bases, .. } = comparison;
     let exceptions = baselines.exceptions(&request.lookup, &mut pass.run);
     let report = &pass.run.report;
+
+    // An exception, a gap or a weakened policy is new only if it is new to each base.
     let same_names = RenamedFiles::new();
     let mut is_new_exception = vec![!bases.is_empty(); exceptions.len()];
     let mut is_new_gap = vec![!bases.is_empty(); report.not_checked.len()];
@@ -54,9 +56,10 @@ pub(crate) fn review(
         let old_exceptions = baselines.exceptions(&base.request.lookup, &mut base.pass.run);
         let old = &base.pass.run.report;
         let renamed = renamed_files(base, report);
+
         clear_known(
-            old_exceptions.iter().map(|one| exception_key(one, old, &renamed)),
-            exceptions.iter().map(|one| exception_key(one, report, &same_names)),
+            old_exceptions.iter().map(|exception| exception_key(exception, old, &renamed)),
+            exceptions.iter().map(|exception| exception_key(exception, report, &same_names)),
             &mut is_new_exception,
         );
         clear_known(
@@ -67,10 +70,14 @@ pub(crate) fn review(
         weakened.push(weakenings(base, &renamed, request, pass));
     }
     let weakened: BTreeSet<_> = weakened.into_iter().reduce(|a, b| &a & &b).unwrap_or_default();
+
     let ignored = &ignored_requirements(request, pass) - &weakened;
     let notices = summarize("gate-weakened", weakened).chain(summarize("requirement-ignored", ignored));
+
+    // A file is labelled with its service only if it has exactly one.
     let services = services_by_file(pass.clients.iter().filter(|client| client.identity.is_service_named));
     let services = services.into_iter().filter(|(_, names)| names.len() == 1);
+
     let improvements =
         changed.iter().filter_map(|client| Some((client.now.path.clone(), describe_improvements(client)?)));
     let review = Review {
@@ -93,9 +100,9 @@ fn renamed_files(base: &BasePass, report: &Report) -> RenamedFiles {
     let [old_names, names] = [&base.pass.run.report, report].map(|report| -> HashMap<_, _> {
         kafka_files(report).map(|name| (normalize_path(here.join(name)), name)).collect()
     });
-    let name = |path: &String, known: &HashMap<_, &str>| {
+    let name = |path: &String, reported: &HashMap<_, &str>| {
         let path = normalize_path(root.join(path));
-        known.get(&path).map_or_else(|| display_path_in(files, &path, here), |name| (*name).to_owned())
+        reported.get(&path).map_or_else(|| display_path_in(files, &path, here), |name| (*name).to_owned())
     };
     base.renames.iter().map(|(old, new)| (name(old, &old_names), name(new, &names))).collect()
 }
@@ -108,7 +115,9 @@ fn clear_known<K: Eq + Hash>(
     is_new: &mut [bool],
 ) {
     let mut unmatched: HashMap<K, usize> = HashMap::new();
-    before.for_each(|key| *unmatched.entry(key).or_default() += 1);
+    for key in before {
+        *unmatched.entry(key).or_default() += 1;
+    }
     for (key, is_new) in now.zip(is_new) {
         if let Some(count @ 1..) = unmatched.get_mut(&key) {
             *count -= 1;

@@ -62,12 +62,13 @@ impl SharedIds {
             }));
         // A client can have several ids, and its first group pairs it. An id that few files have says more.
         by_id.sort_by_key(|(_, rows)| rows.len());
-        let mut found = Self::default();
+
+        let mut shared = Self::default();
         let mut pairs = Vec::new();
         for group in by_id.iter().filter_map(|(_, rows)| Group::of(rows)) {
-            pairs.extend(found.add_group(&group));
+            pairs.extend(shared.add_group(&group));
         }
-        (found, pairs)
+        (shared, pairs)
     }
 
     /// Pairs the members of a group that no earlier group has paired.
@@ -82,6 +83,7 @@ impl SharedIds {
             let environments = member.row.declared.as_ref().map(|_| &member.row.environments);
             Some((&member.own_words, &member.row.name, &member.group, environments))
         });
+
         let [mut originals, copies] = unpaired;
         let mut without_original: HashSet<_> = copies.iter().map(|new| ptr::from_ref(*new)).collect();
         // An original for a stage before production promises nothing, so it needs no successor.
@@ -95,9 +97,11 @@ impl SharedIds {
                 pairs.push([old, new]);
             }
         }
+
         for new in copies.into_iter().filter(|new| without_original.contains(&ptr::from_ref(*new))) {
             pairs.extend(group.original_of(new).map(|old| [old, new]));
         }
+
         let early = group.deleted.iter().chain(&group.added).filter(|member| member.is_early);
         self.early.extend(early.map(|member| ptr::from_ref(member.row)));
         pairs.into_iter().map(|pair| pair.map(|member| member.row)).collect()
@@ -107,13 +111,14 @@ impl SharedIds {
 impl<'a> Group<'a> {
     /// Groups the rows that have one id. Returns `None` if one side has no client that the other may continue.
     fn of(rows: &[(Side, &'a ListedClient)]) -> Option<Self> {
-        let on_side = |own: Side| rows.iter().filter(move |(side, _)| *side == own).map(|(_, row)| *row);
+        let on_side =
+            |wanted: Side| rows.iter().filter(move |(side, _)| *side == wanted).map(|(_, row)| *row);
         // Consumers of different groups are different clients, even if they share a `client.id`.
-        let members_of = |own: Side, other: Side| {
+        let members_of = |side: Side, other: Side| {
             let groups: HashSet<_> = on_side(other).map(literal_group).collect();
             let has_partner =
                 |group: Option<_>| group.is_none() || groups.contains(&None) || groups.contains(&group);
-            members(&on_side(own).filter(|row| has_partner(literal_group(row))).collect::<Vec<_>>())
+            members(&on_side(side).filter(|row| has_partner(literal_group(row))).collect::<Vec<_>>())
         };
         let deleted = members_of(Side::Deleted, Side::Added);
         let added = members_of(Side::Added, Side::Deleted);
@@ -161,15 +166,19 @@ pub(super) fn groups_agree(old: Option<&Vec<String>>, new: Option<&Vec<String>>)
 fn members<'a>(rows: &[&'a ListedClient]) -> Vec<Member<'a>> {
     let paths = rows.iter().map(|row| row.original_path());
     let stage = Stage::among(paths.clone());
+
     // A word of the directory that all members share may still tell them apart below it, as in `prod/prod`.
     let first = paths.clone().next().unwrap_or_default();
     let mut directories = first.rmatch_indices('/').map(|(slash, _)| &first[..=slash]);
-    let shared = directories.find(|own| paths.clone().all(|path| path.starts_with(own))).map_or(0, str::len);
+    let shared = directories
+        .find(|directory| paths.clone().all(|path| path.starts_with(directory)))
+        .map_or(0, str::len);
     let common = paths
         .clone()
         .map(|path| words(&path[shared..]).collect::<HashSet<_>>())
-        .reduce(|all, own| &all & &own)
+        .reduce(|common, of_path| &common & &of_path)
         .unwrap_or_default();
+
     let has_production = rows.iter().any(|row| !row.runs_only_before_production());
     let each = rows.iter().zip(paths.clone()).map(|(row, path)| Member {
         row,
@@ -210,12 +219,7 @@ impl Member<'_> {
             has_same_name: self.row.name == new.row.name,
             shares_environment: self.row.environments.iter().any(|name| new.row.environments.contains(name)),
             is_unpaired: true,
-            shared_suffix: self
-                .suffix
-                .iter()
-                .zip(&new.suffix)
-                .take_while(|(own, other)| own == other)
-                .count(),
+            shared_suffix: self.suffix.iter().zip(&new.suffix).take_while(|(old, new)| old == new).count(),
             has_same_stage: self.is_early == new.is_early,
             has_same_settings: self.row.settings_hash == new.row.settings_hash,
             has_same_guarantees: self.row.has_same_guarantees(new.row),

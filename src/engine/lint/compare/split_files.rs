@@ -73,20 +73,27 @@ impl Splits {
         let added = now.iter().filter(|row| is_missing_from(&old_files, *row));
         let (mut ids, pairs) =
             SharedIds::between(&deleted.clone().collect::<Vec<_>>(), &added.clone().collect::<Vec<_>>());
+
         // A file that has its successors must not find others through an anticipated environment.
         let continued = deleted.clone().filter(|row| ids.members.contains(&ptr::from_ref(row)));
         let continued: HashSet<_> = continued.flat_map(own_files).collect();
         let anticipated =
             before.iter().filter(|row| row.is_anticipated() && continued.contains(row.original_path()));
         ids.members.extend(anticipated.map(ptr::from_ref));
+
+        // The added rows without a shared id find their originals by their paths.
         let mut gone = Originals::default();
-        deleted.for_each(|row| gone.add(row));
+        for row in deleted {
+            gone.add(row);
+        }
         let others = added.filter(|row| !ids.members.contains(&ptr::from_ref(row)));
         let by_id = pairs.iter().map(|&[old, row]| (row, Some((old, Reason::SameId))));
-        let mut found: Vec<_> = others.map(|row| (row, gone.of_copy(row))).chain(by_id).collect();
-        add_siblings(&mut found);
+        let mut origins: Vec<_> = others.map(|row| (row, gone.of_copy(row))).chain(by_id).collect();
+        add_siblings(&mut origins);
+
+        // The stage of a copy depends on the other copies of its original.
         let mut splits = Self { ids, ..Self::default() };
-        let links = found.iter().filter_map(|&(row, origin)| Some((row, origin?)));
+        let links = origins.iter().filter_map(|&(row, origin)| Some((row, origin?)));
         let links = links.map(|(row, (old, reason))| (ptr::from_ref(old), ([old, row], reason)));
         for (_, copies) in group_by_key(links) {
             let ([old, _], _) = copies[0];
@@ -95,7 +102,8 @@ impl Splits {
                 .get(&*old.path)
                 .filter(|row| !splits.has_shared_id(row) && !share_only_a_name(old, row));
             let siblings = copies.iter().map(|([_, row], _)| row).chain(moved);
-            let stage = Stage::among(siblings.map(|row| &*row.path));
+            let stage_of = Stage::among(siblings.map(|row| &*row.path));
+
             for &(pair @ [_, row], reason) in &copies {
                 let stays_early = pair.iter().all(|row| splits.ids.early.contains(&ptr::from_ref(row)));
                 let stage = if stays_early {
@@ -103,7 +111,7 @@ impl Splits {
                 } else if row.declared.is_some() && !row.runs_only_before_production() {
                     Stage::Unnamed
                 } else {
-                    stage(&row.path)
+                    stage_of(&row.path)
                 };
                 splits.add(&row.path, Successor { original: old.original_path().into(), stage, reason });
             }
@@ -134,7 +142,8 @@ impl Splits {
 
     /// Whether an old row was for a stage before production, and git wrongly takes another row's successor for its file.
     pub(super) fn is_retired(&self, old: &ListedClient) -> bool {
-        let is_of_others = |all: &Vec<Successor>| all.iter().all(|own| own.original != old.original_path());
+        let is_of_others =
+            |links: &Vec<Successor>| links.iter().all(|link| link.original != old.original_path());
         self.ids.early.contains(&ptr::from_ref(old))
             && self.successors.get(&old.path).is_some_and(is_of_others)
     }
@@ -149,7 +158,7 @@ impl Splits {
 
     /// Whether a file is a copy for a stage before production, which need not keep any guarantee.
     pub(super) fn may_be_weaker(&self, path: &str) -> bool {
-        self.successors.get(path).is_some_and(|all| all.iter().all(|own| own.stage.is_early()))
+        self.successors.get(path).is_some_and(|links| links.iter().all(|link| link.stage.is_early()))
     }
 
     /// Makes an info of each finding that only says that a copy for a stage before production has a weaker guarantee.
@@ -160,7 +169,7 @@ impl Splits {
             if finding.outcome != Outcome::WeakerGuarantee {
                 continue;
             }
-            let subject = subjects.get(&finding.file).and_then(|all| all.get(finding));
+            let subject = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
             let is_required = subject.is_none_or(|subject| subject.mistake.is_about_requirement());
             if !is_required && self.may_be_weaker(report.files[finding.file.0].source().name()) {
                 finding.severity = Severity::Info;
@@ -185,21 +194,31 @@ impl Splits {
             group_by_key(copies.filter_map(|row| Some((self.original_of(&row.path)?, *row))))
                 .into_iter()
                 .collect();
-        let places = before.iter().flat_map(|&old| {
-            let own = copies
-                .get(old.original_path())
-                .filter(|_| is_defined_by_file(old))
-                .map_or(&[][..], Vec::as_slice);
+
+        let mut places = Vec::new();
+        for &old in before {
+            let copies_of_old = match copies.get(old.original_path()) {
+                Some(rows) if is_defined_by_file(old) => rows.as_slice(),
+                _ => &[],
+            };
+
             // A row with a shared id already has its pairs in the files with that id.
             let is_paired = self.has_shared_id(old);
-            let has_other_successor =
-                own.is_empty() && !is_paired || old.former_path.is_some() && !self.is_copy(old);
-            let own = own.iter().copied().filter(move |copy| {
-                !is_paired || self.successors[&copy.path].iter().all(|link| link.reason != Reason::SameId)
-            });
-            own.chain(has_other_successor.then_some(old)).map(move |place| [old, place])
-        });
-        places.collect()
+            for &copy in copies_of_old {
+                if !is_paired || self.successors[&copy.path].iter().all(|link| link.reason != Reason::SameId)
+                {
+                    places.push([old, copy]);
+                }
+            }
+
+            // A row is also looked for at its own path, which git's rename may have changed.
+            let has_no_successor = copies_of_old.is_empty() && !is_paired;
+            let is_renamed_to_other_file = old.former_path.is_some() && !self.is_copy(old);
+            if has_no_successor || is_renamed_to_other_file {
+                places.push([old, old]);
+            }
+        }
+        places
     }
 }
 
@@ -238,11 +257,14 @@ impl<'a> Originals<'a> {
         if let Some(old) = self.by_path.get(&words).into_iter().flatten().filter(is_own).find(is_candidate) {
             return Some((old, Reason::PathWithStage));
         }
+
         // Only its path shows where a file that is not read comes from.
         copy.role?;
         let (directory, name) = split_path(&copy.path);
+        // A name such as `prod.properties` only gives the stage, so the directory is a further hint.
         let is_named_after_stage = name.split(['-', '_', '.']).next().is_some_and(is_stage);
-        let hints = words.iter().map(String::as_str).chain(is_named_after_stage.then_some(directory));
+        let directory_hint = is_named_after_stage.then_some(directory);
+        let hints = words.iter().map(String::as_str).chain(directory_hint);
         let related =
             hints.filter_map(|hint| self.by_hint.get(hint)).flatten().filter(|old| may_be_same(old, copy));
         let shared_words = |old: &&&ListedClient| {
@@ -260,11 +282,13 @@ fn add_siblings(added: &mut [(&ListedClient, Option<Origin<'_>>)]) {
     let in_production =
         copies.clone().filter(|(copy, _)| !Stage::preferring_production(&copy.path).is_early());
     let in_production: HashSet<_> = in_production.map(|(_, old)| old.original_path()).collect();
+
     let mut by_layout = HashMap::new();
     for (copy, old) in copies.filter(|(_, old)| !in_production.contains(old.original_path())) {
         let stages = around_words(&copy.path).filter(|(word, _)| without_stages(word).stages > 0);
         by_layout.extend(stages.map(|(_, rest)| ((rest, copy.role), old)));
     }
+
     for (row, original) in added.iter_mut().filter(|(_, old)| old.is_none()) {
         let mut related = around_words(&row.path).filter_map(|(_, rest)| by_layout.get(&(rest, row.role)));
         *original = related
@@ -302,8 +326,9 @@ pub(super) fn is_other_section(old: &ListedClient, new: &ListedClient) -> bool {
 
 /// Whether two rows share an id, apart from its stage. `None` if one of them has no id.
 pub(super) fn share_an_id(old: &ListedClient, new: &ListedClient) -> Option<bool> {
-    let is_shared =
-        |id: &String| new.own_ids.iter().any(|own| without_stages(own).words == without_stages(id).words);
+    let is_shared = |id: &String| {
+        new.own_ids.iter().any(|new_id| without_stages(new_id).words == without_stages(id).words)
+    };
     (!old.own_ids.is_empty() && !new.own_ids.is_empty()).then(|| {
         old.own_ids.iter().any(is_shared)
             && groups_agree(literal_group(old).as_ref(), literal_group(new).as_ref())
@@ -319,7 +344,7 @@ fn may_be_same(old: &ListedClient, new: &ListedClient) -> bool {
     });
     old.path == new.path
         || old_address == address
-        || old.distinctive_settings.iter().any(|one| new.distinctive_settings.contains(one))
+        || old.distinctive_settings.iter().any(|hash| new.distinctive_settings.contains(hash))
 }
 
 /// Whether a row is a client that was read, and is known by its file.

@@ -15,7 +15,7 @@ use crate::{
 
 /// The effect of a change on one guarantee of one client.
 #[derive(Clone, Copy, strum::AsRefStr)]
-pub(super) enum Verdict<'a> {
+pub(super) enum CellVerdict<'a> {
     /// A start-up error already fails the run.
     FailsToStart,
     /// Only an inferred client lost its line, and no observed client shows an effect.
@@ -48,7 +48,7 @@ pub(super) struct CellChange<'a> {
     pub(super) old: Option<&'a ListedGuarantee>,
     pub(super) now: Option<&'a ListedGuarantee>,
     pub(super) lines: &'a ChangedLines<'a>,
-    /// Set if the guarantee is `transactional`, and the change ends exactly-once.
+    /// Set if the guarantee is `transactional` or `read-committed`, and the change ends exactly-once.
     pub(super) end: Option<ExactlyOnceEnd<'a>>,
 }
 
@@ -76,47 +76,54 @@ impl AnswerChange {
 
 impl<'a> CellChange<'a> {
     /// Returns the first verdict that applies.
-    pub(super) fn verdict(&self, has_startup_error: bool) -> Verdict<'a> {
+    pub(super) fn verdict(&self, has_startup_error: bool) -> CellVerdict<'a> {
         let now = &self.client.now;
         if has_startup_error {
-            return Verdict::FailsToStart;
+            return CellVerdict::FailsToStart;
         }
         if self.client.kept_by_peers.contains(&self.guarantee) && self.deleted_line().is_some() {
-            return Verdict::InferredLineRemoved;
+            return CellVerdict::InferredLineRemoved;
         }
+
+        // These verdicts have a cause to show.
         if let Some(cell) = self.lost_answer() {
             // The cell's reason is the missing transactional id, which users of these frameworks never write.
-            return self.end.map_or(Verdict::Lost(cell), Verdict::GaveUp);
+            return self.end.map_or(CellVerdict::Lost(cell), CellVerdict::GaveUp);
         }
         if let Some(cell) = self.added_weak_value() {
-            return Verdict::WeakValue(cell);
+            return CellVerdict::WeakValue(cell);
         }
         if let Some(line) = self.added_weak_line() {
-            return Verdict::WeakLine(line);
+            return CellVerdict::WeakLine(line);
         }
+
         let became_unknown = self.own_answers().goes_from_yes_to(None);
-        if became_unknown && now.identity.rendered.as_ref().is_some_and(|own| own.has_failed) {
-            return Verdict::RenderFails;
+        if became_unknown && now.identity.rendered.as_ref().is_some_and(|render| render.has_failed) {
+            return CellVerdict::RenderFails;
         }
         if became_unknown && self.removed_line().is_some() {
-            return Verdict::LineRemoved;
+            return CellVerdict::LineRemoved;
         }
-        if let Some(end) = self.end.filter(|_| self.guarantee == DeliveryGuarantee::Transactional) {
-            return Verdict::GaveUp(end);
+        if self.guarantee == DeliveryGuarantee::Transactional
+            && let Some(end) = self.end
+        {
+            return CellVerdict::GaveUp(end);
         }
+
+        // No line is to blame from here on.
         if self.old.is_none() || self.failed_before() {
-            return Verdict::DidNotRun;
+            return CellVerdict::DidNotRun;
         }
         if self.proved_answers().is_worse() && self.written_answers().now == Some(true) {
-            return Verdict::OutsideSource;
+            return CellVerdict::OutsideSource;
         }
         if [self.proved_answers(), self.written_answers(), self.own_answers()]
             .into_iter()
             .any(AnswerChange::is_worse)
         {
-            return Verdict::Doubt;
+            return CellVerdict::Doubt;
         }
-        Verdict::NoLoss
+        CellVerdict::NoLoss
     }
 
     pub(super) fn proved_answers(&self) -> AnswerChange {
@@ -190,12 +197,12 @@ impl<'a> CellChange<'a> {
         {
             return None;
         }
+
         let mut places = self.current_line(weak)?.places();
+        let is_written = |at: &FileSpan| self.lines.is_new(at) && !self.has_only_moved(at);
         // A client that had the guarantee cannot have had the value, however old its line is.
         let is_added = self.own_answers().was_yes()
-            || places.any(|at| {
-                self.lines.is_new(at) && !self.has_only_moved(at) || self.lines.has_left_development(at)
-            });
+            || places.any(|at| is_written(at) || self.lines.has_left_development(at));
         is_added.then_some(weak)
     }
 
@@ -213,6 +220,7 @@ impl<'a> CellChange<'a> {
     fn added_weak_line(&self) -> Option<&'a WeakLine> {
         let mut added = self.client.further_weak_lines(self.guarantee);
         added.retain(|line| !self.lines.base().splits.may_be_weaker(line.at.source.name()));
+
         // An override's value may be on another line. An old override starts to count once the client reads its name.
         let counts = |line: &WeakLine| {
             (self.lines.is_edited(&line.at.source) && !self.is_old_value_in_upgrade(&line.at))
@@ -234,12 +242,15 @@ impl<'a> CellChange<'a> {
     /// Returns the old line that gave the guarantee, if the change deleted it or made its value unknown.
     pub(super) fn removed_line(&self) -> Option<&'a SettingLine> {
         let deciding = self.old?.without_overrides().answer.key.java_or_self();
-        let implying = [key::ACKS, key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID]
-            .into_iter()
-            .filter(|_| self.guarantee != DeliveryGuarantee::Transactional);
-        let keys = [deciding].into_iter().chain(implying).map(KeyId::name).chain([STREAMS_SWITCH]);
+
+        // A key can imply another guarantee, as a transactional id implies idempotence. No other key implies transactions.
+        let is_transactional = self.guarantee == DeliveryGuarantee::Transactional;
+        let implying: &[KeyId] =
+            if is_transactional { &[] } else { &[key::ACKS, key::ENABLE_IDEMPOTENCE, key::TRANSACTIONAL_ID] };
+        let keys = [&deciding].into_iter().chain(implying).map(|key| key.name()).chain([STREAMS_SWITCH]);
+
         keys.filter_map(|key| self.client.before.lines.setting(key)).find(|old| {
-            let was_known = old.is_known || self.guarantee == DeliveryGuarantee::Transactional;
+            let was_known = old.is_known || is_transactional;
             self.client.now.lines.setting(old.key).is_none_or(|line| was_known && !line.is_known)
                 && old.places().any(|at| self.lines.is_gone(at))
         })
@@ -253,19 +264,17 @@ impl<'a> CellChange<'a> {
         if !answers.was_yes() || !answers.is_worse() || current.is_some_and(is_written) {
             return None;
         }
+
+        // The key may still be set, by an old line that the deleted one overrode.
         let overriding = || self.client.before.lines.setting(current?.key);
         let old = self.removed_line().or_else(overriding).filter(|old| self.lines.is_gone(&old.at))?;
         self.client.now.lines.setting(old.key).is_none_or(|line| !is_written(line)).then_some(old)
     }
 
+    /// Returns the line of the key that decides a cell. Of several such lines, the one at the cell's location comes first.
     pub(super) fn current_line(&self, cell: &ListedGuarantee) -> Option<&'a SettingLine> {
-        let all = self
-            .client
-            .now
-            .lines
-            .settings
-            .iter()
-            .filter(|line| line.key == cell.answer.key.java_or_self().name());
-        all.min_by_key(|line| cell.location.as_ref().is_none_or(|(_, span, _)| *span != line.at.span))
+        let key = cell.answer.key.java_or_self().name();
+        let with_key = self.client.now.lines.settings.iter().filter(|line| line.key == key);
+        with_key.min_by_key(|line| cell.location.as_ref().is_none_or(|(_, span, _)| *span != line.at.span))
     }
 }

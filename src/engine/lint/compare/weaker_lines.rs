@@ -52,23 +52,31 @@ pub(super) fn weaker_lines<'a>(
     clients: impl FnOnce() -> LineUsers<'a>,
 ) -> BTreeSet<WeakerLine> {
     let clients = std::cell::LazyCell::new(clients);
-    let mut keys = [HashMap::new(), HashMap::new()];
-    let all: [Vec<_>; 2] = [0, 1].map(|side| {
+
+    // Collect the values of both revisions. Side 0 is the base.
+    let mut key_counts = [HashMap::new(), HashMap::new()];
+    let values: [Vec<_>; 2] = [0, 1].map(|side| {
         let sources = files
             .iter()
             .zip(0..)
             .filter_map(|(file, index)| Some((index, [&file.old, &file.now][side].as_ref()?)));
         let has_client = |at: &FileSpan| if side == 0 { clients.was_used(at) } else { clients.is_used(at) };
-        sources.flat_map(|(index, source)| values_in(index, source, &has_client, &mut keys[side])).collect()
+        sources
+            .flat_map(|(index, source)| values_in(index, source, &has_client, &mut key_counts[side]))
+            .collect()
     });
-    let [mut removed, added] = differences(&all);
-    removed.retain(|old| old.kind != Kind::Constant || keys[1].get(old.key) < keys[0].get(old.key));
-    let mut found = BTreeSet::new();
-    let replaced: HashMap<_, _> = removed.iter().map(|old| ((old.file, old.key), &*old.setting)).collect();
+    let [mut removed, added] = differences(&values);
+    // A constant is not removed if its key is still set as often, because a value has then taken its place.
+    let [old_counts, counts] = &key_counts;
+    removed.retain(|old| old.kind != Kind::Constant || counts.get(old.key) < old_counts.get(old.key));
+
+    let mut weaker = BTreeSet::new();
     let mut add = |value: &Value, is_lowered, message| {
-        let path = files[value.file].now.as_ref().map(|now| now.name().to_owned());
-        found.extend(path.map(|path| WeakerLine { path, key: value.key, is_lowered, message }));
+        if let Some(now) = &files[value.file].now {
+            weaker.insert(WeakerLine { path: now.name().to_owned(), key: value.key, is_lowered, message });
+        }
     };
+
     // A service that is renamed and rewritten at once looks like a deleted one and a new one.
     let deletes_client = std::cell::LazyCell::new(|| {
         let mut deleted = files.iter().filter(|file| file.now.is_none()).flat_map(|file| &file.old);
@@ -76,11 +84,16 @@ pub(super) fn weaker_lines<'a>(
     });
     let is_excused = |new: &Value| {
         let file = &files[new.file];
-        clients.excuse_addition(&new.at, &new.setting, new.guarantee)
-            || file.old.is_none()
+        let is_for_new_service = || {
+            file.old.is_none()
                 && clients.is_of_new_service(&new.at, file.is_in_new_module)
                 && !*deletes_client
+        };
+        clients.excuse_addition(&new.at, &new.setting, new.guarantee) || is_for_new_service()
     };
+
+    // Report the weak values that are added. Raising `acks` from 0 to 1 is an improvement.
+    let replaced: HashMap<_, _> = removed.iter().map(|old| ((old.file, old.key), &*old.setting)).collect();
     for new in added.iter().filter(|new| new.kind == Kind::Weak && !is_excused(new)) {
         let line = new.at.line();
         match (replaced.get(&(new.file, new.key)).copied(), &*new.setting) {
@@ -89,6 +102,8 @@ pub(super) fn weaker_lines<'a>(
             _ => add(new, false, format!("line {line} {}", describe_weak_value(new, &clients))),
         }
     }
+
+    // Report the strong values that are removed from a file that stays, unless a weak value takes their place.
     let mut weakened: HashSet<_> =
         added.iter().filter(|new| new.kind == Kind::Weak).map(|new| (new.file, new.key)).collect();
     for old in removed.iter().filter(|old| old.kind != Kind::Weak && !weakened.contains(&(old.file, old.key)))
@@ -100,23 +115,26 @@ pub(super) fn weaker_lines<'a>(
             add(old, false, format!("{setting} is removed, and `{name}` is not known to hold without it"));
         }
     }
+
+    // Report each new file that lacks a strong value of a deleted one, once for each key.
     let keeps_its_path =
         |file: &ChangedFile| file.old.as_ref().map(Source::name) == file.now.as_ref().map(Source::name);
     let new_files = files.iter().zip(0..).filter(|(file, _)| !keeps_its_path(file));
     let new_files: HashMap<_, _> =
         new_files.filter_map(|(file, index)| Some((file.now.as_ref()?.name(), index))).collect();
     let is_deleted = |old: &&Value| !keeps_its_path(&files[old.file]);
+
     for Value { file, at, guarantee, key, setting, .. } in
-        all[0].iter().filter(|old| old.kind == Kind::Strong).filter(is_deleted)
+        values[0].iter().filter(|old| old.kind == Kind::Strong).filter(is_deleted)
     {
         for path in clients.weaker_new_files(at, *guarantee) {
             if new_files.get(path).is_some_and(|new| new != file && weakened.insert((*new, key))) {
                 let message = format!("it lacks {setting}, which the deleted {} had", at.source.name());
-                found.insert(WeakerLine { path: path.into(), key, is_lowered: false, message });
+                weaker.insert(WeakerLine { path: path.into(), key, is_lowered: false, message });
             }
         }
     }
-    found
+    weaker
 }
 
 /// Says what a line sets, and what follows from that.
@@ -151,23 +169,25 @@ fn describe_consequence(value: &Value, clients: &LineUsers<'_>) -> &'static str 
 /// Returns the places where the `old` text of a file had the weak value of a line, unless the file now has it more often.
 pub(super) fn earlier_places(at: &FileSpan, old: &Source) -> Option<Vec<FileSpan>> {
     let [before, now] = [old, &at.source].map(|source| values_in(0, source, &|_| false, &mut HashMap::new()));
-    let own = now.iter().find(|value| value.kind == Kind::Weak && value.at.line() == at.line())?;
+    let weak = now.iter().find(|value| value.kind == Kind::Weak && value.at.line() == at.line())?;
     let places: Vec<_> =
-        before.into_iter().filter(|value| value.setting == own.setting).map(|value| value.at).collect();
-    (places.len() >= now.iter().filter(|value| value.setting == own.setting).count()).then_some(places)
+        before.into_iter().filter(|value| value.setting == weak.setting).map(|value| value.at).collect();
+    (places.len() >= now.iter().filter(|value| value.setting == weak.setting).count()).then_some(places)
 }
 
 /// Returns the settings that the search finds in a file, and those lines that a listed client is known to get.
 fn settings_in(source: &Source, has_client: &dyn Fn(&FileSpan) -> bool) -> Vec<Evidence> {
-    let mut found = search(source, source.name(), SearchScope::Lenient, &[]);
-    let known: HashSet<_> = found.iter().map(|one| one.span).collect();
+    let mut settings = search(source, source.name(), SearchScope::Lenient, &[]);
+    let spans: HashSet<_> = settings.iter().map(|evidence| evidence.span).collect();
+
     let mut further = search(source, source.name(), SearchScope::OfClient, &[]);
-    further.retain(|one| {
-        !known.contains(&one.span) && has_client(&FileSpan { source: source.clone(), span: one.span })
+    further.retain(|&Evidence { span, .. }| {
+        !spans.contains(&span) && has_client(&FileSpan { source: source.clone(), span })
     });
-    found.extend(further);
-    found.retain(|one| !names_placeholder_of_framework_key(one, source));
-    found
+    settings.extend(further);
+
+    settings.retain(|evidence| !names_placeholder_of_framework_key(evidence, source));
+    settings
 }
 
 /// Whether evidence is the name of a placeholder in the value of a framework's key. That key says what the line sets.
@@ -203,30 +223,24 @@ fn values_in(
         let context = [evidence.section.title.clone(), line];
         values.push(Value { file, key, setting, guarantee, kind, at, context });
     }
+
     for (key, span, guarantee) in written_keys(source) {
         *keys.entry(key).or_default() += 1;
-        if let Some(guarantee) =
-            guarantee.filter(|_| values.iter().all(|own| own.at.span.start != span.start))
+        if let Some(guarantee) = guarantee
+            && values.iter().all(|value| value.at.span.start != span.start)
         {
             let at = FileSpan { source: source.clone(), span };
             let context = Default::default();
-            values.push(Value {
-                file,
-                key,
-                setting: key.into(),
-                guarantee,
-                kind: Kind::Constant,
-                at,
-                context,
-            });
+            let setting = key.into();
+            values.push(Value { file, key, setting, guarantee, kind: Kind::Constant, at, context });
         }
     }
     values
 }
 
 /// Returns the values that a change removes and those that it adds. A value that moves or is respelt is in neither.
-fn differences(all: &[Vec<Value>; 2]) -> [Vec<&Value>; 2] {
-    let mut sides = all.each_ref().map(Vec::from_iter);
+fn differences(values: &[Vec<Value>; 2]) -> [Vec<&Value>; 2] {
+    let mut sides = values.each_ref().map(Vec::from_iter);
     take_known_matches(&mut sides, |value| Some((value.file, &value.setting, &value.context)));
     take_known_matches(&mut sides, |value| Some((value.file, &value.setting, &value.context[1])));
     // Several copies of a value may move into one place.

@@ -38,6 +38,7 @@ impl UncheckedWindow {
         if transactional == [Some(true), Some(false)] {
             return None;
         }
+
         let (pipeline, fit) = match current.clients.get(&now.identity) {
             Some(ClientFit { pipeline, fit, .. }) => (pipeline, fit),
             None if !current.pipelines.contains(pipeline) || transactional[1] == Some(false) => return None,
@@ -49,21 +50,27 @@ impl UncheckedWindow {
             }
             None => (pipeline, &Fit::NotSelected),
         };
+
         let mut places = vec![(now.path.clone(), now.span)];
         if let Fit::Overridden(lines) = fit {
-            let known = if let Fit::Overridden(known) = was { &known[..] } else { &[] };
-            let count = |all: &[Override], number| all.iter().filter(|line| line.number == number).count();
-            let added = lines.iter().rfind(|line| count(lines, line.number) > count(known, line.number))?;
+            // Only an override with a value that the base lacked is reported.
+            let old_lines = if let Fit::Overridden(old_lines) = was { &old_lines[..] } else { &[] };
+            let count =
+                |lines: &[Override], number| lines.iter().filter(|line| line.number == number).count();
+            let added =
+                lines.iter().rfind(|line| count(lines, line.number) > count(old_lines, line.number))?;
             places.insert(0, (added.at.source.name().into(), Some(added.at.span)));
             let reason = Fit::Overridden(vec![added.clone()]).describe_gap(pipeline)?;
             return Some(Self { places, reason, edition: Edition::V2026_5, notice: None });
         }
+
         if matches!((was, fit), (Fit::Fits, Fit::FitsAsWritten(_)))
             && now.outside_sources != before.outside_sources
         {
             let reason = format!("the saved window of pipeline {pipeline} now fits only as written");
             return Some(Self { places, reason, edition: Edition::V2026_6, notice: Some(OUTSIDE_SOURCE) });
         }
+
         if let Some(line) =
             now.lines.setting(key::TRANSACTION_TIMEOUT_MS.name()).filter(|line| !line.is_known)
         {
@@ -97,10 +104,11 @@ impl UncheckedWindow {
     pub(super) fn report(self, report: &mut LossReport<'_>) {
         let place = self.places.iter().find(|(path, _)| report.includes(path, self.edition));
         if let Some(kind) = self.notice {
-            // A run may name only the consumer's file. A file and its loader, or several profiles, may have one window.
-            let place = place.or(self.places.first().filter(|_| kind != OUTSIDE_SOURCE));
+            // A run may name only the consumer's file, so the first place stands in for one that the run lacks.
+            let place = if kind == OUTSIDE_SOURCE { place } else { place.or(self.places.first()) };
+            // A file and its loader, or several profiles, may have one window.
             if let Some((path, _)) = place
-                && report.notices.iter().all(|known| known.message != self.reason)
+                && report.notices.iter().all(|notice| notice.message != self.reason)
             {
                 report.notice(kind, path, self.reason);
             }
