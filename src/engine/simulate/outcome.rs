@@ -81,6 +81,7 @@ impl Trace {
             (DeliveryOutcome::Duplicated, _) => "A is delivered twice",
             _ => "A is delivered once",
         };
+
         let error = match (self.failed, self.decided_by.contains(&Parameter::Transactional)) {
             (false, _) => "",
             (true, true) => "; the old producer is fenced",

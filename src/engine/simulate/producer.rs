@@ -67,7 +67,9 @@ impl Producer {
 
     /// Commits the transaction, if the producer is transactional.
     pub(super) fn commit(&mut self, cluster: &mut Cluster) {
-        if let Some(session) = self.session.filter(|_| self.behavior.transactional) {
+        if self.behavior.transactional
+            && let Some(session) = self.session
+        {
             self.failed |= !cluster.commit(self.actor, session);
         }
     }
@@ -87,6 +89,7 @@ impl Producer {
             Some(Disruption::Reject) => Response::Retriable("retriable error"),
             _ => cluster.partition.append(batch),
         };
+
         match disruption {
             Some(Disruption::KillLeaderAfterReplication) => {
                 cluster

@@ -100,6 +100,7 @@ impl FaultRun {
             events: Vec::new(),
             log: Vec::new(),
         };
+
         if let Err(Obstacle { outcome, summary, causes }) = run.simulate(setup) {
             run.outcome = outcome;
             run.summary = summary;
@@ -116,12 +117,14 @@ impl FaultRun {
         if self.fault == Fault::ConsumerCrash && setup.consumer.is_none() {
             return Err(Obstacle::unknown("needs a consumer: pass its file too", Vec::new()));
         }
+
         let (behavior, trace) =
             simulate_all_candidates(setup, |behavior| TimedScenario::of(self.fault, behavior).0)?;
         self.summary = trace.summary();
         if trace.stalled {
             self.record_consumer_stall(setup)?;
         }
+
         self.copies = Some(trace.visible_copies());
         self.outcome = trace.outcome();
         self.error_reported = Some(trace.failed);
@@ -151,13 +154,14 @@ impl FaultRun {
 
 /// Returns the reason why the model cannot predict a fault for this client, or `None` if it can.
 fn unmodelled_reason(setup: &Setup<'_, '_>, fault: Fault) -> Option<&'static str> {
-    let known = setup.producer.effective.guarantees;
+    let guarantees = setup.producer.effective.guarantees;
     let is_unmodelled = |guarantee: Option<bool>| setup.family().is_go() && guarantee.is_none();
+
     match fault {
-        Fault::Reorder if is_unmodelled(known.ordered) => {
+        Fault::Reorder if is_unmodelled(guarantees.ordered) => {
             Some("depends on how the library orders its retries, which is not modelled for these settings")
         }
-        Fault::LostAck | Fault::LeaderFailover if is_unmodelled(known.duplicates_on_retry) => {
+        Fault::LostAck | Fault::LeaderFailover if is_unmodelled(guarantees.duplicates_on_retry) => {
             Some("depends on how often the library retries, which is not modelled for these settings")
         }
         Fault::Restart | Fault::PartialWrite | Fault::Zombie | Fault::ConsumerCrash
@@ -252,6 +256,7 @@ fn assumptions(setup: &Setup<'_, '_>, fault: Fault, behavior: Behavior) -> Vec<S
         }
         _ => None,
     };
+
     let unknown = setup.causes(&setup.unknown_parameters());
     let example = (!unknown.is_empty()).then(|| {
         format!("example values for {}; every valid value gives this outcome", format_key_list(&unknown))

@@ -71,6 +71,7 @@ impl TimedScenario {
         let mut cluster = Cluster::new();
         let producer = Producer::start(Actor::Producer, behavior, &mut cluster);
         let mut app = SimulatedApp { behavior, cluster, producer, decided_by: Vec::new(), stalled: false };
+
         match self {
             Self::LostAck => app.send_disrupted(Disruption::LoseResponse, &[RECORD]),
             Self::AfterReplication => app.send_disrupted(Disruption::KillLeaderAfterReplication, &[RECORD]),
@@ -85,6 +86,7 @@ impl TimedScenario {
                 app.crash_after_output(self == Self::AfterOutput);
             }
         }
+
         if app.decided_by.is_empty() {
             app.decided_by.push(Parameter::Transactional);
         }

@@ -52,19 +52,22 @@ impl Setup<'_, '_> {
                 .and_then(|count| usize::try_from(count).ok())
                 .unwrap_or(usize::MAX)
         };
-        let idempotent = guarantees.idempotent == Some(true);
+        let in_flight = if self.producer.effective.setting(IN_FLIGHT).is_none() {
+            // A client without this setting waits for the response to a partition's previous batch.
+            1
+        } else if self.family() == Family::Librdkafka {
+            // librdkafka queues one more request after those in flight, and a retry cannot overtake it.
+            count(IN_FLIGHT).saturating_add(1)
+        } else {
+            count(IN_FLIGHT)
+        };
+
         Behavior {
-            idempotent,
+            idempotent: guarantees.idempotent == Some(true),
             transactional: guarantees.transactional == Some(true),
             acks: guarantees.acknowledged_by.unwrap_or(Acknowledged::All),
             retries: count(key::RETRIES),
-            in_flight: match self.family() {
-                // A client without this setting waits for the response to a partition's previous batch.
-                _ if self.producer.effective.setting(IN_FLIGHT).is_none() => 1,
-                // librdkafka queues one more request after those in flight, and a retry cannot overtake it.
-                Family::Librdkafka => count(IN_FLIGHT).saturating_add(1),
-                _ => count(IN_FLIGHT),
-            },
+            in_flight,
             auto_commit: self.auto_commit() == Some(true),
             // From 4.1.0 the largest timeout marks a two-phase commit, which the coordinator never aborts.
             expires: self.timeout_ms() != Some(i32::MAX.into()) || self.broker_release() < release!("4.1.0"),
@@ -115,6 +118,7 @@ impl Setup<'_, '_> {
                 ));
             }
         }
+
         let mut switches = EXACTLY_ONCE_SWITCHES.iter().filter_map(|name| self.producer.document.last(name));
         if let Some(entry) = switches.find(|entry| entry.known_value().is_none()) {
             return Err(Obstacle::unknown(
@@ -122,6 +126,7 @@ impl Setup<'_, '_> {
                 Vec::new(),
             ));
         }
+
         let behavior = self.behavior();
         if behavior.idempotent && self.broker_release() < release!("0.11.0.0") {
             return Err(self.producer_id_failure(
@@ -129,17 +134,22 @@ impl Setup<'_, '_> {
                 Parameter::Idempotent,
             ));
         }
-        self.timeout_ms()
-            .filter(|_| behavior.transactional)
-            .map_or(Ok(()), |timeout| self.check_timeout(timeout))
+        if behavior.transactional
+            && let Some(timeout) = self.timeout_ms()
+        {
+            self.check_timeout(timeout)?;
+        }
+        Ok(())
     }
 
     /// Returns the settings that determine the given parameters.
     pub(super) fn causes(&self, parameters: &[Parameter]) -> Vec<DecidingSetting> {
         let mut causes = Vec::new();
         for parameter in parameters {
-            let client =
-                self.consumer.filter(|_| *parameter == Parameter::AutoCommit).unwrap_or(self.producer);
+            let client = match (parameter, self.consumer) {
+                (Parameter::AutoCommit, Some(consumer)) => consumer,
+                _ => self.producer,
+            };
             for cause in self.keys(*parameter).into_iter().map(|key| DecidingSetting::of(client, key)) {
                 if !causes.contains(&cause) {
                     causes.push(cause);
@@ -174,6 +184,7 @@ impl Setup<'_, '_> {
         if !unknown.is_empty() && self.unknown_parameters().contains(&Parameter::Idempotent) {
             return unknown;
         }
+
         let is_overridden = producer
             .effective
             .setting(key::ENABLE_IDEMPOTENCE)

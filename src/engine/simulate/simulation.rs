@@ -47,13 +47,15 @@ impl Simulation {
         let context = Context::of(reading, brokers)?;
         let files = reading.read(notices);
         note_releases(files.iter().map(|(task, document)| task.applied.releases_for(document)), notices);
+
         let mut configs = Vec::new();
         for (task, document) in &files {
-            let found = ClientConfig::all(document, &task.classify(document), task.applied.complete);
-            configs.extend(found.into_iter().map(|config| (&**task, config)));
+            let in_file = ClientConfig::all(document, &task.classify(document), task.applied.complete);
+            configs.extend(in_file.into_iter().map(|config| (&**task, config)));
         }
         let consumers: Vec<_> =
             configs.iter().flat_map(|(task, config)| resolve(task, config, Role::Consumer)).collect();
+
         let mut runs = Vec::new();
         for (task, config) in &configs {
             let brokers = &context.options(task).facts;
@@ -64,12 +66,13 @@ impl Simulation {
                     } else {
                         Vec::new()
                     };
-                    let alone = partners.is_empty().then_some(None);
-                    let partners = partners.into_iter().map(Some).chain(alone);
-                    runs.extend(
-                        partners
-                            .map(|consumer| FaultRun::new(&Setup { producer, consumer, brokers }, *fault)),
-                    );
+
+                    let run_with = |consumer| FaultRun::new(&Setup { producer, consumer, brokers }, *fault);
+                    if partners.is_empty() {
+                        runs.push(run_with(None));
+                    } else {
+                        runs.extend(partners.into_iter().map(Some).map(run_with));
+                    }
                 }
             }
         }

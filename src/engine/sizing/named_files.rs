@@ -118,6 +118,7 @@ impl Sizing {
                 sizer.load_participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
             let mut queries =
                 sizer.queries_by_release(located, participants, client.listed.releases, Some(client))?;
+
             if clients.len() > 1 {
                 let in_code = client.listed.call.as_ref().map(|_| client.listed.location());
                 for query in &mut queries {

@@ -37,7 +37,7 @@ impl<'a> WindowFiles<'a> {
         clients: &[&Query],
         has_profile: bool,
     ) -> Result<Self, SizingError> {
-        let mut found =
+        let mut window_files =
             Self { sizing, has_profile, covering_only_sized: HashSet::new(), with_referrers: HashSet::new() };
 
         let unsaved = clients.iter().filter(|query| query.pipeline.is_none());
@@ -51,7 +51,7 @@ impl<'a> WindowFiles<'a> {
         }
         loaded.retain(|file, _| !is_ignored_by_git(file, &sizing.here, &Disk));
         if classes.is_empty() {
-            return Ok(found);
+            return Ok(window_files);
         }
 
         // The run has loaded only the clients of its own paths, and other writers may read these files.
@@ -62,39 +62,38 @@ impl<'a> WindowFiles<'a> {
         let Listing { producers, .. } = Listing::of_pipelines(&pipelines, &scope, &mut NoNotices)?;
 
         for (file, located) in loaded.into_keys().zip(&pipelines) {
-            if covered_clients(located, &producers)
-                .iter()
-                .all(|client| sized.contains(&stable_id(&client.listed)))
-            {
-                found.covering_only_sized.insert(file);
+            let covered = covered_clients(located, &producers);
+            if covered.iter().all(|client| sized.contains(&stable_id(&client.listed))) {
+                window_files.covering_only_sized.insert(file);
             }
         }
         for client in producers.all.iter().filter(|client| classes.contains(&client.path)) {
             if has_referrers(client, &producers) {
-                found.with_referrers.insert(client.path.clone());
+                window_files.with_referrers.insert(client.path.clone());
             }
         }
-        Ok(found)
+        Ok(window_files)
     }
 
     /// Returns the files that a pipeline could name for the writer of `query`, the best first.
     pub(super) fn candidates(&self, query: &Query) -> Result<Vec<PathBuf>, SizingError> {
         let Some(writer) = query.writer() else { return Ok(vec![self.sizing.here.join(FILE_NAME)]) };
-        let own = self.own_file(writer);
+        let own_file = self.own_file(writer);
         let loaded = writer.always_loaded_files().rev().map(|file| self.sizing.absolute(file.name()));
 
         let mut before_own = Vec::new();
         let mut after_own = Vec::new();
         for file in loaded.filter(|file| self.covering_only_sized.contains(file)) {
             // A file that avoids an `id` is better, because renaming a method or a variable changes the id.
-            let is_wanted = self.requested().any(|path| path == file) || self.with_referrers.contains(&own);
+            let is_wanted =
+                self.requested().any(|path| path == file) || self.with_referrers.contains(&own_file);
             if is_wanted && !self.role_would_change(writer, &file)? {
                 before_own.push(file);
             } else {
                 after_own.push(file);
             }
         }
-        Ok([before_own, vec![own], after_own].concat())
+        Ok([before_own, vec![own_file], after_own].concat())
     }
 
     /// Returns the `id` that keeps a window for `file` from covering others than the writer of `query`, if it needs one.

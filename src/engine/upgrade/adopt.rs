@@ -14,6 +14,7 @@ pub(super) fn redundant_entries(client_ref: &ClientRef<'_>, from: Version, to: V
     let (Some(client), Some(after)) = (client_ref.role.client(), client_ref.resolve(to)) else {
         return Vec::new();
     };
+
     let defaults_to = |key: KeyId, version, text: &str| {
         let definition = key.definition(client, version)?;
         let value = Value::parse(definition.kind, text).ok()?;
@@ -23,6 +24,7 @@ pub(super) fn redundant_entries(client_ref: &ClientRef<'_>, from: Version, to: V
         let text = client_ref.document.entry(entry).value;
         defaults_to(key, to, text) == Some(true) && defaults_to(key, from, text) == Some(false)
     };
+
     let mut entries: Vec<usize> = Vec::new();
     for setting in &after.settings {
         if let Some(SetBy::Entry(entry)) = setting.by
@@ -31,15 +33,18 @@ pub(super) fn redundant_entries(client_ref: &ClientRef<'_>, from: Version, to: V
             entries.push(entry);
         }
     }
+
     // One entry can depend on another, such as acks=all when enable.idempotence=true is set.
     while !entries.is_empty() {
-        let [all, remaining] =
+        let [original, reduced] =
             [&[][..], &entries].map(|removed| client_ref.subject.with_changes(&[], removed, ""));
-        let changes =
-            Comparison::between([&all, &remaining].map(|subject| subject.resolve_one(client_ref.inner, to)));
+        let changes = Comparison::between(
+            [&original, &reduced].map(|subject| subject.resolve_one(client_ref.inner, to)),
+        );
         if changes.is_empty() && changes.values.is_empty() {
             break;
         }
+
         let has_changed_value = |entry: &usize| {
             let key = after
                 .settings

@@ -32,10 +32,11 @@ pub(super) fn broker_prerequisites(
     brokers: Option<Version>,
 ) -> Vec<Prerequisite> {
     let (Some(before), Some(after)) = (&changes.before, &changes.after) else { return Vec::new() };
-    let mut needs = Vec::new();
     if after.version.family() != Family::Java {
-        return needs;
+        return Vec::new();
     }
+
+    let mut needs = Vec::new();
     let MinBrokerRelease { release: minimum, because, .. } = min_broker_release(after);
     let minimum_before = min_broker_release(before).release;
     if minimum > minimum_before && brokers.is_none_or(|brokers| brokers < minimum) {
@@ -46,6 +47,7 @@ pub(super) fn broker_prerequisites(
             because: because.into(),
         });
     }
+
     let is_too_old = |effective: &Effective<'_>| effective.version < PROTOCOL_BASELINE;
     if is_too_old(after) && !is_too_old(before) && brokers.is_none_or(|brokers| brokers >= NEW_PROTOCOL) {
         let because = if after.version < OLDEST_WORKING_CLIENT {
@@ -59,6 +61,7 @@ pub(super) fn broker_prerequisites(
             because: because.into(),
         });
     }
+
     if writes_idempotently(after)
         && !writes_idempotently(before)
         && brokers.is_none_or(|brokers| brokers < IDEMPOTENCE_WITHOUT_ACL)

@@ -50,7 +50,7 @@ impl<'a> Comparison<'a> {
         moves: &[(Version, Version)],
     ) -> Vec<Self> {
         let ends = || moves.iter().flat_map(|(from, to)| [*from, *to]);
-        let Some((oldest, newest)) = ends().min().zip(ends().max()) else { return Vec::new() };
+        let (Some(oldest), Some(newest)) = (ends().min(), ends().max()) else { return Vec::new() };
         let full_path = ReleasePath::of(client, oldest, newest);
         moves
             .iter()

@@ -81,13 +81,17 @@ impl Diff {
         let right = self.right.as_ref().map(|right| Side::read(right, notices)).transpose()?;
         let is_one_file = right.is_none();
         let Some(right) = right.unwrap_or_else(|| Some(left.clone())) else { return Ok(None) };
+
         let mut sides = [left, right];
         let mut listed = Vec::new();
         for (index, (side, release)) in sides.iter_mut().zip(&self.releases).enumerate() {
             release.as_deref().map(ReleaseSpec::expect_known).transpose()?;
             let clients = release.as_deref().map(ReleaseSpec::parse).transpose()?;
-            clients.iter().flat_map(|clients| &clients.notes).for_each(|note| notices.note(note));
+            for note in clients.iter().flat_map(|clients| &clients.notes) {
+                notices.note(note);
+            }
             side.is_pinned = clients.is_some();
+
             for (position, file) in side.files.iter_mut().enumerate() {
                 let applied = || file.task.applied.releases_for(&file.document).clients;
                 let releases = clients.as_ref().map_or_else(applied, |clients| clients.set);
@@ -98,6 +102,8 @@ impl Diff {
                 listed.push((position, file));
             }
         }
+
+        // The report starts with the first file of each side.
         listed.sort_by_key(|(position, _)| *position);
         let files = listed.into_iter().enumerate().map(|(index, (_, file))| {
             file.id = FileId(index);
@@ -130,17 +136,20 @@ impl Side {
         files.find(|file| file.document.source().name() == client.source().name()).unwrap_or(&self.files[0])
     }
 
-    /// Returns the release on which to resolve the client `own`. If its file specifies none and `other` was
-    /// read from a log, uses the logged release.
-    fn release(&self, own: &ClientRef<'_>, other: &ClientRef<'_>) -> Version {
+    /// Returns the release on which to resolve `client`. If its file specifies none and `other` was read from a
+    /// log, uses the logged release.
+    fn release(&self, client: &ClientRef<'_>, other: &ClientRef<'_>) -> Version {
+        let file = self.file_of(client.document);
+        if self.is_pinned {
+            return file.release;
+        }
+
         let logged = |client: &ClientRef<'_>| {
-            client.document.release().filter(|_| is_from_log(client))?.releases.newest()
+            if is_from_log(client) { client.document.release()?.releases.newest() } else { None }
         };
-        let file = self.file_of(own.document);
-        let release = match file.task.applied.releases_for(own.document).from {
-            _ if self.is_pinned => None,
+        let release = match file.task.applied.releases_for(client.document).from {
             ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => logged(other),
-            ReleaseOrigin::File => logged(own),
+            ReleaseOrigin::File => logged(client),
             _ => None,
         };
         release.unwrap_or(file.release)
@@ -148,8 +157,9 @@ impl Side {
 
     fn findings(&self, client: &ClientRef<'_>, release: Version) -> Vec<Finding> {
         let file = self.file_of(client.document);
-        let all = self.context.findings_by_client(&file.task, &file.as_rule_file(), VersionSet::one(release));
-        all.for_client(client.subject).cloned().collect()
+        let findings =
+            self.context.findings_by_client(&file.task, &file.as_rule_file(), VersionSet::one(release));
+        findings.for_client(client.subject).cloned().collect()
     }
 }
 
@@ -166,9 +176,9 @@ fn remove_shared_clients(clients: &mut Vec<ClientRef<'_>>, others: &[ClientRef<'
         (client.name(), client.document.label(), client.document.source().name().to_owned())
     };
     let shared: HashSet<_> = others.iter().map(place).collect();
-    let own: HashSet<_> =
+    let unshared_ids: HashSet<_> =
         clients.iter().filter(|client| !shared.contains(&place(client))).map(ClientRef::id).collect();
-    clients.retain(|client| !shared.contains(&place(client)) || !own.contains(&client.id()));
+    clients.retain(|client| !shared.contains(&place(client)) || !unshared_ids.contains(&client.id()));
 }
 
 fn is_from_log(client: &ClientRef<'_>) -> bool {
@@ -196,23 +206,30 @@ impl Sides {
             };
             subjects[side].iter().flat_map(clients).collect()
         });
+
         let are_different = self.sides[0].requested != self.sides[1].requested;
         if are_different && left.iter().chain(&right).any(is_from_log) {
-            let pairs = left.iter().flat_map(|own| self.pair_log_clients(own, &right));
+            let pairs = left.iter().flat_map(|client| self.pair_log_clients(client, &right));
             return pairs.map(|pair| self.compare_pair(pair)).collect();
         }
         if are_different {
             remove_shared_clients(&mut left, &right);
             remove_shared_clients(&mut right, &left);
         }
+
         let mut keys = [&left, &right].map(|side| side.iter().map(PairingKey::from).collect::<Vec<_>>());
         let mut pairs = pair_clients([&keys[0], &keys[1]]);
         if pairs.is_empty() {
             // The user compares two different services.
-            keys.iter_mut().flatten().for_each(|key| key.service = "");
+            for key in keys.iter_mut().flatten() {
+                key.service = "";
+            }
             pairs = pair_clients([&keys[0], &keys[1]]);
         }
-        pairs.into_iter().map(|([own, other], _)| self.compare_pair([left[own], right[other]])).collect()
+        pairs
+            .into_iter()
+            .map(|([in_left, in_right], _)| self.compare_pair([left[in_left], right[in_right]]))
+            .collect()
     }
 
     /// Returns a note for each producer, consumer or framework that is missing from `compared`.
@@ -224,12 +241,15 @@ impl Sides {
         let notes_for_side = |(side, name): (usize, &str)| {
             let is_paired = |config: &&ClientConfig<'_>| {
                 compared.iter().map(|pair| pair.given[side]).any(|client| {
+                    let is_other_profile = || {
+                        client_name(client.document) == client_name(config.document)
+                            && config.document.profile(None) != client.document.profile(None)
+                    };
                     client.subject.role == config.role
-                        && (std::ptr::eq(client.document, config.document)
-                            // The other profiles of a compared client.
-                            || client_name(client.document) == client_name(config.document) && config.document.profile(None) != client.document.profile(None))
+                        && (std::ptr::eq(client.document, config.document) || is_other_profile())
                 })
             };
+
             let unpaired = subjects[side].iter().filter(|config| !is_paired(config));
             let describe = |config: &ClientConfig<'_>| {
                 let label = config.document.title().map(|label| format!(" ({label})")).unwrap_or_default();
@@ -254,10 +274,10 @@ impl Sides {
                 setting.value.as_text().map(str::to_owned)
             })
         };
-        let own = ids(left, 0);
+        let left_ids = ids(left, 0);
         let pairs = right.iter().filter(|other| other.role == left.role).map(|other| [*left, *other]);
         let (same, others): (Vec<_>, Vec<_>) = pairs.partition(|[_, other]| {
-            own.iter().zip(ids(other, 1)).any(|(own, id)| id.is_some() && *own == id)
+            left_ids.iter().zip(ids(other, 1)).any(|(left_id, id)| id.is_some() && *left_id == id)
         });
         if same.is_empty() { others } else { same }
     }
@@ -274,6 +294,7 @@ impl Sides {
     fn compare_pair<'a>(&self, clients: [ClientRef<'a>; 2]) -> ClientDiff<'a> {
         let [left, right] = &self.sides;
         let on = [left.release(&clients[0], &clients[1]), right.release(&clients[1], &clients[0])];
+
         let findings = [0, 1].map(|side| self.sides[side].findings(&clients[side], on[side]));
         let [gone, new] = [0, 1].map(|side| {
             let is_shared = |finding: &&Finding| {
@@ -283,6 +304,7 @@ impl Sides {
             };
             findings[side].iter().filter(|finding| !is_shared(finding)).cloned().collect()
         });
+
         let changes = if std::ptr::eq(clients[0].document, clients[1].document) {
             Comparison::of(&clients[1], &right.file_of(clients[1].document).as_rule_file(), on[0], on[1])
         } else {

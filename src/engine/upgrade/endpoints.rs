@@ -22,7 +22,10 @@ impl UpgradeEndpoints {
     pub(super) fn for_target(release: Option<&str>, notices: &mut dyn Notices) -> Result<Self, Error> {
         release.map(ReleaseSpec::expect_known).transpose()?;
         let to = release.map(ReleaseSpec::parse).transpose()?;
-        to.iter().flat_map(|to| &to.notes).for_each(|note| notices.note(note));
+        for note in to.iter().flat_map(|to| &to.notes) {
+            notices.note(note);
+        }
+
         Ok(Self {
             to: to.and_then(|to| to.set.newest()),
             #[cfg(feature = "system")]
@@ -52,6 +55,7 @@ impl UpgradeEndpoints {
                 self.to.map_or_else(|| release_in_use(&now, file), Ok)?,
             ]);
         }
+
         let mut read_as = task.applied.releases_for(document);
         let family = self.to.map_or(read_as.clients.family(), Version::family);
         read_as.clients = read_as.clients.of_family(family);

@@ -64,12 +64,12 @@ pub struct GuaranteeChange {
 impl GuaranteeChange {
     /// Returns whether the change weakens or strengthens the guarantee.
     pub fn direction(&self) -> Direction {
-        let rank = |value| self.guarantee.possible_values().iter().position(|other| *other == value);
-        match self.guarantee {
-            Guarantee::AutoCommit | Guarantee::GroupProtocol => Direction::Other,
-            _ if rank(self.to) > rank(self.from) => Direction::Weaker,
-            _ => Direction::Stronger,
+        if matches!(self.guarantee, Guarantee::AutoCommit | Guarantee::GroupProtocol) {
+            return Direction::Other;
         }
+
+        let rank = |value| self.guarantee.possible_values().iter().position(|other| *other == value);
+        if rank(self.to) > rank(self.from) { Direction::Weaker } else { Direction::Stronger }
     }
 }
 
@@ -160,49 +160,59 @@ fn idempotence_cause(effective: &Effective<'_>) -> (KeyId, &'static str) {
     let Some(setting) = effective.setting(key::ENABLE_IDEMPOTENCE) else {
         return (key::ENABLE_IDEMPOTENCE, "the client does not support idempotence");
     };
+
     let default = setting.because.unwrap_or("the default of enable.idempotence");
     if is_set(key::ENABLE_IDEMPOTENCE) {
         return (key::ENABLE_IDEMPOTENCE, "set explicitly");
     }
     if effective.guarantees.idempotent == Some(true) {
-        let by_id = is_set(key::TRANSACTIONAL_ID);
-        return if by_id {
+        return if is_set(key::TRANSACTIONAL_ID) {
             (key::TRANSACTIONAL_ID, "required by transactional.id")
         } else {
             (key::ENABLE_IDEMPOTENCE, default)
         };
     }
+
+    if setting.because.is_none() {
+        return (key::ENABLE_IDEMPOTENCE, default);
+    }
+
     let weakens =
         |key| effective.value(key).and_then(|value| rules_out_idempotence(key, value)) == Some(true);
     // `retries=0` comes first, because the producer tests it first.
     let causes = IDEMPOTENCE_CONDITIONS.into_iter().filter(|key| is_set(*key) && weakens(*key));
     let cause = causes.min_by_key(|key| *key != key::RETRIES);
-    (cause.filter(|_| setting.because.is_some()).unwrap_or(key::ENABLE_IDEMPOTENCE), default)
+    (cause.unwrap_or(key::ENABLE_IDEMPOTENCE), default)
 }
 
 /// Returns the key that determines whether retries can duplicate or reorder a partition's records, and an
 /// explanation.
 fn retry_guarantee_cause(guarantee: Guarantee, effective: &Effective<'_>) -> (KeyId, &'static str) {
     let Guarantees { idempotent, acknowledged_by, ordered, duplicates_on_retry, .. } = effective.guarantees;
-    let number = |key| effective.value(key).and_then(Value::as_number);
-    let is_good = if guarantee == Guarantee::Ordered {
-        ordered == Some(true)
-    } else {
-        duplicates_on_retry == Some(false)
-    };
+    let is_about_order = guarantee == Guarantee::Ordered;
+    let holds = if is_about_order { ordered == Some(true) } else { duplicates_on_retry == Some(false) };
     let (cause, _) = idempotence_cause(effective);
-    match guarantee {
-        Guarantee::Ordered if !is_good => {
-            (cause, "without idempotence, other requests in flight can overtake a retry")
-        }
-        _ if !is_good => (cause, "without idempotence the broker stores retried batches again"),
-        Guarantee::Ordered if idempotent == Some(true) => (cause, "idempotence preserves order"),
-        _ if idempotent == Some(true) => (cause, "with idempotence the broker discards duplicates"),
-        _ if number(key::RETRIES) == Some(0) => (key::RETRIES, "there are no retries"),
-        _ if acknowledged_by == Some(Acknowledged::Nobody) => {
-            (key::ACKS, "the producer does not wait for acknowledgements")
-        }
-        _ => (key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, "one request is in flight at a time"),
+
+    if !holds {
+        let because = if is_about_order {
+            "without idempotence, other requests in flight can overtake a retry"
+        } else {
+            "without idempotence the broker stores retried batches again"
+        };
+        (cause, because)
+    } else if idempotent == Some(true) {
+        let because = if is_about_order {
+            "idempotence preserves order"
+        } else {
+            "with idempotence the broker discards duplicates"
+        };
+        (cause, because)
+    } else if effective.value(key::RETRIES).and_then(Value::as_number) == Some(0) {
+        (key::RETRIES, "there are no retries")
+    } else if acknowledged_by == Some(Acknowledged::Nobody) {
+        (key::ACKS, "the producer does not wait for acknowledgements")
+    } else {
+        (key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, "one request is in flight at a time")
     }
 }
 
@@ -213,10 +223,12 @@ pub(super) fn find_changes<'a>(
     path: &ReleasePath<'a>,
 ) -> Vec<GuaranteeChange> {
     let changes = Guarantee::ALL.into_iter().filter_map(|guarantee| {
-        let (before, after) = (guarantee.value_in(&from.guarantees)?, guarantee.value_in(&to.guarantees)?);
+        let before = guarantee.value_in(&from.guarantees)?;
+        let after = guarantee.value_in(&to.guarantees)?;
         if before == after {
             return None;
         }
+
         let (key, because) = guarantee.deciding_setting(to);
         Some(GuaranteeChange {
             guarantee,
@@ -228,6 +240,7 @@ pub(super) fn find_changes<'a>(
             because,
         })
     });
+
     let mut changes: Vec<GuaranteeChange> = changes.collect();
     changes.sort_by_key(|change| (change.direction(), change.guarantee));
     changes

@@ -75,13 +75,14 @@ pub(super) fn find_changes<'a>(
 ) -> Vec<KeyChange> {
     let [from, to] = ends;
     let unread = ignored_or_deprecated_keys(file, client, ends, path);
-    let mut changes: Vec<KeyChange> = Vec::new();
     let removed = explicit_keys(from)
         .filter(|(key, _)| to.setting(*key).is_none())
         .map(|(key, entry)| (key, entry, removal_status(key, from)));
     let is_unread =
         |entry: usize| unread.iter().any(|change| change.entry == entry && change.fate == KeyStatus::Ignored);
     let new = explicit_keys(to).filter(|(key, entry)| from.setting(*key).is_none() && !is_unread(*entry));
+
+    let mut changes: Vec<KeyChange> = Vec::new();
     for (key, entry, status) in removed.chain(new.map(|(key, entry)| (key, entry, KeyStatus::New))) {
         let is_new = status == KeyStatus::New;
         let because = match (to.version.family(), is_new) {
@@ -90,6 +91,7 @@ pub(super) fn find_changes<'a>(
             (_, true) => "the previous client rejected it".into(),
             (_, false) => "the client now rejects it".into(),
         };
+
         let has_final_status = |effective: &Effective<'_>| effective.setting(key).is_some() == is_new;
         let [with, without] = if is_new { [to, from] } else { [from, to] };
         let is_idle =
@@ -102,6 +104,7 @@ pub(super) fn find_changes<'a>(
             is_idle,
         });
     }
+
     let was_recognised = |change: &KeyChange| explicit_keys(from).any(|(_, entry)| entry == change.entry);
     changes.extend(unread.into_iter().filter(was_recognised));
     changes.sort_by_key(|change| (change.fate, change.entry));
@@ -142,21 +145,26 @@ fn ignored_or_deprecated_keys<'a>(
 ) -> Vec<KeyChange> {
     let [from, to] = ends;
     let is_set = |key: &'static KeyId| to.setting(*key).is_some_and(|setting| setting.entry().is_some());
-    let mut rules = RuleSet::NONE;
-    let mut relevant = self::rules()
+    let mut relevant = rules()
         .iter()
         .filter(|rule| reported_status(rule).is_some() && reported_keys(rule).any(is_set))
         .peekable();
     if relevant.peek().is_none() {
         return Vec::new();
     }
-    relevant.for_each(|rule| rules.set(rule, true));
+
+    let mut rules = RuleSet::NONE;
+    for rule in relevant {
+        rules.set(rule, true);
+    }
     let options = Options { rules, ..Options::default() };
+
     // Only the client's own part: checking the whole file for each of its clients takes quadratic time.
     let client_part =
         file.classification.zip_parts(file.document).find(|(part, _)| std::ptr::eq(*part, client.document));
     let (document, classification) = client_part.unwrap_or((file.document, file.classification));
     let findings = check(&File { id: file.id, document, classification }, path.releases(), &options);
+
     let is_new =
         |finding: &&Finding| finding.clients.contains(to.version) && !finding.clients.contains(from.version);
     let new_findings = findings.iter().filter(|finding| finding.roles.contains(&client.role)).filter(is_new);

@@ -27,21 +27,24 @@ pub(super) fn no_effect_reason(
     let key = after.definition.key;
     let certain = |because| Some(NoEffect { because, is_sure: true });
     let conditional = |because| Some(NoEffect { because, is_sure: false });
+
     let no_jmx_before = from.value(key::AUTO_INCLUDE_JMX_REPORTER) == Some(&Value::Boolean(false));
     if are_equivalent(key, &before.value, &after.value) && !(key == key::METRIC_REPORTERS && no_jmx_before) {
         return certain("the two values are equivalent");
     }
+
+    let is_member_key = GROUP_MEMBER_KEYS.contains(&key);
+    if to.is_assigned && (is_member_key || key == key::MAX_POLL_INTERVAL_MS) {
+        return certain("the client assigns its own partitions and joins no group");
+    }
+    if is_member_key && to.guarantees.group_protocol == Some(GroupProtocol::Consumer) {
+        return certain("with group.protocol=consumer the broker controls it");
+    }
+
     let both_from = |origin| [before, after].iter().all(|setting| setting.origin == origin);
     let is_computed = both_from(ValueOrigin::Override);
     let is_default = both_from(ValueOrigin::Default);
-    let broker_assigns = to.guarantees.group_protocol == Some(GroupProtocol::Consumer);
     match key {
-        _ if to.is_assigned && (GROUP_MEMBER_KEYS.contains(&key) || key == key::MAX_POLL_INTERVAL_MS) => {
-            certain("the client assigns its own partitions and joins no group")
-        }
-        _ if broker_assigns && GROUP_MEMBER_KEYS.contains(&key) => {
-            certain("with group.protocol=consumer the broker controls it")
-        }
         key::GROUP_ID | key::CLIENT_ID if code_may_set_group_id(to) => {
             conditional("it depends on whether code sets group.id")
         }
@@ -105,11 +108,17 @@ pub(super) fn are_equivalent(key: KeyId, from: &Value<'_>, to: &Value<'_>) -> bo
         Value::List(list) => list.is_empty(),
         _ => false,
     };
+    if is_none(from) && is_none(to) {
+        return true;
+    }
+
     let is_jmx = |value: &Value<'_>| value.as_list().is_some_and(|list| list == [JMX]);
-    // `SSLContext` treats both names the same; `ssl.enabled.protocols` selects the TLS versions.
     let is_newest = |value: &Value<'_>| matches!(value.as_text(), Some("TLS" | "TLSv1.3"));
-    is_none(from) && is_none(to)
-        || key == key::SSL_PROTOCOL && is_newest(from) && is_newest(to)
+    match key {
+        // `SSLContext` treats both names the same; `ssl.enabled.protocols` selects the TLS versions.
+        key::SSL_PROTOCOL => is_newest(from) && is_newest(to),
         // Up to 3.9.2 the JMX reporter is included implicitly.
-        || key == key::METRIC_REPORTERS && (is_none(from) && is_jmx(to) || is_jmx(from) && is_none(to))
+        key::METRIC_REPORTERS => (is_none(from) && is_jmx(to)) || (is_jmx(from) && is_none(to)),
+        _ => false,
+    }
 }

@@ -45,15 +45,19 @@ impl Peers {
             file_clients.filter_map(|client| client.application.as_ref()).collect();
         let profiles: HashSet<Option<&str>> = file.parts().iter().map(|part| part.profile(None)).collect();
         let name = file.source().name();
+
         let is_peer = |part: &Document| {
-            let is_own = part.source().name() == name && profiles.contains(&part.profile(None));
-            part.client().filter(|_| !is_own).is_some_and(|client| {
-                let is_same_application =
-                    client.application.as_ref().is_some_and(|id| applications.contains(id));
-                is_same_application && client.site.is_none()
-                    || client.sources().any(|source| source.name() == name)
-            })
+            let Some(client) = part.client() else { return false };
+            let is_being_upgraded = part.source().name() == name && profiles.contains(&part.profile(None));
+            if is_being_upgraded {
+                return false;
+            }
+
+            let is_same_application = client.application.as_ref().is_some_and(|id| applications.contains(id));
+            let reads_file = || client.sources().any(|source| source.name() == name);
+            (is_same_application && client.site.is_none()) || reads_file()
         };
+
         let related = self.0.iter().filter(|(document, _)| document.parts().iter().any(is_peer));
         let subjects =
             related.flat_map(|(document, classification)| ClientConfig::all(document, classification, false));

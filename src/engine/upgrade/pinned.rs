@@ -45,14 +45,18 @@ impl PinnedFile {
             if batch.len() > 1 && pinned.insert(&batch, &mut inserted).is_some() {
                 continue;
             }
+
             for pin in &batch {
                 if pinned.insert(std::slice::from_ref(pin), &mut inserted).is_none() {
                     let document = pin.part.document;
                     let line = document.syntax().format_line(&document.name_of(&pin.key), &pin.value);
-                    pinned.by_hand.extend((!pinned.by_hand.contains(&line)).then_some(line));
+                    if !pinned.by_hand.contains(&line) {
+                        pinned.by_hand.push(line);
+                    }
                 }
             }
         }
+
         pinned.added = inserted.into_added_lines(pinned.document.source());
         pinned
     }
@@ -66,15 +70,15 @@ impl PinnedFile {
         if changes.is_empty() {
             return Some(());
         }
+
         let document = apply_changes(&self.document, changes.clone())
             .filter(|document| pins.iter().all(|pin| pin.is_present_in(document)))?;
+
         let source = self.document.source();
         changes.sort_by_key(|change| change.span);
         for edit in changes.into_iter().rev().map(|change| Edit::of(FileId(0), change)) {
-            inserted.insert(
-                edit.span.start,
-                encode_edit_text(&edit, source).len().saturating_sub(edit.span.len()),
-            );
+            let added_length = encode_edit_text(&edit, source).len().saturating_sub(edit.span.len());
+            inserted.insert(edit.span.start, added_length);
         }
         self.document = document;
         Some(())
@@ -123,9 +127,9 @@ fn insertion_batches<'a>(
     let mut next_batches = HashMap::new();
     for client in clients {
         let part = PartLocator::of(original, client.given.document);
-        let batch_index = next_batches
-            .entry(part.index.filter(|_| client.given.subject.role == Role::Connector))
-            .or_insert(0);
+        let connector = if client.given.subject.role == Role::Connector { part.index } else { None };
+        let batch_index = next_batches.entry(connector).or_insert(0);
+
         for (pin, (key, value)) in client.pins.lines.iter().zip(client.pins.key_value_pairs()) {
             if *batch_index == batches.len() {
                 batches.push(Vec::new());
@@ -162,11 +166,13 @@ impl<'a> PartLocator<'a> {
         if is_whole_file && self.document.family() != Family::Java && edited.parts().is_empty() {
             return Some(edited);
         }
+
         let identity = |part: &Document| (part.client_kind(), part.label(), part.file_name().to_owned());
         let is_same = |part: &&Document| identity(part) == identity(self.document);
         edited.parts().get(index).filter(is_same).or_else(|| {
             let mut same = edited.parts().iter().filter(is_same);
-            same.next().filter(|_| same.next().is_none())
+            let first = same.next()?;
+            same.next().is_none().then_some(first)
         })
     }
 }

@@ -71,11 +71,12 @@ impl Pins {
             let because =
                 format!("{} fails to start with this file, so there is nothing to pin", before.version);
             let values = changed.values.iter().map(|change| PinnedValue::Value(change.key));
-            let all = values
-                .chain(changed.guarantees.iter().map(|change| PinnedValue::Guarantee(change.guarantee)));
-            pins.unpinnable = all.map(|what| Unpinnable { what, because: because.clone() }).collect();
+            let guarantees = changed.guarantees.iter().map(|change| PinnedValue::Guarantee(change.guarantee));
+            pins.unpinnable =
+                values.chain(guarantees).map(|what| Unpinnable { what, because: because.clone() }).collect();
             return pins;
         }
+
         let releases = [before.version, after.version];
         pins.prefix = client_ref.subject.prefix(client_ref.inner, &releases);
         let others =
@@ -83,17 +84,19 @@ impl Pins {
         let others: Vec<(&ClientRef<'_>, Effective<'_>)> = others
             .filter_map(|other| Some((other, resolve_known_settings(other, before.version)?)))
             .collect();
+
         for change in &changed.values {
             let key = pins.prefix.clone() + change.key.name();
-            match pin_for_change(change, [before, after])
-                .and_then(|pin| find_conflict(&pin, &key, client_ref, &others).map_or(Ok(pin), Err))
-            {
+            let pin = pin_for_change(change, [before, after])
+                .and_then(|pin| find_conflict(&pin, &key, client_ref, &others).map_or(Ok(pin), Err));
+            match pin {
                 Ok(pin) => pins.lines.push(pin),
                 Err(because) => {
                     pins.unpinnable.push(Unpinnable { what: PinnedValue::Value(change.key), because });
                 }
             }
         }
+
         // One pin can make another ineffective or invalid.
         loop {
             let lines = pins.key_value_pairs();
@@ -136,10 +139,12 @@ impl Pins {
         ends: [&Effective<'_>; 2],
         pinned: &Comparison<'_>,
     ) -> Option<(usize, String)> {
-        let (before, after) = (pinned.before.as_ref()?, pinned.after.as_ref()?);
+        let before = pinned.before.as_ref()?;
+        let after = pinned.after.as_ref()?;
+
         for (end, pinned) in ends.into_iter().zip([before, after]) {
             let is_new = |refusal: &&Refusal| {
-                !end.refusals.iter().any(|known| known.reason == refusal.reason && known.key == refusal.key)
+                !end.refusals.iter().any(|old| old.reason == refusal.reason && old.key == refusal.key)
             };
             let refused = pinned.refusals.iter().filter(is_new).find_map(|refusal| {
                 let is_involved = |pin: &Pin| refusal.key == Some(pin.key) || refusal.with.contains(&pin.key);
@@ -149,6 +154,7 @@ impl Pins {
                 return Some((index, format!("{} rejects it when it is set explicitly", end.version)));
             }
         }
+
         let differs = |pin: &Pin| {
             implied_setting(before, pin.key).is_some_and(|before| after.value(pin.key) != Some(&before.value))
         };
@@ -169,9 +175,10 @@ impl Pins {
         let guarantees =
             pinned.guarantees.iter().map(|change| (PinnedValue::Guarantee(change.guarantee), change.because));
         let remaining: Vec<(PinnedValue, &str)> = values.chain(guarantees).collect();
-        self.unpinnable.retain(|known| remaining.iter().any(|(what, _)| *what == known.what));
+
+        self.unpinnable.retain(|listed| remaining.iter().any(|(what, _)| *what == listed.what));
         for (what, because) in remaining {
-            if self.unpinnable.iter().all(|known| known.what != what) {
+            if self.unpinnable.iter().all(|listed| listed.what != what) {
                 self.unpinnable.push(Unpinnable { what, because: because.into() });
             }
         }
@@ -190,12 +197,14 @@ fn pin_for_change(change: &ValueChange, [before, after]: [&Effective<'_>; 2]) ->
     if key == key::CLIENT_ID {
         return Err("it is generated for each client".into());
     }
+
     let is_sticky = |effective: &Effective<'_>| effective.version >= release!("2.4.0");
     if key == key::PARTITIONER_CLASS && is_sticky(after) && !is_sticky(before) {
         return Err(
             "since 2.4.0 this class switches partitions per batch instead of per record (KIP-480)".into()
         );
     }
+
     let value_of = |effective: &Effective<'_>| {
         implied_setting(effective, key).map(|setting| format_value(key, &setting.value))
     };
@@ -216,27 +225,32 @@ fn find_conflict(
     let is_open = |client_ref: &ClientRef<'_>| {
         client_ref.document.client().is_some_and(|client| client.may_override(key))
     };
+
     // A profile or a later declared file that sets exactly the same property name overrides the pin.
     let overrides_pin = |other: &Document| {
-        let own = client_ref.document;
-        let Some(entry) = other.last(key).filter(|entry| entry.raw_key() == own.name_of(key)) else {
+        let pinned = client_ref.document;
+        let Some(entry) = other.last(key).filter(|entry| entry.raw_key() == pinned.name_of(key)) else {
             return false;
         };
-        let files = other.declared().into_iter().flat_map(|client| &client.files).map(|one| one.file.name());
-        let mut later = files.skip_while(|name| *name != own.source().name()).skip(1);
-        later.any(|name| name == entry.source().name())
-            || own.profile(None).is_none() && other.profile(None).is_some()
+        let files =
+            other.declared().into_iter().flat_map(|client| &client.files).map(|layer| layer.file.name());
+        let mut later = files.skip_while(|name| *name != pinned.source().name()).skip(1);
+        let is_in_later_file = later.any(|name| name == entry.source().name());
+        is_in_later_file || (pinned.profile(None).is_none() && other.profile(None).is_some())
     };
+
     // The pin goes into the same application files that a client read only from container variables lacks.
     let lacks_only_files = |other: &Document| {
         other
             .client()
             .is_some_and(|client| client.lacks_application_files && client.open_reasons().count() == 1)
     };
+
     let (other, _) = others.iter().find(|(other, effective)| {
         implied_setting(effective, pin.key).is_some_and(|setting| {
             let differs = format_value(pin.key, &setting.value).as_ref() != Some(&pin.value);
-            is_open(other) && !lacks_only_files(other.document) || differs && !overrides_pin(other.document)
+            let may_differ = is_open(other) && !lacks_only_files(other.document);
+            may_differ || (differs && !overrides_pin(other.document))
         })
     })?;
     let file = other.document.source().name();

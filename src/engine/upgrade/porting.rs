@@ -30,10 +30,10 @@ pub(super) fn differences(
     from: &Effective<'_>,
     to: &Effective<'_>,
 ) -> impl Iterator<Item = (KeyId, &'static str)> {
+    let is_compared =
+        |key: &KeyId| ALWAYS_COMPARED_KEYS.contains(key) || from.is_set(*key) || to.is_set(*key);
     let mut differing = Vec::new();
-    for key in
-        KeyId::all().filter(|key| ALWAYS_COMPARED_KEYS.contains(key) || from.is_set(*key) || to.is_set(*key))
-    {
+    for key in KeyId::all().filter(is_compared) {
         let (Some(before), Some(after)) = (from.setting(key), to.setting(key)) else { continue };
         let values = canonical_value(key, &before.value).zip(canonical_value(key, &after.value));
         if values.is_some_and(|(before, after)| before != after) {
@@ -45,16 +45,20 @@ pub(super) fn differences(
             differing.push((impact_rank(key), after.definition.key, because));
         }
     }
+
     differing.sort_unstable();
     differing.into_iter().map(|(_, key, because)| (key, because))
 }
 
 /// Normalises a value to a spelling that all client families share. Returns `None` if the value is unknown.
 fn canonical_value(key: KeyId, value: &Value<'_>) -> Option<String> {
+    if *value == Value::Unknown {
+        return None;
+    }
+
     let text = value.as_list().map_or_else(|| value.to_string(), |items| items.join(","));
     let lower = text.to_lowercase();
     let canonical = match (key, lower.as_str()) {
-        _ if *value == Value::Unknown => return None,
         (key::AUTO_OFFSET_RESET, "smallest") => "earliest",
         (key::AUTO_OFFSET_RESET, "largest") => "latest",
         (key::AUTO_OFFSET_RESET, "error") | (key::COMPRESSION_TYPE, "null") => "none",

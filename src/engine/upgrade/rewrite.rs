@@ -38,11 +38,12 @@ fn removable_entries<'a>(clients: &[ClientUpgrade<'a>]) -> Vec<Entry<'a>> {
     let mut entries: Vec<Entry<'a>> = Vec::new();
     for client in clients {
         for new in client.adopt.iter().map(|index| entry(client, *index)) {
-            if entries.iter().all(|known| known.key_span != new.key_span) {
+            if entries.iter().all(|listed| listed.key_span != new.key_span) {
                 entries.push(new);
             }
         }
     }
+
     let needs = |client: &ClientUpgrade<'a>, at: Span| {
         let is_same_entry = |index: &usize| entry(client, *index).key_span == at;
         let settings = client.changes.after.iter().flat_map(|after| &after.settings);

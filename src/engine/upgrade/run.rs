@@ -171,10 +171,10 @@ pub fn reports_failure(
     rule_for_refusal(refusal, after, document).map_or_else(
         || {
             // The key in the file may have a prefix, as Spring's property names do.
-            let matches_key = |known: &str, key: &str| {
-                known.strip_suffix(key).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('.'))
+            let matches_key = |in_file: &str, key: &str| {
+                in_file.strip_suffix(key).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('.'))
             };
-            let mentions_key = |key: &str| finding.keys.iter().any(|known| matches_key(known, key));
+            let mentions_key = |key: &str| finding.keys.iter().any(|in_file| matches_key(in_file, key));
             finding.outcome == Outcome::RefusesToStart && refusal.key_name().is_some_and(mentions_key)
         },
         |rule| rule.id == finding.rule,
@@ -187,48 +187,57 @@ impl Upgrade {
         let endpoints = UpgradeEndpoints::for_target(self.to.as_deref(), notices)?;
         #[cfg(feature = "system")]
         let endpoints = endpoints.with_base_revision(self.base.as_deref(), &self.scope)?;
+
         let mut reading = Reading::prepare(&self.scope, notices)?;
         let context = Context::of(&mut reading, &self.brokers)?;
         let requested = reading.tasks.iter().map(|task| task.input.shown.clone()).collect();
         let read = reading.read(notices);
         let peers = Peers::load(read.iter().map(|(_, document)| &**document), &reading.lookup)?;
+
         let mut report = Report::default();
         let mut files = Vec::new();
-        let mut unknown = Vec::new();
+        let mut release_errors = Vec::new();
         for (task, document) in read {
             // `--from` only specifies a release, and a pin could break a file of another library.
             let classification = task.classify_with_detected_library(&document);
-            if !ClientConfig::all(&document, &classification, task.applied.complete).is_empty() {
-                if let Some(family) = endpoints.missing_family(&task, &document) {
-                    reading.failed |= task.input.named;
+            if ClientConfig::all(&document, &classification, task.applied.complete).is_empty() {
+                if task.input.named {
                     let path = &task.input.shown;
-                    notices.note(&format!(
-                        "{path} skipped: it has no {family} client (`ackward diff` compares libraries)"
-                    ));
+                    notices.note(&format!("{path}: no Kafka client ({})", classification.because));
+                }
+                continue;
+            }
+
+            if let Some(family) = endpoints.missing_family(&task, &document) {
+                reading.failed |= task.input.named;
+                let path = &task.input.shown;
+                notices.note(&format!(
+                    "{path} skipped: it has no {family} client (`ackward diff` compares libraries)"
+                ));
+                continue;
+            }
+
+            let [from, to] = match endpoints.for_file(&task, &document) {
+                Err(error @ (Error::NoReleaseInUse(_) | Error::UnclearReleaseInUse { .. }))
+                    if !task.input.named =>
+                {
+                    release_errors.push(error);
                     continue;
                 }
-                let [from, to] = match endpoints.for_file(&task, &document) {
-                    Err(error @ (Error::NoReleaseInUse(_) | Error::UnclearReleaseInUse { .. }))
-                        if !task.input.named =>
-                    {
-                        unknown.push(error);
-                        continue;
-                    }
-                    endpoints => endpoints?,
-                };
-                report.files.push(ReportedFile::new(
-                    &document,
-                    &classification,
-                    from,
-                    &task.applied.client_because,
-                ));
-                files.push(UpgradeFile { task, classification, from, to });
-            } else if task.input.named {
-                notices.note(&format!("{}: no Kafka client ({})", task.input.shown, classification.because));
-            }
+                endpoints => endpoints?,
+            };
+
+            report.files.push(ReportedFile::new(
+                &document,
+                &classification,
+                from,
+                &task.applied.client_because,
+            ));
+            files.push(UpgradeFile { task, classification, from, to });
         }
-        let skipped = unknown.len();
-        if let Some(error) = unknown.into_iter().next() {
+
+        let skipped = release_errors.len();
+        if let Some(error) = release_errors.into_iter().next() {
             if files.is_empty() {
                 return Err(error);
             }
@@ -236,6 +245,7 @@ impl Upgrade {
         } else if files.is_empty() && !reading.failed && !reading.all_excluded {
             notices.note("no client configuration found");
         }
+
         Ok(LoadedUpgrade {
             report,
             files,
@@ -253,9 +263,9 @@ impl LoadedUpgrade {
     pub fn subjects(&self) -> Vec<UpgradeSubject<'_>> {
         let mut subjects = Vec::new();
         for (index, UpgradeFile { task, classification, to, .. }) in self.files.iter().enumerate() {
-            let all =
+            let configs =
                 ClientConfig::all(&self.report.files[index].document, classification, task.applied.complete);
-            let in_family = all.into_iter().filter(|subject| subject.document.family() == to.family());
+            let in_family = configs.into_iter().filter(|subject| subject.document.family() == to.family());
             subjects.extend(in_family.map(|subject| UpgradeSubject { file: FileId(index), subject }));
         }
         subjects
@@ -280,9 +290,9 @@ impl LoadedUpgrade {
     /// Computes the effects of the upgrade on each client.
     pub fn compare<'a>(&'a self, clients: &'a [UpgradeCandidate<'a>]) -> Vec<ClientUpgrade<'a>> {
         #[cfg(feature = "system")]
-        let by_file = clients.par_chunk_by(|one, other| one.file == other.file);
+        let by_file = clients.par_chunk_by(|client, next| client.file == next.file);
         #[cfg(not(feature = "system"))]
-        let by_file = clients.chunk_by(|one, other| one.file == other.file);
+        let by_file = clients.chunk_by(|client, next| client.file == next.file);
         let changes: Vec<_> = by_file.map(|clients| self.compare_file(clients)).collect();
         let mut upgraded: Vec<_> = changes.into_iter().flatten().collect();
         drop_inherited_pins(&mut upgraded);
@@ -308,31 +318,34 @@ impl LoadedUpgrade {
         file_clients: &'a [UpgradeCandidate<'a>],
         peers: &[ClientRef<'_>],
         file: &File<'_>,
-        found: &ClientFindings,
+        findings: &ClientFindings,
     ) -> ClientUpgrade<'a> {
         let UpgradeFile { task, from, to, .. } = &self.files[client.file.0];
         let client_ref = client.client_ref;
         let from = *from;
         let to = *to;
-        let is_in_code =
-            client_ref.document.client().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
-        let client_findings = || found.for_client(client_ref.subject);
+
+        let client_findings = || findings.for_client(client_ref.subject);
         let changed_findings = client_findings().filter(|finding| {
             client.is_first && finding.clients.contains(from) != finding.clients.contains(to)
         });
         let (mut new, mut gone) = changed_findings.cloned().partition(|finding| finding.clients.contains(to));
         remove_milder_findings(&mut new, &mut gone);
-        let others = file_clients.iter().filter(|other| !std::ptr::eq(*other, client));
+
         // Connectors and clients in code are each pinned separately.
+        let is_in_code =
+            client_ref.document.client().is_some_and(|client| Host::Code.is_source_of(&client.metadata));
+        let is_pinned_separately = is_in_code || client_ref.subject.role == crate::kafka::Role::Connector;
         let is_affected = |other: &ClientRef<'_>| {
-            client_ref.subject.role != crate::kafka::Role::Connector && !is_in_code
-                || std::ptr::eq(other.document, client_ref.document)
+            !is_pinned_separately || std::ptr::eq(other.document, client_ref.document)
         };
+        let others = file_clients.iter().filter(|other| !std::ptr::eq(*other, client));
         let others: Vec<ClientRef<'_>> = others
             .map(|other| other.client_ref)
             .filter(is_affected)
             .chain(peers.iter().copied().filter(|peer| peer.role == client_ref.role))
             .collect();
+
         let changes = Comparison::of(&client_ref, file, from, to);
         let failure = changes.after.as_ref().and_then(|after| Some((after, after.construction().refusal?)));
         let explains_failure = |finding: &&Finding| {
@@ -341,10 +354,12 @@ impl LoadedUpgrade {
             };
             finding.clients.contains(to) && failure.as_ref().is_some_and(is_reported)
         };
+
         let options = &self.options;
         let mut adopt =
             if options.adopt { adopt::redundant_entries(&client_ref, from, to) } else { Vec::new() };
         adopt.retain(|entry| peers::is_removable(client_ref.document.entry(*entry), peers, from, to));
+
         ClientUpgrade {
             file: client.file,
             given: client_ref,
@@ -403,19 +418,23 @@ impl LoadedUpgrade {
     /// client's pins would break.
     #[cfg(feature = "system")]
     pub(crate) fn pin_conflicts(&self, client: &ClientUpgrade<'_>) -> Vec<String> {
+        let (Some(before), Some(after)) = (&client.changes.before, &client.changes.after) else {
+            return Vec::new();
+        };
+        if client.pins.lines.is_empty() {
+            return Vec::new();
+        }
+
         let task = &self.files[client.file.0].task;
-        let ends = client.changes.before.as_ref().zip(client.changes.after.as_ref());
-        let Some((before, after)) = ends.filter(|_| !client.pins.lines.is_empty()) else { return Vec::new() };
         let path = &task.input.shown;
         let mut warnings = Vec::new();
         for requirement in task.applied.project.requirements(path.as_ref()) {
-            warnings
-                .extend(requirement.newly_met_conditions(client.given.document, before, after).iter().map(|required| {
-                format!(
+            for required in requirement.newly_met_conditions(client.given.document, before, after) {
+                warnings.push(format!(
                     "{path}: {} requires {required}, which holds on {} but not with the pinned behaviour of {}",
                     requirement.origin, client.to, client.from
-                )
-            }));
+                ));
+            }
         }
         warnings
     }
@@ -446,12 +465,15 @@ fn drop_inherited_pins(clients: &mut [ClientUpgrade<'_>]) {
     let (bases, variants): (Vec<usize>, Vec<usize>) = (0..clients.len())
         .filter(|index| application(&clients[*index]).is_some())
         .partition(|index| clients[*index].given.document.profile(None).is_none());
+
     let key = |index: &usize| {
         let client = &clients[*index].given;
-        let service = client.document.client().and_then(|own| own.application.as_deref()).unwrap_or_default();
+        let service =
+            client.document.client().and_then(|layered| layered.application.as_deref()).unwrap_or_default();
         PairingKey { service, ..PairingKey::from(client) }
     };
     let keys = [&bases, &variants].map(|side| side.iter().map(key).collect::<Vec<_>>());
+
     for ([base, variant], by) in pair_clients([&keys[0], &keys[1]]) {
         let base = bases[base];
         let variant = variants[variant];

@@ -45,25 +45,32 @@ pub(super) fn find_changes<'a>(
         };
         return porting::differences(from, to).map(change).collect();
     }
+
     let keys = |effective: &Effective<'a>| {
         let definitions = effective.settings.iter().map(|setting| setting.definition);
-        let is_used = |one: &&Definition| effective.role.client().is_none_or(|client| one.is_used_by(client));
-        let current = definitions.filter(is_used).filter(|one| !one.has_trait(Trait::Hidden));
+        let is_used = |definition: &&Definition| {
+            effective.role.client().is_none_or(|client| definition.is_used_by(client))
+        };
+        let current = definitions.filter(is_used).filter(|definition| !definition.has_trait(Trait::Hidden));
         current.map(|definition| definition.key).collect::<Vec<_>>()
     };
     let removed = keys(from).into_iter().filter(|key| to.setting(*key).is_none());
+
     let changes = keys(to).into_iter().chain(removed).filter_map(|key| {
-        let (before, after) = (implied_setting(from, key)?, implied_setting(to, key)?);
+        let before = implied_setting(from, key)?;
+        let after = implied_setting(to, key)?;
         // An unknown value does not count as changed.
         let unknown = [&before.value, &after.value].contains(&&Value::Unknown);
         if unknown || before.value == after.value {
             return None;
         }
+
         // An entry that only one of the releases reads is reported as a key change instead.
         let is_known_to_both = from.setting(key).is_some() && to.setting(key).is_some();
         if !is_known_to_both && (is_set_by_entry(&before) || is_set_by_entry(&after)) {
             return None;
         }
+
         Some(ValueChange {
             key,
             since: path.true_since(|effective| {
@@ -74,6 +81,7 @@ pub(super) fn find_changes<'a>(
             idle: no_effect_reason(from, to, [&before, &after]),
         })
     });
+
     let mut changes: Vec<ValueChange> = changes.collect();
     changes.sort_by_key(|change| (change.idle.is_some(), impact_rank(change.key), change.key));
     changes

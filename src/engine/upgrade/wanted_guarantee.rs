@@ -41,20 +41,22 @@ impl FromStr for WantedGuarantee {
         if let Some(required) = DeliveryGuarantee::named(text) {
             return Ok(Self::from_required(required));
         }
+
         let (name, answer) = text.split_once('=').map_or((text, None), |(name, answer)| (name, Some(answer)));
         let name = name.replace('-', "_");
         let Some(guarantee) = Guarantee::ALL.into_iter().find(|guarantee| guarantee.name() == name) else {
-            let known = Guarantee::ALL.map(Guarantee::name).join(", ");
+            let json_names = Guarantee::ALL.map(Guarantee::name).join(", ");
             let required = DeliveryGuarantee::ALL.map(DeliveryGuarantee::name).join(", ");
-            return Err(format!("unknown guarantee `{name}`; use one of {known}, or of {required}"));
+            return Err(format!("unknown guarantee `{name}`; use one of {json_names}, or of {required}"));
         };
+
         let values = guarantee.possible_values();
         let display = |answer: &GuaranteeValue| match answer {
             GuaranteeValue::Is(yes) => yes.to_string(),
             GuaranteeValue::Word(word) => (*word).to_owned(),
         };
         let wanted = answer
-            .map_or(Some(values[0]), |answer| values.iter().copied().find(|known| display(known) == answer));
+            .map_or(Some(values[0]), |answer| values.iter().copied().find(|value| display(value) == answer));
         let answer = wanted.ok_or_else(|| {
             format!("{name} must be one of {}", values.iter().map(display).collect::<Vec<_>>().join(", "))
         })?;
@@ -98,7 +100,10 @@ impl WantedGuarantee {
     ) -> Option<ProvidedOn> {
         let path = ReleasePath::of(client, from, to);
         let applies = |effective: &Effective<'_>| self.is_provided_by(effective).is_some();
-        path.iter().any(|(_, effective)| effective.is_some_and(applies)).then_some(())?;
+        if !path.iter().any(|(_, effective)| effective.is_some_and(applies)) {
+            return None;
+        }
+
         let providing = path.iter().filter(|(_, effective)| {
             may_start(*effective)
                 && effective.is_some_and(|effective| self.is_provided_by(effective) == Some(true))

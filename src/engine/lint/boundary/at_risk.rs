@@ -67,12 +67,16 @@ impl ReadersAtRisk {
         if !rows.iter().filter(is_listed).any(lacks_read_committed_by_default) {
             return None;
         }
-        let test = WriterTest::new(inventory);
-        let mut writers: Vec<_> = rows.iter().filter(is_listed).filter_map(|row| test.find_in(row)).collect();
+
+        let writer_test = WriterTest::new(inventory);
+        let mut writers: Vec<_> =
+            rows.iter().filter(is_listed).filter_map(|row| writer_test.find_in(row)).collect();
         writers.retain(|writer| !boundary.paired_writers.contains(&writer.row.id()));
         if writers.is_empty() || requires_read_committed(inventory, lookup) {
             return None;
         }
+
+        // Keep only the readers and the writers that may have a partner.
         let shown = borrowed_rows_to_show(rows.iter().filter(is_listed).map(Cow::Borrowed));
         let mut readers = uncompared_readers(&shown, boundary, inventory);
         let with_role = |role| rows.iter().filter(|row| row.role == Some(role)).collect::<Vec<_>>();
@@ -87,6 +91,7 @@ impl ReadersAtRisk {
         if readers.is_empty() {
             return None;
         }
+
         let proved = any_by_service(writers.iter().map(|writer| writer.row), |row| {
             row.has_guarantee(Transactional) == Some(true)
         });
@@ -143,12 +148,12 @@ fn connect_prefix(row: &ListedClient, inventory: &Inventory) -> Option<&'static 
 }
 
 /// Whether one client's settings file is for production, and the other's for an earlier stage with its own cluster.
-fn are_for_other_stages(one: &ListedClient, other: &ListedClient) -> bool {
+fn are_for_other_stages(writer: &ListedClient, reader: &ListedClient) -> bool {
     // A package may be called `dev`.
     let stage = |row: &ListedClient| {
         if is_source_code(&row.path) { Stage::Unnamed } else { Stage::preferring_production(&row.path) }
     };
-    let stages = [stage(one), stage(other)];
+    let stages = [stage(writer), stage(reader)];
     stages.contains(&Stage::Production) && stages.contains(&Stage::BeforeProduction)
 }
 
@@ -164,6 +169,7 @@ fn uncompared_readers<'a>(
     };
     let rows = rows.iter().map(Cow::as_ref);
     let compared: HashSet<_> = rows.clone().filter(is_compared).map(ListedClient::id).collect();
+
     let has_rule = |id: ClientId| has_boundary_rule(&inventory.files[id.file]);
     let readers = rows.filter(|row| lacks_read_committed_by_default(row));
     readers.filter(|row| !compared.contains(&row.id()) && clients_of(row, inventory).any(has_rule)).collect()

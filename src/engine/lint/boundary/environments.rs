@@ -15,8 +15,8 @@ impl<'a> Environments<'a> {
         let by_service = |rows: &[&'a ListedClient]| {
             let mut names = HashMap::<_, HashSet<_>>::new();
             for row in rows {
-                let own = row.environments.iter().map(String::as_str);
-                names.entry(&*row.identity.service).or_default().extend(own);
+                let environments = row.environments.iter().map(String::as_str);
+                names.entry(&*row.identity.service).or_default().extend(environments);
             }
             names
         };
@@ -32,7 +32,8 @@ impl<'a> Environments<'a> {
                 return true;
             }
             // A reader runs with its default settings wherever it has no others.
-            name == "default" && writer.environments.iter().any(|own| !of_reader.contains(own.as_str()))
+            name == "default"
+                && writer.environments.iter().any(|environment| !of_reader.contains(environment.as_str()))
         };
         reader.environments.is_empty() || reader.environments.iter().any(meets)
     }

@@ -54,10 +54,11 @@ impl<'a> ReaderFindings<'a> {
     /// Reports a reader, unless another writer or pipeline has done so.
     pub(super) fn add(&mut self, reader: &ListedClient, writer: Writer<'_>, is_affected: bool) {
         let Some(id) = clients_of(reader, self.inventory).next() else { return };
-        if let Some(known) = self.by_client.get_mut(&id) {
-            known.is_affected |= is_affected;
+        if let Some(reported) = self.by_client.get_mut(&id) {
+            reported.is_affected |= is_affected;
             return;
         }
+
         let file = &self.inventory.files[id.file];
         let mut target =
             self.context.target(&file.task, &file.rule_input(id.file), file.task.applied.clients);
@@ -67,6 +68,7 @@ impl<'a> ReaderFindings<'a> {
         else {
             return;
         };
+
         self.point_to_writer(&mut violation.finding, writer);
         if writer.is_by_window {
             let way_out = "if that producer no longer uses transactions, remove its saved window instead";
@@ -74,6 +76,7 @@ impl<'a> ReaderFindings<'a> {
         }
         self.assumptions.downgrade_if_handled_in_code(&mut violation);
         self.by_client.insert(id, ReaderFinding { violation, is_affected });
+
         let has_line = reader.cell(ReadCommitted).is_some_and(|cell| cell.as_written().location.is_some());
         if !has_line && !reader.identity.is_declared {
             self.with_default.entry(reader.id()).or_default().push(id);
@@ -127,8 +130,8 @@ impl<'a> ReaderFindings<'a> {
             let Some(base) = clients.iter().find(is_base) else { continue };
             let shared = self.by_client[base].violation.clone();
             for id in clients.iter().filter(|id| !is_base(id)) {
-                if let Some(own) = self.by_client.get_mut(id) {
-                    own.violation = Violation { client: id.part, ..shared.clone() };
+                if let Some(in_variant) = self.by_client.get_mut(id) {
+                    in_variant.violation = Violation { client: id.part, ..shared.clone() };
                 }
             }
         }
@@ -144,6 +147,7 @@ impl<'a> ReaderFindings<'a> {
             let Some(client) = part.client().filter(|client| client.call.is_some()) else { continue };
             let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
             let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));
+
             for file in loaded_files.filter(|file| files[*file].plain_role(0).is_some()) {
                 let loaded = ClientId { file, part: 0 };
                 let Some(in_file) = self.by_client.get(&loaded) else { continue };
@@ -151,6 +155,7 @@ impl<'a> ReaderFindings<'a> {
                 repeats.push(if is_file_kept { *id } else { loaded });
             }
         }
+
         for id in repeats {
             self.by_client.remove(&id);
         }

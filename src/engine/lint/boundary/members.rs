@@ -12,7 +12,7 @@ use crate::{
         load::{
             inventory::Inventory,
             loaded::{ClientId, LoadedFile},
-            pipeline_members::{ClientIndex, Selection},
+            pipeline_members::ClientIndex,
             redundant_rows,
         },
         parallel,
@@ -44,26 +44,32 @@ impl<'a> MemberFiles<'a> {
         let paths: BTreeSet<&Path> =
             pipelines.flat_map(ResolvedPipeline::files).map(|(_, path)| path).collect();
         let selections: Vec<_> = paths.into_iter().map(|path| (path, index.select(path))).collect();
+
         let listing_files = selections.iter().flat_map(|(_, selection)| selection.listing_files());
         let rows = list_rows(listing_files.collect(), inventory, context);
 
+        // A row is found through its clients. An unread row, which has no role, is found through its file.
         let mut by_client = HashMap::<ClientId, Vec<usize>>::new();
         let mut unread_by_file = HashMap::<usize, Vec<usize>>::new();
         for (position, row) in rows.iter().enumerate() {
             for id in clients_of(row, inventory) {
                 by_client.entry(id).or_default().push(position);
             }
-            if let Some(file) = inventory.index_named(&row.path).filter(|_| row.role.is_none()) {
+            if row.role.is_none()
+                && let Some(file) = inventory.index_named(&row.path)
+            {
                 unread_by_file.entry(file).or_default().push(position);
             }
         }
-        let member = |(path, selection): (&'a Path, Selection)| {
-            let read = selection.clients.iter().filter_map(|id| by_client.get(id));
-            let unread = selection.with_gaps.iter().filter_map(|file| unread_by_file.get(file));
-            let loaded = index.file(path);
-            (path, MemberFile { loaded, rows: read.chain(unread).flatten().copied().collect() })
-        };
-        Self { inventory, by_path: selections.into_iter().map(member).collect(), rows }
+
+        let mut by_path = HashMap::new();
+        for (path, selection) in selections {
+            let read_rows = selection.clients.iter().filter_map(|id| by_client.get(id));
+            let unread_rows = selection.with_gaps.iter().filter_map(|file| unread_by_file.get(file));
+            let positions = read_rows.chain(unread_rows).flatten().copied().collect();
+            by_path.insert(path, MemberFile { loaded: index.file(path), rows: positions });
+        }
+        Self { inventory, by_path, rows }
     }
 
     pub(super) fn file(&self, path: &Path) -> Option<&'a LoadedFile> {
@@ -75,7 +81,8 @@ impl<'a> MemberFiles<'a> {
     pub(super) fn rows(&self, key: Role, path: &Path, role: Role) -> Vec<&ListedClient> {
         let positions = self.by_path.get(path).into_iter().flat_map(|member| &member.rows);
         let mut rows: Vec<_> = positions.map(|position| &self.rows[*position]).collect();
-        rows.retain(|row| row.role.or(row.unread_role).is_none_or(|own| own == role));
+        rows.retain(|row| row.role.or(row.unread_role).is_none_or(|row_role| row_role == role));
+
         if key == Role::Streams {
             let files = &self.inventory.files;
             let is_streams =

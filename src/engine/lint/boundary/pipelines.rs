@@ -106,11 +106,13 @@ impl<'a> PipelineClients<'a> {
             Role::Producer,
         );
         let readers = rows_under(&[Role::Consumer, Role::Streams], Role::Consumer);
+
         let mut files = pipeline.files().filter_map(|(_, path)| members.file(path));
         let mut clients = producers.iter().chain(&readers).flat_map(|row| clients_of(row, inventory));
         let is_affected = files.any(|file| file.interest == Interest::Requested)
             || clients.any(|id| inventory.files[id.file].affected[id.part]);
         drop(clients);
+
         let mut writers: Vec<_> = producers.iter().filter_map(|row| writer_test.find_in(row)).collect();
         if writers.is_empty()
             && let Some(file) = file_of_sized_producer(pipeline, members)
@@ -148,10 +150,14 @@ impl<'a> PipelineClients<'a> {
                 is_compared(*writer, reader, file, inventory) && environments.meet(writer.row, reader)
             });
             let Some(&first) = writers.first() else { continue };
+
             let Some(reads_committed) = reader.has_guarantee_as_written(ReadCommitted) else {
-                unknown.extend(warnings::wants_warnings(file).then_some(reader));
+                if warnings::wants_warnings(file) {
+                    unknown.push(reader);
+                }
                 continue;
             };
+
             writers.retain(|writer| writer.row.identity.service != reader.identity.service);
             results.paired_writers.extend(writers.iter().map(|writer| writer.row.id()));
             results.compared_readers.extend(clients_of(reader, inventory));
@@ -179,9 +185,12 @@ impl<'a> PipelineClients<'a> {
             warnings::describe_unknown_producer(pipeline, &self.producers, kind)
         };
 
-        match describe(ListedGuarantee::as_written).filter(|_| self.readers.iter().any(is_at_risk)) {
-            Some(warning) => results.warnings.push(warning),
-            None => results.notes.extend(describe(|cell| cell)),
+        if let Some(warning) = describe(ListedGuarantee::as_written)
+            && self.readers.iter().any(is_at_risk)
+        {
+            results.warnings.push(warning);
+        } else {
+            results.notes.extend(describe(|cell| cell));
         }
     }
 }

@@ -89,9 +89,9 @@ impl<'a> WriterTest<'a> {
         for &row in producers {
             let Some(id) = clients_of(row, self.inventory).next() else { continue };
             let producer = &self.participants(id)[0];
-            let is_of_plain_file = match producer.document.client().filter(|_| row.call.is_some()) {
-                Some(client) => !has_no_id(row) && client.loads(source.name()),
-                None => producer.has_plain_files(),
+            let is_of_plain_file = match producer.document.client() {
+                Some(client) if row.call.is_some() => !has_no_id(row) && client.loads(source.name()),
+                _ => producer.has_plain_files(),
             };
             if is_of_plain_file && producer.may_get_transactional_id() {
                 writers.push(Writer { row, id, is_by_window: true });

@@ -51,6 +51,7 @@ pub(crate) fn report_applied_fixes(fixes: &[AppliedFix], are_written: bool, noti
             notices.note(&format!("and {}", pluralize(edits.len() - MAX_NAMED, "more edit")));
         }
     }
+
     let steps = fixes.iter().flat_map(|fix| fix.steps.iter().map(|step| (step, &*fix.path)));
     for (step, paths) in group_by_key(steps) {
         let paths = sorted_unique(paths);

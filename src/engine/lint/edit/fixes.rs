@@ -55,11 +55,13 @@ pub(crate) fn apply(
         _ => None,
     };
     let mut changes = apply_until_stable(first, level, &Skipped::new(), request, context)?;
+
     let report = &first.run.report;
     let fixes = report.findings.iter().flat_map(|finding| edit_targets(finding, report));
     // Each suspect costs a trial run, so the fixes of other files are left alone.
     let suspects: Skipped<'_> = fixes.filter(|(name, _)| objection(&changes, name).is_some()).collect();
     let mut skipped = suspects.clone();
+
     // In those files, re-enable the fixes one rule at a time to find the cause.
     for rule in suspects.iter().map(|(_, rule)| *rule).collect::<BTreeSet<_>>() {
         skipped.retain(|(_, other)| *other != rule);
@@ -74,14 +76,18 @@ pub(crate) fn apply(
     if !skipped.is_empty() {
         changes = apply_until_stable(first, level, &skipped, request, context)?;
     }
-    let wanted =
-        report.findings.iter().filter_map(|finding| finding.fix.as_ref()).filter(|fix| level.includes(fix));
-    let edited = sorted_unique(wanted.flat_map(|fix| &fix.edits).map(|edit| edit.file));
-    for file in edited.into_iter().filter(|file| changes.is_empty() && !first.requested.contains(file)) {
-        notices.note(&format!(
-            "a fix would edit {}; name that file to apply it",
-            report.file(file).source().name()
-        ));
+
+    if changes.is_empty() {
+        let wanted = report
+            .findings
+            .iter()
+            .filter_map(|finding| finding.fix.as_ref())
+            .filter(|fix| level.includes(fix));
+        let edited = sorted_unique(wanted.flat_map(|fix| &fix.edits).map(|edit| edit.file));
+        for file in edited.into_iter().filter(|file| !first.requested.contains(file)) {
+            let name = report.file(file).source().name();
+            notices.note(&format!("a fix would edit {name}; name that file to apply it"));
+        }
     }
     Ok(changes.into_values().collect())
 }
@@ -102,13 +108,16 @@ fn apply_until_stable(
     let mut changes = Changes::new();
     let mut applied = apply_round(first, level, skipped, &mut changes);
     let attempted: Vec<_> =
-        fixable_findings(first, level, skipped).into_iter().flat_map(|(_, all)| all).collect();
+        fixable_findings(first, level, skipped).into_iter().flat_map(|(_, findings)| findings).collect();
+
     // A later round may fix an error that an earlier one caused, so only a file's last check counts.
     let mut caused = HashMap::new();
     for _ in 0..MAX_ROUNDS {
         if applied.is_empty() {
             break;
         }
+
+        // Check the files that the last round changed.
         let lookup = request.lookup.with_overlay(changes.values().map(|change| change.file.after.source()));
         let inputs = applied.keys().map(|name| changes[name].input.clone()).collect();
         let mut pass = Pass::new(&FileRequest::for_inputs(lookup, inputs), context, &mut NoNotices)?;
@@ -121,20 +130,23 @@ fn apply_until_stable(
                 pass.requested.insert(FileId(index));
             }
         }
+
         let errors = new_errors(&first.run.report, &pass.run.report);
         let remaining = remaining_findings(&attempted, &first.run.report, &pass.run.report);
         for name in pass.run.report.files.iter().map(|file| file.source().name()) {
             let error = errors.get(name).copied().map(SideEffect::NewError);
-            caused.insert(
-                name.to_owned(),
-                error.or(remaining.get(name).copied().map(SideEffect::FindingRemains)),
-            );
+            let remaining_finding = remaining.get(name).copied().map(SideEffect::FindingRemains);
+            caused.insert(name.to_owned(), error.or(remaining_finding));
         }
+
         applied = apply_round(&pass, level, skipped, &mut changes);
     }
+
     for (name, change) in &mut changes {
         change.rejected = change.rejected.or(caused.remove(name).flatten());
     }
+
+    // A file that still changed in the last round has fixes that undo each other, so it gets none.
     for (name, mut rules) in applied {
         rules.sort_unstable();
         rules.dedup();
@@ -186,10 +198,12 @@ fn apply_round(
         if files.iter().any(|file| applied.contains_key(report.file(*file).source().name())) {
             continue;
         }
+
         let (round, fixed) = fix::apply_and_list(&findings, level, |file| report.file(file).source());
         let mut fixed: Vec<_> =
-            fixed.into_iter().filter_map(|one| AppliedFix::of(one, report, &mut secrets)).collect();
+            fixed.into_iter().filter_map(|finding| AppliedFix::of(finding, report, &mut secrets)).collect();
         let mut count = round.applied.len();
+
         for (file, bytes) in round.changed {
             let before = Arc::clone(&report.file(file).document);
             let name = before.source().name().to_owned();
@@ -205,6 +219,7 @@ fn apply_round(
                 applied: Vec::new(),
                 rejected: None,
             });
+
             change.rejected =
                 change.rejected.or_else(|| fix::verify_fixes(&before, &after, file, &findings, level).err());
             if change.rejected.is_none() {

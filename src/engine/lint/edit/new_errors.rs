@@ -24,16 +24,16 @@ pub(crate) fn new_findings<'a>(
     least: Severity,
 ) -> HashMap<&'a str, &'static str> {
     let counts = |finding: &&Finding| finding.severity >= least;
-    let mut known: HashMap<_, usize> = HashMap::new();
+    let mut allowances: HashMap<_, usize> = HashMap::new();
     for old in before.findings.iter().filter(counts) {
         let name = before.file(old.file).source().name();
-        *known.entry((name, old.severity, Some(old.rule))).or_default() += 1;
+        *allowances.entry((name, old.severity, Some(old.rule))).or_default() += 1;
 
         // Fixing an error may uncover another in the same setting, or anywhere in the file if the error has
         // no key.
         if old.severity == Severity::Error {
             let key = old.keys.first().map(String::as_str);
-            *known.entry((name, old.severity, key)).or_default() +=
+            *allowances.entry((name, old.severity, key)).or_default() +=
                 if key.is_some() { 1 } else { after.findings.len() };
         }
     }
@@ -43,22 +43,26 @@ pub(crate) fn new_findings<'a>(
         let name = after.file(new.file).source().name();
         let of_errors = [Some(new.rule), new.keys.first().map(String::as_str), None]
             .map(|subject| (name, Severity::Error, subject));
+
+        // A finding that is not new uses up the first allowance that covers it.
         let is_known = [(name, new.severity, Some(new.rule))].iter().chain(&of_errors).any(|subject| {
-            known.get_mut(subject).filter(|count| **count > 0).map(|count| *count -= 1).is_some()
+            let Some(count) = allowances.get_mut(subject).filter(|count| **count > 0) else { return false };
+            *count -= 1;
+            true
         });
         if !is_known {
             direct.insert(name, new.rule);
         }
     }
 
-    let mut all = direct.clone();
+    let mut affected = direct.clone();
     for file in &after.files {
         let names = || file.document.source_map().into_iter().flat_map(SourceMap::sources).map(Source::name);
         if let Some(rule) = names().find_map(|name| direct.get(name)) {
-            all.extend(names().map(|name| (name, *rule)));
+            affected.extend(names().map(|name| (name, *rule)));
         }
     }
-    all
+    affected
 }
 
 #[cfg(test)]

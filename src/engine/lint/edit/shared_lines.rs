@@ -56,13 +56,15 @@ impl<'a> Loaders<'a> {
         let affected: HashSet<_> = self.report.declared_clients(finding).into_iter().collect();
         let loaders = self.by_file.get(name).into_iter().flatten();
         let (mut with, without): (Vec<Loader<'a>>, Vec<_>) =
-            loaders.partition(|(.., client)| client.instances().any(|one| affected.contains(&one)));
+            loaders.partition(|(.., client)| client.instances().any(|instance| affected.contains(&instance)));
+
         let is_partly_checked = self.partly_checked.contains(name);
         // Unchecked environments may load a service's own file too, so the comment goes in a later one if it can.
         if is_partly_checked && with.iter().all(|(last_own_file, ..)| *last_own_file != finding.file) {
             return with;
         }
-        let shares_file = |(.., client): &Loader<'_>| client.own_files().all(|own| own.name() != name);
+
+        let shares_file = |(.., client): &Loader<'_>| client.own_files().all(|file| file.name() != name);
         with.retain(shares_file);
         let has_role = |(file, ..): &Loader<'_>| {
             self.report
@@ -77,16 +79,17 @@ impl<'a> Loaders<'a> {
 
     /// Whether a copy of `line` in a client's last own file would decide its value, and change that of no environment.
     fn can_repeat(&self, line: Entry<'_>, (file, _, client): Loader<'_>) -> bool {
-        let own = self.report.file(file).source().name();
+        let own_file = self.report.file(file).source().name();
         let keeps_value = |(_, part, other): &Loader<'_>| match part.last_by_raw_key(line.key) {
             Some(entry) => {
-                entry.value == line.value || other.position_of(entry.source().name()) > other.position_of(own)
+                entry.value == line.value
+                    || other.position_of(entry.source().name()) > other.position_of(own_file)
             }
             // Another prefix of the same files does not read the key.
             None => other.position_of(line.source().name()).is_some(),
         };
-        client.position_of(line.source().name()) < client.position_of(own)
-            && self.by_file[own].iter().all(keeps_value)
+        client.position_of(line.source().name()) < client.position_of(own_file)
+            && self.by_file[own_file].iter().all(keeps_value)
     }
 }
 
@@ -95,18 +98,17 @@ impl<'a> Loaders<'a> {
 pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> Result<Vec<Source>, Error> {
     let report = &pass.run.report;
     let loaders = Loaders::of(report);
+
     let mut copies = BTreeMap::<_, BTreeMap<_, _>>::new();
-    for finding in report.findings.iter().filter(|one| Rule::reports_requirement(one.rule)) {
+    for finding in report.findings.iter().filter(|finding| Rule::reports_requirement(finding.rule)) {
         let Some(line) =
             finding.span.and_then(|span| report.file(finding.file).document.entry_at(span.start))
         else {
             continue;
         };
-        for loader @ (file, part, _) in loaders
-            .needing_own_exception(finding)
-            .into_iter()
-            .filter(|(file, ..)| pass.requested.contains(file))
-        {
+
+        let clients = loaders.needing_own_exception(finding).into_iter();
+        for loader @ (file, part, _) in clients.filter(|(file, ..)| pass.requested.contains(file)) {
             let Some(setting) = part.last_by_raw_key(line.raw_key()) else { continue };
             // A secret cannot be required. This is a second safeguard, because a copied value is also printed.
             let obstacle = if !is_public_setting(setting.key, setting.value) {
@@ -122,6 +124,7 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
                 report.file(file).source().name(), line.source().name(), line.line));
         }
     }
+
     let mut changed = Vec::new();
     for (file, lines) in copies {
         let source = report.file(file).source();
@@ -132,19 +135,19 @@ pub(super) fn repeat_deciding_lines(pass: &Pass, notices: &mut dyn Notices) -> R
                 document.with_entry(document.entries().last(), NewEntry { key, value, because: "" })?;
             Some(Source::new(text.name(), apply_edits(&text, &[Edit::of(file, change)])?))
         };
-        if let Some(after) = lines.values().try_fold(source.clone(), append) {
-            write(&pass.run.tasks[file.0].input, source, &after)?;
-            for line in lines.values() {
-                notices.note(&format!(
-                    "{}: copied {}={} from {}, so that its comment covers no other client",
-                    source.name(),
-                    line.key,
-                    line.value,
-                    line.source().name()
-                ));
-            }
-            changed.push(after);
+        let Some(after) = lines.values().try_fold(source.clone(), append) else { continue };
+
+        write(&pass.run.tasks[file.0].input, source, &after)?;
+        for line in lines.values() {
+            notices.note(&format!(
+                "{}: copied {}={} from {}, so that its comment covers no other client",
+                source.name(),
+                line.key,
+                line.value,
+                line.source().name()
+            ));
         }
+        changed.push(after);
     }
     Ok(changed)
 }

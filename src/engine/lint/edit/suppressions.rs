@@ -42,24 +42,29 @@ pub(crate) fn add_suppressions(
         let error = io::Error::other("cannot add suppression comments to standard input");
         return Err(Error::Write { path: "-".into(), error });
     }
+
     let repeated = repeat_deciding_lines(&pass, notices)?;
     let request = &FileRequest { lookup: request.lookup.with_overlay(repeated.iter()), ..request.clone() };
     // Without a copied line, a second check would only cost time.
     let pass = if repeated.is_empty() { pass } else { check(request)? };
     let gaps = pass.gap_kinds();
     let Pass { run, requested, .. } = pass;
+
+    // Plan the comments of each file.
     let findings =
         findings_to_comment(&run.report).into_iter().filter(|finding| requested.contains(&finding.file));
     let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
     let plan = |(id, findings): (FileId, Vec<Finding>)| {
         let document = &run.report.file(id).document;
-        let all = run.report.suppression_edits(id, &findings, reason);
-        let is_verified = are_harmless(document, &all);
-        let edits = if is_verified { all } else { harmless_parts(document, &all) };
+        let comments = run.report.suppression_edits(id, &findings, reason);
+        let is_verified = are_harmless(document, &comments);
+        let edits = if is_verified { comments } else { harmless_parts(document, &comments) };
         Plan { id, document, findings, edits, is_verified }
     };
     let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
     let plans_were_empty = run.report.findings.is_empty();
+
+    // A trial run shows which comments work.
     let try_plans = |plans: &[Plan<'_>]| {
         let texts: Vec<Source> = plans.iter().filter_map(Plan::edited_source).collect();
         check(&FileRequest { lookup: request.lookup.with_overlay(texts.iter()), ..request.clone() })
@@ -78,6 +83,7 @@ pub(crate) fn add_suppressions(
     }
     let trial = trial.run.report;
     let remaining: HashSet<_> = trial.findings.iter().map(|finding| finding_key(finding, &trial)).collect();
+
     // An info that passes needs no exception, and the report may not even show it.
     let needs_exception = |finding: &&Finding| finding.severity > Severity::Info || run.is_failed_by(finding);
     let mut changed = Vec::new();
@@ -85,10 +91,13 @@ pub(crate) fn add_suppressions(
         let source = plan.document.source();
         let unsuppressed = plan.take_unsuppressed_findings(&remaining);
         let count = unsuppressed.iter().filter(needs_exception).count();
+
+        // Plan again, for only the findings that the comments suppressed in the trial run.
         let verified = plan.edits;
         let tried: HashSet<_> = verified.iter().map(|edit| edit.span).collect();
         plan.edits = run.report.suppression_edits(plan.id, &plan.findings, reason);
         plan.edits.retain(|edit| tried.contains(&edit.span));
+
         if count > 0 {
             let is_json = Path::new(source.name()).extension().is_some_and(|extension| extension == "json");
             let cause = if is_json { " (JSON has no comments)" } else { "" };
@@ -98,6 +107,7 @@ pub(crate) fn add_suppressions(
                 pluralize(count, "finding"),
             ));
         }
+
         if let Some(after) = plan.edited_source() {
             // No file is written unless exactly these edits have passed verification together.
             if !plan.is_verified || plan.edits != verified {
@@ -110,6 +120,7 @@ pub(crate) fn add_suppressions(
             changed.push(after);
         }
     }
+
     let is_compared = request.recordings.is_some();
     let hint = if plans_were_empty && !is_compared {
         "; to accept a loss that the hook reports, add --diff-base HEAD"

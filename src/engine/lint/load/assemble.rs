@@ -37,16 +37,20 @@ pub(crate) fn assemble<'a>(
 ) -> Assemblies {
     let mut assemblies = BTreeMap::new();
     add_units(units, files, &mut assemblies);
+
     let nested = assemblies.keys().flat_map(|(index, root)| {
         ASSEMBLERS[*index].nested_roots(root, files).into_iter().map(|root| (*index, root))
     });
     add_units(nested.collect(), files, &mut assemblies);
+
     // A file that lists clients, or that a link points to, may also belong to units of other assemblers.
     let reached = assemblies.values().flat_map(|assembly| {
         let linked = assembly.links.iter().flat_map(|link| [&link.connector.source, &link.worker.source]);
         assembly.clients.iter().map(|client| &client.file).chain(linked).chain(&assembly.borrowed)
     });
     let mut reached: HashSet<OsString> = reached.map(|source| files.path(source).into()).collect();
+
+    // The units of the requested files are already assembled.
     for path in paths {
         if reached.is_empty() {
             break;
@@ -56,6 +60,7 @@ pub(crate) fn assemble<'a>(
     let further =
         parallel::map(reached.into_iter().collect(), |path| assembly_units_for(Path::new(&path), files));
     add_units(further.concat(), files, &mut assemblies);
+
     let links = assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.links)).collect();
     let profiles =
         assemblies.values_mut().flat_map(|assembly| std::mem::take(&mut assembly.profiles)).collect();

@@ -26,6 +26,7 @@ pub(super) fn assign_families(
     let applied = &task.applied;
     let spec = &applied.settings.client;
     let requested = task.requested_releases();
+
     let detect = |library| {
         if lookup.isolated {
             return None;
@@ -33,6 +34,7 @@ pub(super) fn assign_families(
         let path = files.path(document.source());
         release_of(library, applied.built_file(&path).parent()?, files)
     };
+
     let finish = |client: &mut LayeredClient| {
         if client.library == ClientLibrary::Java {
             return;
@@ -50,15 +52,19 @@ pub(super) fn assign_families(
             client.release_source = ReleaseSource::Newer;
         }
     };
+
     // In source code, the import determines the family.
     if document.non_java_clients().next().is_some() {
         let mut clients: Vec<LayeredClient> =
             document.parts().iter().filter_map(Document::client).cloned().collect();
-        clients.iter_mut().for_each(finish);
+        for client in &mut clients {
+            finish(client);
+        }
         return Some(attach(document.shared_copy().copy(), clients));
     }
+
     // A project's Java release does not rule out other clients in the project.
-    let only_family = requested.families().next().filter(|_| requested.families().count() == 1);
+    let only_family = if requested.families().count() == 1 { requested.families().next() } else { None };
     let hints = FamilyHints {
         requested: only_family.filter(|family| {
             !family.is_go() && (*family != Family::Java || matches!(spec.by, SettingSource::Flag(_)))
@@ -69,12 +75,15 @@ pub(super) fn assign_families(
         uses_java: applied.client_from != ReleaseOrigin::Nobody,
         uses_librdkafka: &|| detect(ClientLibrary::Librdkafka).is_some(),
     };
+
     let is_enabled = applied.settings.preset.value.inputs().contains(InputKind::NonJavaClients)
         || !requested.difference(VersionSet::ALL).is_empty();
     let assigned = hints.apply(document, finish)?;
     if is_enabled || assigned.non_java_clients().next().is_none() {
         return Some(assigned);
     }
+
+    // The preset does not read non-Java clients, so the file is either skipped or read as the Java client's.
     if classify(document).kind == Kind::NotKafka {
         let gap = Gap::needs_newer_preset("files of non-Java clients");
         return Some(unparsed_document(document.source(), document.syntax()).with_gaps([gap]));

@@ -74,10 +74,11 @@ fn settings_of_declared_clients(
 ) -> Result<Option<Arc<FileSettings>>, Error> {
     let clients: Vec<&DeclaredClient> = document.parts().iter().filter_map(Document::declared).collect();
     let Some(first) = clients.first() else { return Ok(None) };
-    let common =
-        first.own_files().filter(|own| clients.iter().all(|client| client.position_of(own.name()).is_some()));
-    let own: Vec<_> = common.map(|source| files.path(source)).collect();
-    lookup.settings_for_declared(&own, &first.block_directory, files, notices)
+    let common = first
+        .own_files()
+        .filter(|file| clients.iter().all(|client| client.position_of(file.name()).is_some()));
+    let own_files: Vec<_> = common.map(|source| files.path(source)).collect();
+    lookup.settings_for_declared(&own_files, &first.block_directory, files, notices)
 }
 
 /// Whether a file configures only Connect workers, connectors or containerised brokers.

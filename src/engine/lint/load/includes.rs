@@ -13,14 +13,18 @@ use crate::{
 pub(super) fn open_includes(document: &Document, files: &Files) -> Option<Document> {
     let is_plain = |part: &Document| {
         !part.is_part()
-            || part.client().is_some_and(|own| !own.has_code() && part.source_kind(None).is_none())
+            || part.client().is_some_and(|client| !client.has_code() && part.source_kind(None).is_none())
     };
     let parts = document.parts_or_self();
     if document.syntax() != Syntax::Properties || !parts.iter().all(is_plain) {
         return None;
     }
+
     let layers: Vec<_> = parts.iter().map(|part| unread_include(part, document, files)).collect();
-    layers.iter().flatten().next()?;
+    if layers.iter().all(Option::is_none) {
+        return None;
+    }
+
     let clients = parts.iter().zip(layers).map(|(part, layer)| {
         let mut client = part
             .client()
@@ -34,23 +38,20 @@ pub(super) fn open_includes(document: &Document, files: &Files) -> Option<Docume
 }
 
 fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<ClientLayer> {
-    let declared = part.declared().into_iter().flat_map(|own| &own.files);
-    let paths: Vec<_> = declared.map(|one| files.path(&one.file)).collect();
+    let declared = part.declared().into_iter().flat_map(|client| &client.files);
+    let paths: Vec<_> = declared.map(|declared| files.path(&declared.file)).collect();
     let loaded: Vec<_> = paths.iter().filter_map(|path| files.document(path).ok()).collect();
-    let mut lines = loaded
-        .iter()
-        .flat_map(|own| own.entries())
-        .chain(file.entries())
-        .filter(|entry| entry.key == "include");
-    let line = lines.find(|entry| {
-        let mut names = entry.value.split(',').map(str::trim).filter(|name| name.ends_with(".properties"));
-        names.any(|name| {
-            let beside = normalize_path(files.path(entry.source()).with_file_name("").join(name));
-            paths
-                .iter()
-                .all(|path| *path != beside && (!path.ends_with(name) || *path == files.path(entry.source())))
-        })
+
+    let entries = loaded.iter().flat_map(|document| document.entries()).chain(file.entries());
+    let line = entries.filter(|entry| entry.key == "include").find(|entry| {
+        let including = files.path(entry.source());
+        let is_declared = |name: &str| {
+            let beside = normalize_path(including.with_file_name("").join(name));
+            paths.iter().any(|path| *path == beside || (path.ends_with(name) && *path != including))
+        };
+        entry.value.split(',').map(str::trim).any(|name| name.ends_with(".properties") && !is_declared(name))
     })?;
+
     let source = UnreadSource::outside("the file that `include` names is not declared in [[properties]]");
     Some(ClientLayer { opened_at: Some(line.into()), ..ClientLayer::open(source) })
 }

@@ -430,19 +430,20 @@ impl Inventory {
         let working_dir = &request.lookup.here;
         let mut inputs = Vec::with_capacity(request.inputs.len());
         for input in request.inputs.iter().cloned() {
-            if input.named {
-                let source = match files::read_in(&**self.cache.file_system(), &input, working_dir) {
-                    Ok(source) => source,
-                    Err(error) => {
-                        self.errors.push((input, error));
-                        continue;
-                    }
-                };
-                let reads_logs =
-                    || self.cache.project().inputs(&input.path(working_dir)).contains(InputKind::Logs);
-                self.cache.cache_source(&logs::condense(source, reads_logs));
+            if !input.named {
+                inputs.push(input);
+                continue;
             }
-            inputs.push(input);
+
+            match files::read_in(&**self.cache.file_system(), &input, working_dir) {
+                Ok(source) => {
+                    let reads_logs =
+                        || self.cache.project().inputs(&input.path(working_dir)).contains(InputKind::Logs);
+                    self.cache.cache_source(&logs::condense(source, reads_logs));
+                    inputs.push(input);
+                }
+                Err(error) => self.errors.push((input, error)),
+            }
         }
         inputs
     }

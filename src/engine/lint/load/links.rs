@@ -25,6 +25,7 @@ pub(crate) fn resolve(
     if links.is_empty() {
         return Vec::new();
     }
+
     let [connectors, workers] =
         [Role::Connector, Role::ConnectWorker].map(|role| EntryIndex::of(role, files, by_name));
     let find =
@@ -35,19 +36,23 @@ pub(crate) fn resolve(
         .collect();
     pairs.sort_unstable();
     pairs.dedup();
-    for pairs in pairs.chunk_by(|a, b| a.0.file == b.0.file) {
-        let releases = pairs
+
+    for pairs_of_file in pairs.chunk_by(|(a, _), (b, _)| a.file == b.file) {
+        let (ClientId { file, .. }, _) = pairs_of_file[0];
+        let releases = pairs_of_file
             .iter()
             .map(|(connector, worker)| (connector.part, worker_release(*worker, files)))
             .collect();
-        let file = pairs[0].0.file;
         inherit_releases(&mut files[file], &releases);
+
         let mut document = files[file].document.copy();
-        for (connector, worker) in pairs {
+        for (connector, worker) in pairs_of_file {
             document.set_worker(connector.part, files[worker.file].parts()[worker.part].shared_copy());
         }
         files[file].document = Arc::new(document);
     }
+
+    // A file that affects a worker also affects its connectors.
     for (connector, worker) in &pairs {
         if files[worker.file].affected[worker.part] && files[connector.file].interest == Interest::Related {
             files[connector.file].affected[connector.part] = true;
@@ -99,8 +104,10 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
     if file.task.applied.client_from == ReleaseOrigin::Settings {
         return;
     }
-    if let Some(ReleaseSelection { clients, because, from }) =
-        releases.get(&0).filter(|_| releases.len() == file.parts().len())
+
+    // If every client of the file has a worker, the file as a whole takes the release of the first.
+    if releases.len() == file.parts().len()
+        && let Some(ReleaseSelection { clients, because, from }) = releases.get(&0)
     {
         let clients = *clients;
         let client_because = Arc::clone(because);
@@ -109,16 +116,17 @@ fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSele
             FileSettings { clients, client_because, client_from, ..FileSettings::clone(&file.task.applied) };
         file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });
     }
+
     let mut indices = 0..;
     file.document = Arc::new(file.document.copy().with_each_part(|part| {
-        let known = indices
+        let inherited = indices
             .next()
             .and_then(|index| releases.get(&index))
             .filter(|release| release.from == ReleaseOrigin::File);
-        let release = known
-            .map(|known| DeclaredReleases { releases: known.clients, because: known.because.to_string() });
-        match part.metadata().filter(|place| place.release.is_none()).cloned() {
-            Some(place) => vec![part.with_metadata(ClientMetadata { release, ..place })],
+        let release = inherited
+            .map(|worker| DeclaredReleases { releases: worker.clients, because: worker.because.to_string() });
+        match part.metadata().filter(|metadata| metadata.release.is_none()).cloned() {
+            Some(metadata) => vec![part.with_metadata(ClientMetadata { release, ..metadata })],
             None => vec![part],
         }
     }));

@@ -127,19 +127,22 @@ impl LoadedFile {
     /// Returns the role of a checked file that consists of a single standalone configuration, and otherwise
     /// `None`.
     pub(crate) fn standalone_role(&self) -> Option<Role> {
-        self.classification.kind.role().filter(|_| self.document.parts().is_empty() && self.is_checked())
+        let role = self.classification.kind.role()?;
+        (self.document.parts().is_empty() && self.is_checked()).then_some(role)
     }
 
     /// Returns the role of a checked part that stands for whole plain files.
     pub(crate) fn plain_role(&self, part: usize) -> Option<Role> {
         let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
-        classification.kind.role().filter(|_| self.parts()[part].is_whole_file() && self.is_checked())
+        let role = classification.kind.role()?;
+        (self.parts()[part].is_whole_file() && self.is_checked()).then_some(role)
     }
 
     /// Like [`Self::plain_role`], but also for the plain properties file of another library than the Java client.
     pub(crate) fn role_in_any_library(&self, part: usize) -> Option<Role> {
         let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
-        classification.kind.role().filter(|_| has_plain_files(&self.parts()[part]) && self.is_checked())
+        let role = classification.kind.role()?;
+        (has_plain_files(&self.parts()[part]) && self.is_checked()).then_some(role)
     }
 
     /// Returns the directory part of the display path.
@@ -161,8 +164,8 @@ pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (Cli
             && file.is_checked()
             && !file.task.is_test(&file.task.applied.project.here)
     });
-    let parts = files.flat_map(|(file, own)| {
-        own.parts().iter().enumerate().map(move |(part, one)| (ClientId { file, part }, one))
+    let parts = files.flat_map(|(file, loaded)| {
+        loaded.parts().iter().enumerate().map(move |(part, document)| (ClientId { file, part }, document))
     });
     parts
         .filter_map(|(id, part)| Some((id, part.client()?)))
@@ -173,6 +176,6 @@ pub(crate) fn layered_clients(files: &[LoadedFile]) -> impl Iterator<Item = (Cli
 pub(crate) fn has_plain_files(client: &Document) -> bool {
     let is_of_other_library = client.family() != Family::Java
         && is_properties(client.source().file_name())
-        && client.client().is_some_and(|own| own.name.is_none());
+        && client.client().is_some_and(|layered| layered.name.is_none());
     client.is_whole_file() || is_of_other_library
 }

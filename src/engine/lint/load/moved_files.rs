@@ -67,6 +67,8 @@ impl MissingFile {
         loaded.retain(|(task, document)| {
             classify(document).roles().contains(&role) && is_available(task, lookup)
         });
+
+        // Rank the files: by their fitness for the role, then by the end of the path, then by the directory.
         let ranked = loaded.iter().map(|(task, document)| {
             let path = task.input.path(&lookup.here);
             let is_suitable =
@@ -74,6 +76,7 @@ impl MissingFile {
             let suffix = path.iter().rev().zip(old.iter().rev()).take_while(|(new, old)| new == old).count();
             ((is_suitable, suffix, path.parent() == old.parent()), path)
         });
+
         let is_early = |path: &Path| Stage::preferring_production(&relative_path(path, directory)).is_early();
         let ranked = ranked
             .filter(|((is_suitable, suffix, _), _)| *is_suitable || *suffix > 0)
@@ -81,6 +84,7 @@ impl MissingFile {
         #[cfg(feature = "system")]
         let ranked =
             ranked.filter(|(_, path)| !crate::workspace::git::existed_together(directory, &old, path));
+
         let ((is_suitable, suffix, has_directory), candidates) =
             group_by_key(ranked).into_iter().max_by_key(|(rank, _)| *rank).unwrap_or_default();
         Self {
@@ -98,27 +102,29 @@ impl MissingFile {
         directory: &Path,
         lookup: &Lookup,
     ) -> Option<String> {
-        let all = Self::all(pipeline, directory, lookup);
-        let missing = all.first()?;
+        let missing_files = Self::all(pipeline, directory, lookup);
+        let missing = missing_files.first()?;
         let shown = |path: &Path| {
             display_path_in(&*lookup.file_system, &normalize_path(directory.join(path)), &lookup.here)
         };
+
         if let Some(mistake) = missing.describe_if_no_file_name(directory, lookup) {
             return Some(format!(
                 "{}: {mistake}; a pipeline takes files, such as a service's application.yml, and [[require]] takes services",
                 shown(&missing.written)
             ));
         }
+
         let key = role_key(missing.role);
         let save = format!("--pipeline {} --save", shell_word(name));
         let remove = "if it was deleted, remove its line or the pipeline";
         let advice = match &missing.candidates[..] {
-            [] if all.iter().all(|file| file.candidates.is_empty()) => format!(
+            [] if missing_files.iter().all(|file| file.candidates.is_empty()) => format!(
                 "if it moved, write `{key} = \"NEW_PATH\"`; if it was deleted, remove its line, or let ackward do that: run `ackward txn-window {save}`"
             ),
             [only] => {
                 // The command succeeds only if it names the successor of every missing file.
-                let words = all.iter().map(|file| match &file.candidates[..] {
+                let words = missing_files.iter().map(|file| match &file.candidates[..] {
                     [only] => Some(format!("{} ", shell_word(&shown(only)))),
                     _ => None,
                 });

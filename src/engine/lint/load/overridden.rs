@@ -30,33 +30,35 @@ impl Overridden {
         let source = file.document.source();
         let applied = &file.task.applied;
         let path = files.path(source);
+
         // A library's client runs in each service that calls its factory.
         #[cfg(feature = "tree-sitter")]
-        if let Some(client) = part.client().filter(|own| {
-            own.call.is_some()
-                && applied.project.has_requirements()
-                && applied.project.has_strict_requirements()
-        }) {
+        if let Some(client) = part.client()
+            && client.call.is_some()
+            && applied.project.has_requirements()
+            && applied.project.has_strict_requirements()
+        {
             let callers = crate::input::code::factory_callers(client, files);
             let modules = callers.iter().filter_map(|caller| deployed_module(caller.parent()?, files));
-            return Self::of_modules(
-                modules.filter(|module| !path.starts_with(module)).collect(),
-                file,
-                files,
-            );
+            let other_modules = modules.filter(|module| !path.starts_with(module));
+            return Self::of_modules(other_modules.collect(), file, files);
         }
+
         let is_in_chart = || charts_around(&path, files).next().is_some();
         let has_only_variables = part.client().is_some_and(|client| client.lacks_application_files);
         let is_gap = part.client().is_none() && (!file.has_clients() || !file.document.parts().is_empty());
+        let is_unclaimed_gap = is_gap && !file.is_claimed;
         if identity.is_service_named
             || identity.rendered.is_some()
             || !applied.settings.preset.value.includes(Edition::V2026_5)
-            || !(has_only_variables || is_gap && !file.is_claimed || is_in_chart())
+            || !(has_only_variables || is_unclaimed_gap || is_in_chart())
         {
             return Self::Services(Vec::new());
         }
-        let weakens_any = |one: &Evidence| {
-            one.weakening().is_some() && OwnedLine::of(one, source, files).weakens_every_application()
+
+        let weakens_any = |evidence: &Evidence| {
+            evidence.weakening().is_some()
+                && OwnedLine::of(evidence, source, files).weakens_every_application()
         };
         if evidence_in(source, files).iter().any(weakens_any) {
             return Self::Any;
@@ -64,6 +66,7 @@ impl Overridden {
         if !has_only_variables && !is_in_chart() {
             return Self::Services(Vec::new());
         }
+
         // One values file may configure several services, and share its variables among them.
         let text = if has_only_variables { String::from_utf8_lossy(source.bytes()) } else { "".into() };
         let mut modules = modules_named_in_text_or_path(&text, &path, files);

@@ -32,9 +32,11 @@ pub(super) fn enforce_limits(document: Arc<Document>) -> Arc<Document> {
     if source.bytes().len() <= SETTINGS.max {
         return document;
     }
-    let gap = if memchr::memchr_iter(b'\n', source.bytes()).count().max(document.entries().len()) > LINES.max
-        || memchr::memchr_iter(b'\r', source.bytes()).count() > LINES.max
-    {
+
+    let count = |byte| memchr::memchr_iter(byte, source.bytes()).count();
+    let has_too_many_lines =
+        count(b'\n').max(document.entries().len()) > LINES.max || count(b'\r') > LINES.max;
+    let gap = if has_too_many_lines {
         if imports_client_library(source.name(), source.bytes()) == Some(false) {
             return document;
         }
@@ -45,9 +47,9 @@ pub(super) fn enforce_limits(document: Arc<Document>) -> Arc<Document> {
             || names_client_setting(source.bytes());
         has_settings.then(|| LINES.exceeded())
     } else {
-        match exceeded_count_limit(&document).filter(|_| classify(&document).is_checked()) {
-            Some(limit) => Some(limit.exceeded()),
-            None => return document,
+        match exceeded_count_limit(&document) {
+            Some(limit) if classify(&document).is_checked() => Some(limit.exceeded()),
+            _ => return document,
         }
     };
     Arc::new(unparsed_document(source, document.syntax()).with_gaps(gap))

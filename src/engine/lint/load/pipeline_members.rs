@@ -59,6 +59,7 @@ impl<'a> ClientIndex<'a> {
             real_clients: find_real_clients(files, cache, |_| true).into_iter().collect(),
             workers_with_connectors: links.iter().map(|(_, worker)| *worker).collect(),
         };
+
         for (position, file) in files.iter().enumerate() {
             index.add_file(position, file);
         }
@@ -71,17 +72,21 @@ impl<'a> ClientIndex<'a> {
     fn add_file(&mut self, position: usize, file: &'a LoadedFile) {
         let path = self.inventory.cache.path(file.document.source());
         let mut services = BTreeSet::new();
-        for (part, document) in file.parts().iter().enumerate().filter(|_| file.has_clients()) {
-            let id = ClientId { file: position, part };
-            let service = &*document.identity().service;
-            self.add_contributors(id, id);
-            self.by_service.entry(service).or_default().clients.insert(id);
-            services.insert(service);
+
+        if file.has_clients() {
+            for (part, document) in file.parts().iter().enumerate() {
+                let id = ClientId { file: position, part };
+                let service = &*document.identity().service;
+                self.add_contributors(id, id);
+                self.by_service.entry(service).or_default().clients.insert(id);
+                services.insert(service);
+            }
         }
         for (_, identity) in file.unread_clients.get().into_iter().flatten() {
             self.by_service.entry(&identity.service).or_default().with_gaps.insert(position);
             services.insert(&identity.service);
         }
+
         if !services.is_empty()
             && let Some(module) = owning_module(&path, None, &self.inventory.cache)
         {
@@ -113,6 +118,7 @@ impl<'a> ClientIndex<'a> {
         let file = &self.inventory.files[position];
         let mut selection = Selection::default();
         selection.with_gaps.insert(position);
+
         let is_plain = file.is_declared || file.standalone_role().is_some();
         if is_application_file(file_name(path)) && !is_plain {
             for service in self.services_of(path) {
@@ -125,6 +131,7 @@ impl<'a> ClientIndex<'a> {
         if selection.clients.is_empty() {
             selection.clients.extend(self.contributed_by(path));
         }
+
         // The tasks of a worker are listed under its connectors, if it has any.
         selection.clients.retain(|id| !self.workers_with_connectors.contains(id));
         let real = |id: &ClientId| *self.real_clients.get(id).unwrap_or(id);
@@ -154,7 +161,8 @@ impl<'a> ClientIndex<'a> {
         let is_declared = |id: &ClientId| {
             let part = &self.inventory.files[id.file].parts()[id.part];
             let mut listeners = part.client().into_iter().flat_map(|client| &client.listeners);
-            part.source().name() == source.name() || listeners.any(|one| own_listeners.includes(one.name()))
+            part.source().name() == source.name()
+                || listeners.any(|listener| own_listeners.includes(listener.name()))
         };
         self.services_of(path).flat_map(|service| &service.clients).copied().filter(is_declared).collect()
     }

@@ -6,7 +6,7 @@ use super::loaded::LoadedFile;
 use crate::{
     input::{
         assembly::InputKind,
-        client::LayerSetting,
+        client::LayeredClient,
         document::{Document, Entry, Host, Syntax},
     },
     kafka::{KeyId, prefix::PrefixKind},
@@ -15,29 +15,41 @@ use crate::{
 
 pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
     let used = LazyCell::new(|| lines_in_layers(files));
-    let gaps =
-        files.iter().enumerate().filter(|(_, file)| may_hide_clients(file)).filter_map(|(index, file)| {
-            let document = &*file.document;
-            let prefixes = Some(PrefixedKeys::all(document)).filter(|all| !all.is_empty())?;
-            let whole = file.classification.zip_parts(document).filter(|(part, _)| part.is_whole_file());
-            let own = whole.flat_map(|(part, found)| found.views.iter().flat_map(|view| view.settings(part)));
-            let own = own.filter(|(name, _)| KeyId::named(name).is_some()).map(|(_, entry)| entry.line);
-            let reported = document
-                .gaps()
-                .into_iter()
-                .filter_map(|gap| Some(document.source().line_at(gap.span?.start)));
-            let known: HashSet<_> = own.chain(reported).collect();
-            let is_read = |entry: Entry<'_>| {
-                known.contains(&entry.line) || used.contains(&(document.source().name(), entry.line))
-            };
-            let gaps = PrefixedKeys::gaps(&prefixes, document, is_read);
-            (!gaps.is_empty() && reports_gaps(file)).then_some((index, gaps))
-        });
-    let gaps: Vec<_> = gaps.collect();
+    let mut gaps_by_file = Vec::new();
+    for (index, file) in files.iter().enumerate().filter(|(_, file)| may_hide_clients(file)) {
+        let document = &*file.document;
+        let prefixes = PrefixedKeys::all(document);
+        if prefixes.is_empty() {
+            continue;
+        }
+
+        let accounted = accounted_lines(file);
+        let is_read = |entry: Entry<'_>| {
+            accounted.contains(&entry.line) || used.contains(&(document.source().name(), entry.line))
+        };
+        let gaps = PrefixedKeys::gaps(&prefixes, document, is_read);
+        if !gaps.is_empty() && reports_gaps(file) {
+            gaps_by_file.push((index, gaps));
+        }
+    }
     drop(used);
-    for (index, gaps) in gaps {
+
+    for (index, gaps) in gaps_by_file {
         files[index].document = Arc::new(files[index].document.copy().with_gaps(gaps));
     }
+}
+
+/// Returns the lines from which a file's plain clients get one of Kafka's keys, and those that already have a gap.
+fn accounted_lines(file: &LoadedFile) -> HashSet<usize> {
+    let document = &*file.document;
+    let plain = file.classification.zip_parts(document).filter(|(part, _)| part.is_whole_file());
+    let settings = plain
+        .flat_map(|(part, classification)| classification.views.iter().flat_map(|view| view.settings(part)));
+    let read = settings.filter(|(name, _)| KeyId::named(name).is_some()).map(|(_, entry)| entry.line);
+
+    let reported =
+        document.gaps().into_iter().filter_map(|gap| Some(document.source().line_at(gap.span?.start)));
+    read.chain(reported).collect()
 }
 
 /// Whether a properties file has clients, and only its keys say which. A framework shows which clients it creates.
@@ -65,16 +77,17 @@ fn reports_gaps(file: &LoadedFile) -> bool {
 /// Returns the file and number of each line from which an assembled client gets one of Kafka's keys.
 fn lines_in_layers(files: &[LoadedFile]) -> HashSet<(&str, usize)> {
     let clients = files.iter().flat_map(|file| file.document.parts()).filter_map(Document::client);
-    let is_client_key = |LayerSetting { key, .. }: &&LayerSetting| {
-        KeyId::named(PrefixKind::Plain.split(key).map_or(key, |(_, name)| name)).is_some()
-    };
-    let locations =
-        clients.flat_map(|client| client.settings().filter(is_client_key)).filter_map(LayerSetting::location);
-    let lines = locations.flat_map(|at| {
-        at.via
-            .iter()
-            .map(|via| (via.source.name(), via.line()))
-            .chain([(at.source().name(), at.entry().line)])
-    });
-    lines.collect()
+
+    let mut lines = HashSet::new();
+    for setting in clients.flat_map(LayeredClient::settings) {
+        let key: &str = &setting.key;
+        let unprefixed = PrefixKind::Plain.split(key).map_or(key, |(_, name)| name);
+        if KeyId::named(unprefixed).is_some()
+            && let Some(location) = setting.location()
+        {
+            lines.extend(location.via.iter().map(|via| (via.source.name(), via.line())));
+            lines.insert((location.source().name(), location.entry().line));
+        }
+    }
+    lines
 }

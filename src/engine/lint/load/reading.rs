@@ -116,24 +116,35 @@ pub(crate) fn load_requested(request: &FileRequest, notices: &mut dyn Notices) -
 fn load(request: &FileRequest, keeps_all_parts: bool, notices: &mut dyn Notices) -> Result<Loaded, Error> {
     let inventory = Inventory::load(request, &[], notices, |_, _| Ok(()))?;
     let dependents = inventory.dependents();
-    let documents = inventory.files.into_iter().enumerate().filter_map(|(index, file)| match file.interest {
-        Interest::Requested => {
-            let is_layer_only = !file.has_clients()
-                && (dependents.contains_key(&index) || file.is_claimed && file.classification.is_checked());
-            let is_unrelated = file.classification.kind == Kind::NotKafka
-                && file.document.gaps().is_empty()
-                && !file.task.input.named;
-            (!(is_layer_only || file.is_claimed && is_unrelated)).then_some((file.task, file.document))
+
+    let mut documents = Vec::new();
+    for (index, file) in inventory.files.into_iter().enumerate() {
+        match file.interest {
+            Interest::Requested => {
+                let is_layer =
+                    dependents.contains_key(&index) || (file.is_claimed && file.classification.is_checked());
+                let is_layer_only = is_layer && !file.has_clients();
+                let is_claimed_but_unrelated = file.is_claimed
+                    && file.classification.kind == Kind::NotKafka
+                    && file.document.gaps().is_empty()
+                    && !file.task.input.named;
+
+                if !is_layer_only && !is_claimed_but_unrelated {
+                    documents.push((file.task, file.document));
+                }
+            }
+            Interest::Related if file.affected.contains(&true) => {
+                let document = if keeps_all_parts {
+                    file.document
+                } else {
+                    Arc::new(file.document.copy().retain_parts(&file.affected))
+                };
+                documents.push((file.task, document));
+            }
+            Interest::Related | Interest::Excluded => {}
         }
-        Interest::Related if keeps_all_parts && file.affected.contains(&true) => {
-            Some((file.task, file.document))
-        }
-        Interest::Related if file.affected.contains(&true) => {
-            Some((file.task, Arc::new(file.document.copy().retain_parts(&file.affected))))
-        }
-        Interest::Related | Interest::Excluded => None,
-    });
-    Ok((documents.collect(), inventory.errors))
+    }
+    Ok((documents, inventory.errors))
 }
 
 /// Reports a file that could not be read. An exceeded limit is returned for the caller to report.

@@ -24,27 +24,32 @@ pub(crate) fn find_real_clients(
         .filter(|(id, client)| client.call.is_some() && client.inference.is_none() && is_listed(*id));
     let in_code: Vec<_> =
         in_code.map(|(id, client)| (id, client, service_of(&cache.path(&client.file), cache))).collect();
-    let find = |id: ClientId, own: &LayeredClient| {
+
+    let real_client_of = |id: ClientId, stand_in: &LayeredClient| {
         let part = files[id.file].client(id);
         // A section without a delivery setting adds nothing to the answers of the code that reads it.
-        let is_section = own.call.is_none()
-            && !own.lacks_application_files
-            && (own.inference.is_some() || part.document.source_kind(None) == Some("hocon"))
-            && own
+        let is_section = stand_in.call.is_none()
+            && !stand_in.lacks_application_files
+            && (stand_in.inference.is_some() || part.document.source_kind(None) == Some("hocon"))
+            && stand_in
                 .settings()
                 .all(|setting| setting.location().is_none() || guarantee_key(&setting.key).is_none());
-        let mut peers = in_code.iter().filter(|(_, code, _)| {
-            (is_section || own.replaced_by.is_some())
-                && code.role.is_some_and(|role| part.classification.roles().contains(&role))
-        });
-        peers
-            .find(|(_, code, service)| match &own.replaced_by {
-                Some(file) => {
-                    file.name() == code.file.name() && own.caveats.is_empty() && own.overrides.is_empty()
-                }
-                None => cache.path(&own.file).starts_with(service.join(MAIN_RESOURCES)),
-            })
-            .map(|(real, ..)| (id, *real))
+        if !is_section && stand_in.replaced_by.is_none() {
+            return None;
+        }
+
+        let mut peers = in_code
+            .iter()
+            .filter(|(_, code, _)| code.role.is_some_and(|role| part.classification.roles().contains(&role)));
+        let (real, ..) = peers.find(|(_, code, service)| match &stand_in.replaced_by {
+            Some(file) => {
+                file.name() == code.file.name()
+                    && stand_in.caveats.is_empty()
+                    && stand_in.overrides.is_empty()
+            }
+            None => cache.path(&stand_in.file).starts_with(service.join(MAIN_RESOURCES)),
+        })?;
+        Some(*real)
     };
-    layered_clients(files).filter_map(|(id, own)| find(id, own)).collect()
+    layered_clients(files).filter_map(|(id, client)| Some((id, real_client_of(id, client)?))).collect()
 }

@@ -29,18 +29,20 @@ fn mark_unless_named(
 ) -> Vec<ListedClient> {
     let by_path: HashMap<&str, usize> =
         inventory.files.iter().map(|file| file.document.source().name()).zip(0..).collect();
-    let id = |row: &ListedClient| Some(ClientId { file: *by_path.get(&*row.path)?, part: row.part });
+    let id_of = |row: &ListedClient| Some(ClientId { file: *by_path.get(&*row.path)?, part: row.part });
     let real = rows.iter().filter(|row| row.role.is_some() && row.evidence != EvidenceLevel::Test);
-    let real: Vec<_> = real.filter_map(|row| Some((id(row)?, row))).collect();
+    let real: Vec<_> = real.filter_map(|row| Some((id_of(row)?, row))).collect();
+
     let workers: HashMap<ClientId, ClientId> = inventory.links.iter().copied().collect();
     let mut connectors = HashMap::<ClientId, Vec<&ListedClient>>::new();
     for (worker, row) in real.iter().filter_map(|(id, row)| Some((*workers.get(id)?, *row))) {
         connectors.entry(worker).or_default().push(row);
     }
+
     #[cfg(feature = "tree-sitter")]
     let in_code = super::settings_files::ClientsInCode::new(&real, inventory);
     let is_redundant = |row: &ListedClient| {
-        let Some(id) = id(row) else { return false };
+        let Some(id) = id_of(row) else { return false };
         if inventory.files[id.file].real_clients.contains_key(&id.part) {
             return true;
         }
@@ -51,11 +53,14 @@ fn mark_unless_named(
         }
         !is_named && connectors.get(&id).into_iter().flatten().any(|connector| repeats(row, connector))
     };
+
     let replacement = |row: &ListedClient| {
-        let own = id(row).filter(|_| row.application.is_some())?;
-        let factory = inventory.files[own.file].real_clients.get(&own.part)?;
+        row.application.as_ref()?;
+        let stand_in = id_of(row)?;
+        let factory = inventory.files[stand_in.file].real_clients.get(&stand_in.part)?;
         real.iter().find(|(id, _)| id == factory).map(|(_, row)| Box::new((*row).clone()))
     };
+
     let marks: Vec<_> = rows.iter().map(|row| (is_redundant(row), replacement(row))).collect();
     let marked = rows.into_iter().zip(marks);
     marked

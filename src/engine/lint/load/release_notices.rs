@@ -21,7 +21,9 @@ const MAX_NOTES: usize = 3;
 /// specifies them.
 pub fn note_releases(files: impl Iterator<Item = ReleaseSelection>, notices: &mut dyn Notices) {
     let notes = release_notes(files);
-    notes.iter().take(MAX_NOTES).for_each(|note| notices.closing_note(note));
+    for note in notes.iter().take(MAX_NOTES) {
+        notices.closing_note(note);
+    }
     if notes.len() > MAX_NOTES {
         let more = notes.len() - MAX_NOTES;
         notices.closing_note(&format!(

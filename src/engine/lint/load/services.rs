@@ -18,7 +18,7 @@ use crate::{
     input::{
         application::{application_name, config_repository_of},
         assembly::Files,
-        client::{LayeredClient, Workload},
+        client::{DeclaredClient, LayeredClient, Workload},
         config_source::{is_application_file, is_yaml},
         container::Node,
         document::{ClientIdentity, Document, Gap},
@@ -43,34 +43,45 @@ pub(super) fn identify(files: &[LoadedFile], renders: &Renders, cache: &Files) {
     files.sort_by_key(|file| &file.task.input.shown);
     let located = parallel::map(files.clone(), |file| locate_all(file, cache));
     let located = in_rendered_environments(located, &files, renders);
+
+    // Services of one name in different locations are told apart by their location.
     let mut locations = HashMap::<String, HashSet<String>>::new();
     for Located { identity, .. } in located.iter().flatten().filter(|client| !client.roles.is_empty()) {
         locations.entry(identity.service.clone()).or_default().insert(identity.location.clone());
     }
+
+    // Clients of one service, name and role are numbered by the place that creates them.
     let mut constructions = HashMap::<_, HashMap<_, usize>>::new();
     for (file, clients) in files.into_iter().zip(located) {
         let mut unread = Vec::new();
         let calls = distinguishing_calls(&clients);
         for (Located { part, gap, roles, mut identity }, call) in clients.into_iter().zip(calls) {
-            if locations.get(&identity.service).is_some_and(|all| all.len() > 1)
+            if locations.get(&identity.service).is_some_and(|places| places.len() > 1)
                 && !identity.location.is_empty()
             {
                 let qualified = format!("{} ({})", identity.service, identity.location);
                 identity.short_service = Some(std::mem::replace(&mut identity.service, qualified));
             }
+
             // The location of a framework's client differs between profiles and containers.
             let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
-            let place = (call.is_some() || active_profiles(part).is_empty() && part.declared().is_none())
-                .then_some((&file.task.input.shown, span, call));
+            let has_fixed_place =
+                call.is_some() || (active_profiles(part).is_empty() && part.declared().is_none());
+            let place = has_fixed_place.then_some((&file.task.input.shown, span, call));
             // Each render has its own copy of a manifest, but not of the code.
-            let render = identity.rendered.as_ref().filter(|_| call.is_none()).map(|own| own.id.clone());
+            let render = if call.is_some() {
+                None
+            } else {
+                identity.rendered.as_ref().map(|render| render.id.clone())
+            };
             for role in roles {
-                let known = constructions
+                let numbers = constructions
                     .entry((identity.service.clone(), identity.name.clone(), role, render.clone()))
                     .or_default();
-                let next = known.len() + 1;
-                identity.numbers.push((role, *known.entry(place).or_insert(next)));
+                let next = numbers.len() + 1;
+                identity.numbers.push((role, *numbers.entry(place).or_insert(next)));
             }
+
             match gap {
                 Some(gap) => unread.push((gap, Arc::new(identity))),
                 None => part.assign_identity(Arc::new(identity)),
@@ -86,7 +97,11 @@ fn in_rendered_environments<'a>(
     files: &[&LoadedFile],
     renders: &Renders,
 ) -> Vec<Vec<Located<'a>>> {
-    for (clients, loaded) in located.iter_mut().zip(files).filter(|_| !renders.files.is_empty()) {
+    if renders.files.is_empty() {
+        return located;
+    }
+
+    for (clients, loaded) in located.iter_mut().zip(files) {
         for Located { part, identity, .. } in clients {
             let containers = identity.runs_in.iter().map(|id| {
                 renders.files.get(&id.manifest).map_or_else(|| id.clone(), |file| file.container_id(Some(id)))
@@ -105,35 +120,44 @@ fn in_rendered_environments<'a>(
 /// The same call can have different numbers in different environments. The number is therefore replaced with 0,
 /// unless some environment calls the construction more than once.
 fn distinguishing_calls(clients: &[Located<'_>]) -> Vec<Option<usize>> {
-    let number = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
-    let mut first = HashMap::new();
+    let number_of = |client: &Located<'_>| Some(client.part.client()?.call.as_ref()?.number);
+    let mut first_numbers = HashMap::new();
     let mut repeated = HashSet::new();
-    for (Located { part, identity, .. }, number) in clients.iter().filter_map(|own| Some((own, number(own)?)))
-    {
-        if *first.entry((first_span(part), identity)).or_insert(number) != number {
+    for client @ Located { part, identity, .. } in clients {
+        let Some(number) = number_of(client) else { continue };
+        if *first_numbers.entry((first_span(part), identity)).or_insert(number) != number {
             repeated.insert((first_span(part), &identity.name));
         }
     }
+
     let is_repeated =
         |client: &Located<'_>| repeated.contains(&(first_span(client.part), &client.identity.name));
-    clients.iter().map(|client| number(client).map(|own| if is_repeated(client) { own } else { 0 })).collect()
+    clients
+        .iter()
+        .map(|client| number_of(client).map(|number| if is_repeated(client) { number } else { 0 }))
+        .collect()
 }
 
 fn locate_all<'a>(file: &'a LoadedFile, files: &Files) -> Vec<Located<'a>> {
-    let parts = file.classification.zip_parts(&file.document).filter(|_| file.has_clients());
-    let parts = parts.map(|(part, classification)| {
-        let mut roles = classification.roles();
-        let identity = locate(part, first_span(part), roles.contains(&Role::Connector), file, files);
-        roles.retain(|_| part.client().is_none_or(|client| !client.is_unused && !client.is_unattached()));
-        Located { part, gap: None, roles, identity }
-    });
-    let gaps = gaps_hiding_clients(file).into_iter().map(|gap| Located {
+    let mut located = Vec::new();
+    if file.has_clients() {
+        for (part, classification) in file.classification.zip_parts(&file.document) {
+            let mut roles = classification.roles();
+            let identity = locate(part, first_span(part), roles.contains(&Role::Connector), file, files);
+            if part.client().is_some_and(|client| client.is_unused || client.is_unattached()) {
+                roles.clear();
+            }
+            located.push(Located { part, gap: None, roles, identity });
+        }
+    }
+
+    located.extend(gaps_hiding_clients(file).into_iter().map(|gap| Located {
         part: &file.document,
         roles: vec![gap.role.unwrap_or(Role::Shared)],
         identity: locate(&file.document, gap.span, false, file, files),
         gap: Some(gap),
-    });
-    parts.chain(gaps).collect()
+    }));
+    located
 }
 
 /// Returns the place in a part's own file that creates the client, or else its first setting there.
@@ -156,16 +180,9 @@ fn locate(
     files: &Files,
 ) -> ClientIdentity {
     if let Some(declared) = part.parts_or_self()[0].declared() {
-        let names = declared.name.iter().chain(part.client().and_then(|client| client.name.as_ref()));
-        return ClientIdentity {
-            service: declared.service.clone(),
-            is_service_named: declared.is_service_named,
-            is_declared: true,
-            name: names.cloned().reduce(|file, prefix| format!("{file}.{prefix}")),
-            environments: declared.environment_names(),
-            ..ClientIdentity::default()
-        };
+        return declared_identity(part, declared);
     }
+
     let path = files.path(file.document.source());
     let project = &file.task.applied.project;
     let directory = path.parent().unwrap_or(&path);
@@ -179,54 +196,54 @@ fn locate(
 
     let client = part.client();
     let is_in_code = is_source_code(part.source().file_name());
-    let named = file
-        .named_modules
-        .first()
-        .filter(|_| file.named_modules.len() == 1 && !part.is_part() && !is_in_code);
-    let deployed = client.and_then(|own| own.deployed_module.clone()).or_else(|| named.cloned());
+    let named = match &file.named_modules[..] {
+        [only] if !part.is_part() && !is_in_code => Some(only),
+        _ => None,
+    };
+    let deployed = client.and_then(|client| client.deployed_module.clone()).or_else(|| named.cloned());
     // If a workload is a service of its own, its container names stay in the names of its clients.
     let container = client
-        .and_then(|own| own.environment.as_ref())
+        .and_then(|client| client.environment.as_ref())
         .filter(|workload| deployed.is_some() || matches!(workload, Workload::Compose { .. }));
-    let name = client.and_then(|own| own.name.as_deref());
-    let name = name.and_then(|name| container.map_or(Some(name), |container| container.own_name(name)));
-    let segments = name.map(str::to_owned).into_iter().chain(client.and_then(|own| own.variable.clone()));
-    let mut name = segments.reduce(|function, variable| format!("{function}.{variable}"));
-    let conditional = client.map(|own| &own.profiles.with_client[..]).filter(|names| !names.is_empty());
-    let environments =
-        match (container.filter(|_| deployed.is_some()), conditional.unwrap_or(active_profiles(part))) {
-            (Some(container), _) => vec![container.environment_name()],
-            (None, []) => vec![part.profile(None).unwrap_or("default").into()],
-            (None, profiles) => profiles.to_vec(),
-        };
-    // A client in code stays under its source file in every environment.
-    let deployed = deployed.filter(|_| !is_in_code);
+    let environments = match container {
+        Some(container) if deployed.is_some() => vec![container.environment_name()],
+        _ => profile_environments(part),
+    };
+
+    // Find the module. A client in code stays under its source file in every environment.
+    let deployed = if is_in_code { None } else { deployed };
     let served = served_service(part, &path, files);
-    let module = deployed.clone().or_else(|| owning_module(&path, root, files)).filter(|_| served.is_none());
-    let declared =
+    let module =
+        if served.is_some() { None } else { deployed.clone().or_else(|| owning_module(&path, root, files)) };
+    let configured =
         project.service_name(&deployed.map_or_else(|| path.clone(), |module| module.join(MAIN_RESOURCES)));
-    // A framework's client has the same name whether it is listed at a property or at the main class.
-    let is_from_code = is_in_code && client.is_none_or(|own| own.role.is_some() || own.call.is_some());
-    if (is_from_code || active_profiles(part).is_empty()) && (module.is_some() || declared.is_some()) {
+
+    // Name the client. A framework's client has the same name whether it is listed at a property or at the main class.
+    let mut name = client.and_then(|client| client_name(client, container));
+    let is_from_code =
+        is_in_code && client.is_none_or(|client| client.role.is_some() || client.call.is_some());
+    if (is_from_code || active_profiles(part).is_empty()) && (module.is_some() || configured.is_some()) {
         name = Some(with_file_name(name, &path, module.as_deref()));
     }
 
-    let connector = || Some(part.last("name").filter(|_| is_connector)?.known_value()?.to_owned());
+    // Name the service: by `[[service]]`, or else by its module, its workload or its path.
+    let connector = || if is_connector { part.last("name")?.known_value().map(str::to_owned) } else { None };
     let workload = || {
         if let Some((name, _)) = &served {
             return Some(name.clone());
         }
         container
-            .map(|own| own.name().to_owned())
+            .map(|container| container.name().to_owned())
             .or_else(|| resource_name(span?, file, files))
             .or_else(connector)
     };
-    let own_name = || match &module {
+    let default_name = || match &module {
         Some(module) => module_or_directory_name(module, files),
         None => workload().or_else(|| Some(relative(&path))),
     };
-    let declared = declared.filter(|name| !project.renames_required_service(&path, name, own_name));
-    let (service, location) = if let Some(name) = declared {
+
+    let configured = configured.filter(|name| !project.renames_required_service(&path, name, default_name));
+    let (service, location) = if let Some(name) = configured {
         (Some(name.into()), String::new())
     } else if let Some(module) = &module {
         (module_name(module, files), relative(module))
@@ -235,9 +252,13 @@ fn locate(
     } else {
         (None, relative(&path))
     };
-    let by_path = || location.rsplit('/').next().filter(|_| module.is_some()).unwrap_or(&location).to_owned();
+
     let is_service_named = service.is_some();
-    let service = service.unwrap_or_else(by_path);
+    let service = service.unwrap_or_else(|| match location.rsplit_once('/') {
+        Some((_, directory_name)) if module.is_some() => directory_name.to_owned(),
+        _ => location.clone(),
+    });
+
     ClientIdentity {
         service,
         short_service: None,
@@ -248,9 +269,40 @@ fn locate(
         endpoint: client.and_then(LayeredClient::endpoint),
         numbers: Vec::new(),
         environments,
-        container: client.and_then(|own| own.container.clone()),
+        container: client.and_then(|client| client.container.clone()),
         runs_in: if is_in_code { containers_running(&path, files) } else { Arc::default() },
         rendered: None,
+    }
+}
+
+/// Returns the identity of a client that `[[properties]]` declares.
+fn declared_identity(part: &Document, declared: &DeclaredClient) -> ClientIdentity {
+    let names = declared.name.iter().chain(part.client().and_then(|client| client.name.as_ref()));
+    ClientIdentity {
+        service: declared.service.clone(),
+        is_service_named: declared.is_service_named,
+        is_declared: true,
+        name: names.cloned().reduce(|file, prefix| format!("{file}.{prefix}")),
+        environments: declared.environment_names(),
+        ..ClientIdentity::default()
+    }
+}
+
+/// Returns the name that a client has within its `container`, followed by its variable.
+fn client_name(client: &LayeredClient, container: Option<&Workload>) -> Option<String> {
+    let name = client.name.as_deref();
+    let name = name.and_then(|name| container.map_or(Some(name), |container| container.own_name(name)));
+    let segments = name.map(str::to_owned).into_iter().chain(client.variable.clone());
+    segments.reduce(|function, variable| format!("{function}.{variable}"))
+}
+
+/// Returns the profiles under which a client exists, as the names of its environments.
+fn profile_environments(part: &Document) -> Vec<String> {
+    let conditional =
+        part.client().map(|client| &client.profiles.with_client[..]).filter(|names| !names.is_empty());
+    match conditional.unwrap_or(active_profiles(part)) {
+        [] => vec![part.profile(None).unwrap_or("default").into()],
+        profiles => profiles.to_vec(),
     }
 }
 
@@ -279,9 +331,10 @@ fn served_service(part: &Document, path: &Path, files: &Files) -> Option<(String
 /// Qualifies a client's name with its file, unless it starts with a class of the same name.
 fn with_file_name(name: Option<String>, path: &Path, module: Option<&Path>) -> String {
     // Go and Python modules often have several files of one name, such as `cmd/*/main.go`.
-    let module =
-        module.filter(|_| path.extension().is_some_and(|extension| extension == "go" || extension == "py"));
-    let below = module.or(path.parent()).and_then(|base| path.strip_prefix(base).ok()).unwrap_or(path);
+    let is_go_or_python = path.extension().is_some_and(|extension| extension == "go" || extension == "py");
+    let base = if is_go_or_python { module.or(path.parent()) } else { path.parent() };
+    let below = base.and_then(|base| path.strip_prefix(base).ok()).unwrap_or(path);
+
     let stem = slash_path(&below.with_extension(""));
     match name {
         Some(name) if name.split(['.', ',']).next() == Some(&stem) => name,

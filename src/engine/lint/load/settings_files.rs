@@ -68,8 +68,8 @@ impl SettingsRow<'_> {
     }
 
     fn is_address_only(&self) -> bool {
-        self.row.role.is_none() && self.delivery_keys().next().is_none()
-            || self.part.entries().all(|entry| entry.key == "bootstrap.servers")
+        let decides_nothing = self.row.role.is_none() && self.delivery_keys().next().is_none();
+        decides_nothing || self.part.entries().all(|entry| entry.key == "bootstrap.servers")
     }
 
     fn is_resource(&self) -> bool {
@@ -99,28 +99,31 @@ impl<'a> ClientsInCode<'a> {
         if self.by_module.is_empty() || has_gaps || file.task.applied.role.is_some() {
             return false;
         }
+
         let part = &file.parts()[id.part];
         if let Some(declared) = part.declared() {
             return self.by_module.values().flatten().any(|(other, client)| {
                 other.role == row.role && declared.sources().all(|file| client.loads(file.name()))
             });
         }
+
         let path = files.path(part.source());
         if row.call.is_some() {
             return part
                 .client()
                 .is_some_and(|map| self.may_receive_map(map, module_or_directory(&path, files)));
         }
+
         let settings = SettingsRow { row, part, path: &path, module: module_or_directory(&path, files) };
         match (part.source_kind(None), part.client()) {
             (Some("hocon"), Some(block)) => block.inference.is_some() && self.may_read_block(&settings),
             (None, None) => self.account_for_file(&settings),
             (kind, Some(client)) => {
-                let is_whole_file =
-                    client.name.is_none() && path.extension().is_some_and(|one| one == "properties");
-                (kind.is_none() && client.is_plain()
-                    || is_whole_file && client.library != ClientLibrary::Java)
-                    && self.account_for_file(&settings)
+                let is_plain = kind.is_none() && client.is_plain();
+                let is_whole_file = client.name.is_none()
+                    && path.extension().is_some_and(|extension| extension == "properties");
+                let is_of_other_library = is_whole_file && client.library != ClientLibrary::Java;
+                (is_plain || is_of_other_library) && self.account_for_file(&settings)
             }
             _ => false,
         }
@@ -144,10 +147,10 @@ impl<'a> ClientsInCode<'a> {
 
     /// Returns the clients of a module that are of the kind which the settings describe.
     fn peers(&self, module: &Path, settings: &SettingsRow<'_>) -> Vec<CodeRow<'a>> {
-        let own = settings.row;
+        let kind = (settings.row.role, &settings.row.inner);
         let suits_all = settings.is_address_only();
-        let all = self.by_module.get(module).into_iter().flatten().copied();
-        all.filter(|(row, _)| suits_all || (row.role, &row.inner) == (own.role, &own.inner)).collect()
+        let in_module = self.by_module.get(module).into_iter().flatten().copied();
+        in_module.filter(|(row, _)| suits_all || (row.role, &row.inner) == kind).collect()
     }
 
     /// Whether a listed client may read a HOCON block, so that the block is not a client of its own.
@@ -181,15 +184,20 @@ impl<'a> ClientsInCode<'a> {
         if !file.is_resource() && !self.by_module.keys().any(|module| module.starts_with(file.module)) {
             return false;
         }
+
+        // If modules name the file, each of them needs a client that may receive it.
         let references = FileReferences::around(file.module, files);
         let mut loaders: Vec<&Path> =
             references.to(file.path).map(|reference| module_or_directory(&reference.from, files)).collect();
-        loaders
-            .extend((self.load(file.row) || is_named_in_configuration(file, files)).then_some(file.module));
+        if self.load(file.row) || is_named_in_configuration(file, files) {
+            loaders.push(file.module);
+        }
         loaders.retain(|module| !has_own_copy(module, file.path, files));
         if !loaders.is_empty() {
             return loaders.iter().all(|module| self.is_fed_by(module, file));
         }
+
+        // Otherwise the file is accounted for only if no code can load it.
         let stem = format!("\"{}\"", file.path.file_stem().unwrap_or_default().display());
         file.is_resource()
             && !self.peers(file.module, file).is_empty()
@@ -223,35 +231,44 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
             in_code.entry((finding.file, finding.rule, finding.span)).or_default().push(finding);
         }
     }
+
     let failures = findings.iter().filter(|(_, finding)| finding.outcome == Outcome::RefusesToStart);
     let failing: HashSet<usize> = failures.map(|(id, _)| id.file).collect();
+
     let mut is_private = HashMap::new();
-    let is_superseded = |(id, own): &(ClientId, &Finding)| {
+    let is_superseded = |(id, finding): &(ClientId, &Finding)| {
         // A pipeline says which clients its window is for, and the others have no such finding.
         if [rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT, rule_id::PAUSE_REACHES_CLIENT_LIMIT]
-            .contains(&own.rule)
+            .contains(&finding.rule)
         {
             return false;
         }
-        if is_read_by_other_client(*id, own, files, &dependents) {
+        if is_read_by_other_client(*id, finding, files, &dependents) {
             return true;
         }
 
         let file = &files[id.file];
         let applied = &file.task.applied;
         let is_fragment = file.document.parts().is_empty() && applied.role.is_none() && !applied.complete;
-        let Some(readers) = dependents.get(&id.file).filter(|_| is_fragment) else { return false };
-        // The file's settings may be valid by themselves, although the client that loads them fails to start.
-        let may_be_moot =
-            own.outcome == Outcome::WeakerGuarantee && readers.iter().any(|reader| failing.contains(reader));
-        if let Some(others) = in_code.get(&(own.file, own.rule, own.span)).filter(|_| !may_be_moot) {
-            // Equal findings are merged later, which keeps the better help and fix.
-            return others.iter().all(|other| other.message != own.message)
-                && others.iter().any(|other| other.severity >= own.severity && other.roles == own.roles);
+        if !is_fragment {
+            return false;
         }
-        matches!(own.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart | Outcome::FailsLater)
-            && rule(own.rule).is_some_and(|rule| rule.category() != "syntax")
-            && own.roles.iter().all(|role| {
+        let Some(readers) = dependents.get(&id.file) else { return false };
+
+        // The file's settings may be valid by themselves, although the client that loads them fails to start.
+        let may_be_moot = finding.outcome == Outcome::WeakerGuarantee
+            && readers.iter().any(|reader| failing.contains(reader));
+        if !may_be_moot && let Some(others) = in_code.get(&(finding.file, finding.rule, finding.span)) {
+            // Equal findings are merged later, which keeps the better help and fix.
+            return others.iter().all(|other| other.message != finding.message)
+                && others
+                    .iter()
+                    .any(|other| other.severity >= finding.severity && other.roles == finding.roles);
+        }
+
+        matches!(finding.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart | Outcome::FailsLater)
+            && rule(finding.rule).is_some_and(|rule| rule.category() != "syntax")
+            && finding.roles.iter().all(|role| {
                 *is_private
                     .entry((id.file, *role))
                     .or_insert_with(|| has_only_known_uses(file, *role, inventory))
@@ -269,7 +286,10 @@ fn is_read_by_other_client(
 ) -> bool {
     const RULES: [&str; 3] =
         [rule_id::KEY_OF_OTHER_CLIENT, rule_id::STREAMS_KEY_IN_CLIENT, rule_id::TOPIC_KEY_IN_CLIENT];
-    let Some(key) = finding.keys.first().filter(|_| RULES.contains(&finding.rule)) else { return false };
+    if !RULES.contains(&finding.rule) {
+        return false;
+    }
+    let Some(key) = finding.keys.first() else { return false };
     let file = &files[finding.file.0];
     if file.task.applied.role.is_some() || file.task.applied.complete {
         return false;
@@ -313,17 +333,23 @@ fn has_only_known_uses(file: &LoadedFile, role: Role, inventory: &Inventory) -> 
     let module = module_or_directory(&path, files);
     let clients = inventory.files.iter().flat_map(LoadedFile::parts).filter_map(client_in_code);
     let clients: Vec<_> = clients.filter(|client| files.path(&client.file).starts_with(module)).collect();
+
     let loaders = || clients.iter().filter(|client| client.loads(source.name()));
+    if !loaders().any(|client| client.role == Some(role)) {
+        return false;
+    }
+
+    let mut with_role = clients.iter().filter(|client| client.role == Some(role));
+    if with_role.any(|client| client.is_open() || client.inference.is_some()) {
+        return false;
+    }
+
     let is_followed =
         |from: &Path| loaders().flat_map(|client| client.sources()).any(|code| files.path(code) == from);
-    loaders().any(|client| client.role == Some(role))
-        && clients
-            .iter()
-            .all(|client| client.role != Some(role) || !client.is_open() && client.inference.is_none())
-        && FileReferences::around(module, files)
-            .to(&path)
-            .map(|reference| &reference.from)
-            .all(|from| is_followed(from) || has_own_copy(module_or_directory(from, files), &path, files))
+    FileReferences::around(module, files)
+        .to(&path)
+        .map(|reference| &reference.from)
+        .all(|from| is_followed(from) || has_own_copy(module_or_directory(from, files), &path, files))
 }
 
 /// Returns the module of a file. Outside any module, returns the file's directory.

@@ -38,7 +38,9 @@ fn document_gaps(document: &Document, releases: VersionSet) -> Vec<Gap> {
     gaps.retain(|gap| {
         gap.releases.is_none_or(|affected| affected.iter().any(|release| releases.contains(*release)))
     });
-    gaps.extend(unknown_value_gaps(document));
+    if !is_source_code(document.source().file_name()) {
+        gaps.extend(unknown_value_gaps(document));
+    }
     sorted_unique(gaps)
 }
 
@@ -48,7 +50,8 @@ pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
     let is_known =
         file.is_checked() && !matches!(release.from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear);
     let mut gaps = document_gaps(&file.document, if is_known { release.clients } else { VersionSet::ALL });
-    let is_layer = file.is_claimed && !file.has_clients() || file.document.is_skipped();
+
+    let is_layer = (file.is_claimed && !file.has_clients()) || file.document.is_skipped();
     if gaps.is_empty() && !file.is_checked() && !is_layer && file.interest == Interest::Requested {
         gaps.extend(reason_to_skip(&file.task, &file.classification));
     }
@@ -57,13 +60,15 @@ pub(crate) fn file_gaps(file: &LoadedFile) -> Vec<Gap> {
 
 /// Returns a gap that explains why no rule runs on a file with Kafka settings.
 fn reason_to_skip(task: &Task, classification: &Classification) -> Option<Gap> {
-    match classification.kind {
-        _ if classification.is_checked() => {
-            Some(Gap::new(NotChecked::OLD_CLIENT, "unsupported old clients", &*task.applied.client_because))
-        }
-        Kind::Dialect(dialect) => Some(Gap::new(dialect.name(), dialect.title(), &classification.because)),
-        _ => None,
+    if classification.is_checked() {
+        return Some(Gap::new(
+            NotChecked::OLD_CLIENT,
+            "unsupported old clients",
+            &*task.applied.client_because,
+        ));
     }
+    let Kind::Dialect(dialect) = classification.kind else { return None };
+    Some(Gap::new(dialect.name(), dialect.title(), &classification.because))
 }
 
 /// Returns a `Gap` for each guarantee-related setting whose value is only known at run time.
@@ -74,16 +79,15 @@ fn unknown_value_gaps(document: &Document) -> impl Iterator<Item = Gap> {
             .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
         DeliveryUse::RunTimeValue.includes(name)
     };
+
     let name = document.source().name();
     let clients = document.parts().iter().chain(document.metadata().map(|_| document));
-    let entries =
-        clients.filter(|_| !is_source_code(document.source().file_name())).flat_map(Document::entries);
-    entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key)).map(
-        move |entry| {
-            let (source, span) = entry.document().locate(entry.key_span);
-            Gap { span: (source.name() == name).then_some(span), ..Gap::unknown_value(entry.key) }
-        },
-    )
+    let entries = clients.flat_map(Document::entries);
+    let unknown = entries.filter(move |entry| entry.known_value().is_none() && decides_guarantee(entry.key));
+    unknown.map(move |entry| {
+        let (source, span) = entry.document().locate(entry.key_span);
+        Gap { span: (source.name() == name).then_some(span), ..Gap::unknown_value(entry.key) }
+    })
 }
 
 /// Prints an error for each exceeded limit, and returns whether there was one.
@@ -127,14 +131,17 @@ impl SkippedInputs {
             };
             notices.note(&(group[0].describe() + &more));
         }
-        match &self.unrelated {
-            Some(note) if files_read == 1 => notices.note(note),
-            _ if nothing_checked && self.not_checked.is_empty() => notices.note(&format!(
+
+        if files_read == 1
+            && let Some(note) = &self.unrelated
+        {
+            notices.note(note);
+        } else if nothing_checked && self.not_checked.is_empty() {
+            notices.note(&format!(
                 "no Kafka client configuration found ({} read); to check a file anyway, name it and pass \
                  --role",
                 pluralize(files_read, "file")
-            )),
-            _ => {}
+            ));
         }
     }
 }

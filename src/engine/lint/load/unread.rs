@@ -46,7 +46,7 @@ pub(crate) fn gaps_outside_tests(file: &LoadedFile) -> Vec<Gap> {
 pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
     let clients = files.iter().filter(|file| file.is_checked()).flat_map(|file| file.document.parts());
     let mut opening = HashSet::new();
-    for client in clients.filter_map(Document::client).filter(|one| !one.is_unused) {
+    for client in clients.filter_map(Document::client).filter(|client| !client.is_unused) {
         for layer in &client.layers {
             opening.extend(layer.opened_at.as_ref().map(|at| at.source.name()));
             // A source that a dependency enables has no line, so its gap may be in any file of the application.
@@ -55,6 +55,7 @@ pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
             }
         }
     }
+
     let is_opening = |file: &LoadedFile| {
         opening.contains(file.document.source().name())
             && file.task.applied.settings.preset.value.includes(Edition::V2026_5)
@@ -72,6 +73,7 @@ pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: 
     if !files.iter().any(has_address) {
         return;
     }
+
     let listed = layered_clients(files).map(|(_, client)| client).filter(|client| {
         client.has_code()
             && client.role != Some(Role::Admin)
@@ -100,6 +102,7 @@ pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
             && file.is_checked()
             && open.iter().any(|client| !is_in_code || client.site == gap.span)
     };
+
     let mut gaps = gaps_outside_tests(file);
     gaps.retain(|gap| gap.has_row && !(file.is_mention && gap.span.is_none()));
     gaps.retain(|gap| !only_mentions_listed_client(gap, file));

@@ -26,7 +26,7 @@ use crate::{
             loaded::{Interest, LoadedFile},
             services,
         },
-        request::lookup::{GateOptions, Lookup},
+        request::lookup::Lookup,
         rules::context::{self, Context},
     },
     input::document::{Document, Gap, describe_environments},
@@ -66,7 +66,51 @@ pub(super) fn apply_file_settings(
     for violation in violations {
         let settings = violation.settings(files);
         let is_affected = violation.is_affected || is_requested;
-        let finding = findings.finish_finding(violation, &settings, file, files, &patch_gaps, &lookup.gate);
+        let environments = rendered_environments(&violation, files);
+        let ClientViolation { violation, client, also_in, problems, .. } = violation;
+        let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
+        let part = &files[client.file].parts()[client.part];
+        let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+
+        // Complete the message and the help.
+        let mut finding = with_profile_suffix(finding, part);
+        if !environments.is_empty() {
+            let names = describe_environments(&environments);
+            let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
+            finding.message = format!("{}{start}in {names}{end}", finding.message);
+        }
+        if lookup.gate.detail == Detail::Full {
+            advice.clauses.extend(explain_severity(&finding, lowered, &settings));
+        }
+        findings.evidence.advice().set(advice, &mut finding);
+
+        context::add_use_locations(&mut finding, &file.document);
+        if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
+            finding.message.extend(services::served_suffix(&file.document, clients.clone()));
+        }
+        let scope = declared_scope::describe(clients.clone(), file.document.source().name());
+        finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
+
+        // Record the facts of the finding. Its message must not change from here on, because it is part of their key.
+        let causes = Causes { patches: patch_digests(&finding, clients.clone(), &patch_gaps), problems };
+        if lookup.gate.has_base {
+            findings.subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
+            findings.subjects.record_corrected_group(&finding, &corrections);
+        }
+        if let Some(mut shortfall) = shortfall {
+            shortfall.is_strict = applied.project.has_strict_requirements();
+            shortfall.qualify_client(part, &environments, scope);
+            findings.evidence.insert_shortfall(&finding, *shortfall);
+        }
+
+        let mut reach = Reach::of(clients.clone());
+        if is_about_client(&finding, part, &file.document) {
+            reach = reach.with_names(clients);
+        }
+        let reach = reach.with_causes(causes).in_environments(environments, &finding.keys, part);
+        log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
+        findings.evidence.insert(&finding, evidence, reach);
+
         if file.is_declared {
             let key = FindingKey::of(&finding);
             let combined = settings_by_finding.remove(&key).into_iter().fold(settings, FindingSettings::and);
@@ -96,64 +140,6 @@ pub(super) fn apply_file_settings(
         }
     }
     findings
-}
-
-impl FileFindings {
-    /// Completes the message and the help of a violation in `file`, records its facts, and returns its finding.
-    fn finish_finding(
-        &mut self,
-        violation: ClientViolation,
-        settings: &FindingSettings,
-        file: &LoadedFile,
-        files: &[LoadedFile],
-        patch_gaps: &[Gap],
-        gate: &GateOptions,
-    ) -> Finding {
-        let environments = rendered_environments(&violation, files);
-        let ClientViolation { violation, client, also_in, problems, .. } = violation;
-        let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
-        let part = &files[client.file].parts()[client.part];
-        let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
-
-        let mut finding = with_profile_suffix(finding, part);
-        if !environments.is_empty() {
-            let names = describe_environments(&environments);
-            let (start, end) = if finding.message.ends_with('?') { (" (", ")") } else { (", ", "") };
-            finding.message = format!("{}{start}in {names}{end}", finding.message);
-        }
-        if gate.detail == Detail::Full {
-            advice.clauses.extend(explain_severity(&finding, lowered, settings));
-        }
-        self.evidence.advice().set(advice, &mut finding);
-
-        context::add_use_locations(&mut finding, &file.document);
-        if shortfall.is_none() && finding.related.iter().any(|other| other.file != finding.file) {
-            finding.message.extend(services::served_suffix(&file.document, clients.clone()));
-        }
-        let scope = declared_scope::describe(clients.clone(), file.document.source().name());
-        finding.message.extend(scope.as_ref().map(|scope| format!(" ({scope})")));
-
-        // The message must not change from here on, because it is part of the key of these facts.
-        let causes = Causes { patches: patch_digests(&finding, clients.clone(), patch_gaps), problems };
-        if gate.has_base {
-            self.subjects.insert(&finding, shortfall.as_deref(), &causes, client, &also_in, files);
-            self.subjects.record_corrected_group(&finding, &corrections);
-        }
-        if let Some(mut shortfall) = shortfall {
-            shortfall.is_strict = file.task.applied.project.has_strict_requirements();
-            shortfall.qualify_client(part, &environments, scope);
-            self.evidence.insert_shortfall(&finding, *shortfall);
-        }
-
-        let mut reach = Reach::of(clients.clone());
-        if is_about_client(&finding, part, &file.document) {
-            reach = reach.with_names(clients);
-        }
-        let reach = reach.with_causes(causes).in_environments(environments, &finding.keys, part);
-        log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
-        self.evidence.insert(&finding, evidence, reach);
-        finding
-    }
 }
 
 /// Returns the rendered environments of a violation's clients, or none if any of the clients is not rendered.

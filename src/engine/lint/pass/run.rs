@@ -23,7 +23,7 @@ use crate::{
     base::version::VersionSet,
     engine::lint::{
         Detail, Error, Notices,
-        boundary::{BoundaryResults, ReadersAtRisk},
+        boundary::ReadersAtRisk,
         load::{
             coverage::{WeakValue, weak_values},
             inventory::Inventory,
@@ -139,7 +139,50 @@ impl Pass {
             findings::collect(&inventory, context, &request.lookup, &mut windows);
         remove_harmful_fixes(&mut findings, &inventory, &context.here);
 
-        let mut pass = Self::with_clients(&mut inventory, boundary, evaluations, request, context);
+        // The report starts without files or findings.
+        let lookup = &request.lookup;
+        let gate = &lookup.gate;
+        let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
+        let run = Run {
+            report: Report { here: path_from_root(lookup), ..Report::default() },
+            tasks: Vec::new(),
+            mended: Vec::new(),
+            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
+            differences: patch_differences(&inventory, context),
+            incomplete: request.failed,
+        };
+
+        // List the clients, if the run needs them.
+        let detail = if gate.has_base { RowDetail::Full } else { RowDetail::Guarantees };
+        let clients =
+            if gate.lists_clients { gate::list_all_clients(&inventory, context, detail) } else { Vec::new() };
+        let readers_at_risk =
+            if gate.has_base { None } else { ReadersAtRisk::find(&clients, &boundary, &inventory, lookup) };
+        let mut pairing_notes = Vec::from_iter(note_producers_without_broker(&inventory.files, context));
+        if gate.detail == Detail::Full {
+            pairing_notes.extend(boundary.notes);
+        }
+
+        let mut pass = Self {
+            run,
+            requested: HashSet::new(),
+            unaffected: Vec::new(),
+            owners: Vec::new(),
+            clients,
+            subjects: HashMap::new(),
+            unread: Vec::new(),
+            weak_values: if request.recordings.is_some() { weak_values(&inventory) } else { Vec::new() },
+            fits: WindowFits::default(),
+            pipeline_members: boundary.members,
+            renders: Arc::clone(&inventory.renders),
+            requirement_warnings: Vec::new(),
+            evaluations,
+            readers_at_risk,
+            pipeline_warnings: boundary.warnings,
+            pairing_notes,
+            skipped: SkippedInputs::default(),
+            errors: std::mem::take(&mut inventory.errors),
+        };
         pass.keep_window_results(windows, &inventory);
 
         // The report omits some of the loaded files, so the findings need the ids that the others get in it.
@@ -180,58 +223,6 @@ impl Pass {
         }
         run.incomplete |= report_limits(&skipped.not_checked, notices);
         run.report.not_checked.clone_from(&skipped.not_checked);
-    }
-
-    /// Creates a pass that lists the clients if the run needs them, but has no files or findings yet.
-    fn with_clients(
-        inventory: &mut Inventory,
-        boundary: BoundaryResults,
-        evaluations: Vec<Evaluation>,
-        request: &FileRequest,
-        context: &Context,
-    ) -> Self {
-        let lookup = &request.lookup;
-        let gate = &lookup.gate;
-        let is_piped = |file: &&LoadedFile| matches!(file.task.input.place, InputSource::Given(_));
-        let run = Run {
-            report: Report { here: path_from_root(lookup), ..Report::default() },
-            tasks: Vec::new(),
-            mended: Vec::new(),
-            piped: inventory.files.iter().rfind(is_piped).map(|file| Arc::clone(&file.document)),
-            differences: patch_differences(inventory, context),
-            incomplete: request.failed,
-        };
-
-        let detail = if gate.has_base { RowDetail::Full } else { RowDetail::Guarantees };
-        let clients =
-            if gate.lists_clients { gate::list_all_clients(inventory, context, detail) } else { Vec::new() };
-        let readers_at_risk =
-            if gate.has_base { None } else { ReadersAtRisk::find(&clients, &boundary, inventory, lookup) };
-        let mut pairing_notes = Vec::from_iter(note_producers_without_broker(&inventory.files, context));
-        if gate.detail == Detail::Full {
-            pairing_notes.extend(boundary.notes);
-        }
-
-        Self {
-            run,
-            requested: HashSet::new(),
-            unaffected: Vec::new(),
-            owners: Vec::new(),
-            clients,
-            subjects: HashMap::new(),
-            unread: Vec::new(),
-            weak_values: if request.recordings.is_some() { weak_values(inventory) } else { Vec::new() },
-            fits: WindowFits::default(),
-            pipeline_members: boundary.members,
-            renders: Arc::clone(&inventory.renders),
-            requirement_warnings: Vec::new(),
-            evaluations,
-            readers_at_risk,
-            pipeline_warnings: boundary.warnings,
-            pairing_notes,
-            skipped: SkippedInputs::default(),
-            errors: std::mem::take(&mut inventory.errors),
-        }
     }
 
     /// Keeps the fits, errors and gaps of the saved windows, and marks the listed clients that have a window.

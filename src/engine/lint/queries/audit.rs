@@ -68,14 +68,14 @@ impl Audit {
 
     /// Whether the command line or any project has a requirement.
     pub(crate) fn has_policy(&self) -> bool {
-        self.declarations.iter().any(|one| one.kind == DeclarationKind::Requirement)
+        self.declarations.iter().any(|declaration| declaration.kind == DeclarationKind::Requirement)
     }
 }
 
 /// Returns the line and value of each declared variable that is the value of delivery settings, and of no other.
 fn delivery_variables(clients: &[ListedClient]) -> Vec<(usize, &str)> {
     let settings = clients.iter().flat_map(|client| &client.project_facts.settings);
-    let is_delivery = |key: &str| DeliveryUse::Decisive.keys().any(|own| is_spelling_of(key, own));
+    let is_delivery = |key: &str| DeliveryUse::Decisive.keys().any(|name| is_spelling_of(key, name));
     let variables = group_by_key(settings.map(|setting| (&setting.variable, setting))).into_iter();
     let public = variables.filter(|(_, uses)| uses.iter().all(|setting| is_delivery(&setting.key)));
     public.map(|((_, line, _), uses)| (*line, uses[0].value.as_str())).collect()
@@ -85,9 +85,10 @@ fn delivery_variables(clients: &[ListedClient]) -> Vec<(usize, &str)> {
 fn declarations(request: &FileRequest, report: &Report, public: &[(usize, &str)]) -> Vec<Declaration> {
     let is_public = |lines: &RangeInclusive<usize>, name: &str, value: &str| {
         let mut entries = report.files.iter().flat_map(|file| file.document.entries());
-        public.iter().any(|(line, own)| lines.contains(line) && *own == value)
+        public.iter().any(|(line, public_value)| lines.contains(line) && *public_value == value)
             && !entries.any(|entry| entry.value.contains(name) && is_secret_key(entry.key))
     };
+
     let lookup = &request.lookup;
     let requested = request.inputs.iter().map(|input| &input.shown).chain(&request.excluded);
     let names = requested.map(String::as_str).chain(report.files.iter().map(|file| file.source().name()));
@@ -95,28 +96,28 @@ fn declarations(request: &FileRequest, report: &Report, public: &[(usize, &str)]
     let directories = sorted_unique(directories.chain(lookup.roots.iter().cloned()));
     let projects: Vec<_> =
         directories.iter().filter_map(|directory| lookup.project(directory).ok()).collect();
+
     let mut layers = BTreeMap::new();
     for (project, layer) in projects.iter().flat_map(|project| project.enclosing_layers()) {
         // An extended file applies wherever the files that extend it do.
         let (_, owners) = layers.entry(&layer.shown).or_insert_with(|| (layer, BTreeMap::new()));
         owners.insert(&project.layers[0].shown, &project.layers[0].folder);
     }
+
     let in_files = layers.values().flat_map(|(layer, owners)| {
         let subdirectories = owners.iter().map(|(shown, folder)| {
-            let is_nested =
-                !lookup.here.starts_with(folder) && directories.iter().any(|one| one.starts_with(folder));
-            shown.rfind('/').filter(|_| is_nested).map(|end| &shown[..=end])
+            let is_nested = !lookup.here.starts_with(folder)
+                && directories.iter().any(|directory| directory.starts_with(folder));
+            if is_nested { shown.rfind('/').map(|end| &shown[..=end]) } else { None }
         });
-        let area = subdirectories.collect::<Option<Vec<_>>>().map(|all| all.join(", "));
-        layer.declarations(is_public).into_iter().map(move |one| Declaration {
-            scope: one
-                .scope
-                .into_iter()
-                .chain(area.clone())
-                .reduce(|block, area| format!("{block} in {area}")),
-            ..one
+        let area = subdirectories.collect::<Option<Vec<_>>>().map(|names| names.join(", "));
+
+        layer.declarations(is_public).into_iter().map(move |declaration| {
+            let scopes = declaration.scope.into_iter().chain(area.clone());
+            Declaration { scope: scopes.reduce(|block, area| format!("{block} in {area}")), ..declaration }
         })
     });
+
     let flag = lookup.gate.required.iter().map(|required| {
         let names: Vec<_> = required.guarantees.iter().map(|guarantee| guarantee.name()).collect();
         let scope = if required.accepts_written { " --as-written" } else { "" };

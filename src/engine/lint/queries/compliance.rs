@@ -106,20 +106,20 @@ impl Compliance {
 
     /// Combines the standings of all environments and branches in a row.
     pub(crate) fn of(&self, row: &ListedClient) -> Standing {
-        let all = || row.keys.iter().filter_map(|key| self.clients.get(key));
-        let is_assumed = |one: &DeliveryGuarantee| {
-            all().any(|own| own.assumed.contains(one)) && row.has_guarantee_as_written(*one) == Some(true)
+        let standings = || row.keys.iter().filter_map(|key| self.clients.get(key));
+        let is_assumed = |guarantee: &DeliveryGuarantee| {
+            standings().any(|standing| standing.assumed.contains(guarantee))
+                && row.has_guarantee_as_written(*guarantee) == Some(true)
         };
         let excluded = self.excluded_files.get(&row.id());
+        let statuses =
+            standings().map(|standing| standing.status).chain(excluded.map(|_| PolicyStatus::Excepted));
+
         Standing {
             excluded_files: sorted_unique(excluded.into_iter().flatten().cloned()),
-            status: all()
-                .map(|one| one.status)
-                .chain(excluded.map(|_| PolicyStatus::Excepted))
-                .max()
-                .unwrap_or_default(),
-            demands: sorted_unique(all().flat_map(|one| &one.demands).copied()),
-            findings: sorted_unique(all().flat_map(|one| &one.findings).copied()),
+            status: statuses.max().unwrap_or_default(),
+            demands: sorted_unique(standings().flat_map(|standing| &standing.demands).copied()),
+            findings: sorted_unique(standings().flat_map(|standing| &standing.findings).copied()),
             assumed: DeliveryGuarantee::ALL.into_iter().filter(is_assumed).collect(),
         }
     }

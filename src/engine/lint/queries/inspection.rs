@@ -28,6 +28,7 @@ pub(crate) fn inspect_clients<T>(
     let request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
     let context = Context::new(request.inputs.iter(), &request.lookup, &Brokers::default())?;
     let inventory = Inventory::load(&request, &[], &mut NoNotices, |_, _| Ok(()))?;
+
     let mut rows = Vec::new();
     let mut results = Vec::new();
     let files = inventory.files.iter();
@@ -38,17 +39,19 @@ pub(crate) fn inspect_clients<T>(
         if rows[first..].iter().all(|row| row.role.is_none()) {
             continue;
         }
+
         let secrets = Secrets::of(&file.document);
         let target = context.target(&file.task, &file.rule_input(0), file.task.applied.clients);
         for_each_resolved_client(&target, &context.options(&file.task), |part, client| {
             let inner = client.inner.map(|inner| inner.qualified_name());
-            for (row, found) in rows[first..].iter().zip(&mut results[first..]) {
+            for (row, row_results) in rows[first..].iter().zip(&mut results[first..]) {
                 if (row.part, row.role, &row.inner) == (part, Some(client.effective.role), &inner) {
-                    found.extend(inspect(row, client, &secrets));
+                    row_results.extend(inspect(row, client, &secrets));
                 }
             }
         });
     }
+
     let only_tests = rows.iter().all(|row| row.evidence == EvidenceLevel::Test);
     let rows = redundant_rows::mark(rows, &inventory).into_iter().zip(results);
     Ok(rows

@@ -100,6 +100,7 @@ impl Listing {
             );
         }
         failed |= report_limits(&gaps, notices);
+
         let named: Vec<_> =
             (0..inventory.files.len()).filter(|index| inventory.files[*index].task.input.named).collect();
         let producers =

@@ -56,12 +56,15 @@ pub struct ReleaseSelection {
 
 impl ReleaseSelection {
     fn for_non_java_client(client: &LayeredClient) -> Option<Self> {
-        let from = match client.release_source {
-            _ if client.library == ClientLibrary::LibrdkafkaOrJava => ReleaseOrigin::File,
-            ReleaseSource::Requested => ReleaseOrigin::Settings,
-            ReleaseSource::Pinned | ReleaseSource::Allowed => ReleaseOrigin::BuildFiles,
-            ReleaseSource::Newer => ReleaseOrigin::Unclear,
-            ReleaseSource::Newest => ReleaseOrigin::Nobody,
+        let from = if client.library == ClientLibrary::LibrdkafkaOrJava {
+            ReleaseOrigin::File
+        } else {
+            match client.release_source {
+                ReleaseSource::Requested => ReleaseOrigin::Settings,
+                ReleaseSource::Pinned | ReleaseSource::Allowed => ReleaseOrigin::BuildFiles,
+                ReleaseSource::Newer => ReleaseOrigin::Unclear,
+                ReleaseSource::Newest => ReleaseOrigin::Nobody,
+            }
         };
         let release = client.metadata.release.as_ref()?;
         Some(Self { clients: release.releases, because: release.because.as_str().into(), from })
@@ -129,8 +132,8 @@ impl FileSettings {
     pub fn releases_for(&self, document: &Document) -> ReleaseSelection {
         let has_java = document.parts().iter().any(|part| part.family() == Family::Java);
         let others = document.non_java_clients().filter_map(ReleaseSelection::for_non_java_client);
-        let all = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
-        all.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
+        let selections = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
+        selections.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
     }
 
     /// Whether a pipeline compares any clients of the file, and not only those of a plain file.
@@ -207,8 +210,9 @@ impl FileSettings {
         let part = guessed.find(|part| {
             self.selection.build.is_invalid || self.is_release_newer(part) || is_library_unclear(part)
         })?;
+
         let releases = self.releases_for(part);
-        let requested = Some(&self.settings.client).filter(|_| releases.from == ReleaseOrigin::Settings);
+        let requested = (releases.from == ReleaseOrigin::Settings).then_some(&self.settings.client);
         Some(ReleaseProblem {
             description: format!("{}: {}", document.source().name(), releases.because),
             names_flag: is_library_unclear(part)
@@ -235,6 +239,7 @@ impl FileSettings {
         if matches!(self.client_from, ReleaseOrigin::Settings | ReleaseOrigin::TooOld) {
             return fallback;
         }
+
         let clients =
             document.parts_or_self().iter().filter(|part| part.client_kind() != Some(ClientKind::Broker));
         let mut declared = VersionSet::NONE;
@@ -251,6 +256,7 @@ impl FileSettings {
         if because.is_empty() {
             return fallback;
         }
+
         let others = and_more(because.len().saturating_sub(MAX_CITED_DECLARATIONS));
         let lines: Vec<&str> = because.into_iter().take(MAX_CITED_DECLARATIONS).collect();
         let because = format!("{}{others}", lines.join(", "));

@@ -61,11 +61,13 @@ impl Brokers {
         if given.is_none() && file.is_none() && settings.is_empty() && version.is_none() {
             return Ok(None);
         }
+
         let mut facts = match (given, file) {
             (Some(source), _) => extract_facts(&reader::read(source.clone()))?,
             (None, Some(path)) => read(path)?,
             (None, None) => BrokerFacts::default(),
         };
+
         for (key, value) in settings {
             facts.settings.insert(key.clone(), Fact { value: value.clone(), origin: origin.into() });
         }
@@ -93,19 +95,16 @@ fn extract_facts(document: &Document) -> Result<BrokerFacts, Error> {
 
 fn has_broker_settings(document: &Document) -> bool {
     // The tables have only some broker settings, so others are recognised by the form of their names.
-    let has_setting_form = |key: &str| {
-        key == "listeners"
-            || key.contains('.')
-                && key
-                    .split('.')
-                    .all(|word| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase()))
-    };
+    let is_word = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_lowercase());
+    let has_setting_form =
+        |key: &str| key == "listeners" || (key.contains('.') && key.split('.').all(is_word));
+
     let classification = classify(document);
     let is_unclassified = classification.kind == Kind::NotKafka && document.syntax() == Syntax::Properties;
     classification.roles().contains(&Role::Broker)
         || document.parts().iter().any(|part| part.client_kind() == Some(ClientKind::Broker))
         || document.entries().any(|entry| {
-            BrokerSetting::all().iter().any(|known| known.name == entry.key)
-                || is_unclassified && has_setting_form(entry.key) && !entry.value.contains(' ')
+            BrokerSetting::all().iter().any(|setting| setting.name == entry.key)
+                || (is_unclassified && has_setting_form(entry.key) && !entry.value.contains(' '))
         })
 }

@@ -24,11 +24,15 @@ impl<'a> DecidingFiles<'a> {
         Self { last: path, in_module: path, earlier: &[], block_directory: None }
     }
 
-    /// Returns `None` if `own` is empty.
-    pub(super) fn declared(own: &'a [PathBuf], block_directory: &'a Path, files: &Files) -> Option<Self> {
+    /// Returns `None` if `own_files` is empty.
+    pub(super) fn declared(
+        own_files: &'a [PathBuf],
+        block_directory: &'a Path,
+        files: &Files,
+    ) -> Option<Self> {
         let depth = |path: &&PathBuf| Some(module_of(path.parent()?, files)?.components().count());
-        let (last, earlier) = own.split_last()?;
-        let in_module = own.iter().max_by_key(depth)?;
+        let (last, earlier) = own_files.split_last()?;
+        let in_module = own_files.iter().max_by_key(depth)?;
         Some(Self { last, in_module, earlier, block_directory: Some(block_directory) })
     }
 

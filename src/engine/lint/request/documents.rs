@@ -21,12 +21,13 @@ impl DocumentCache {
     /// Returns a file's cached document, or reads it without adding it to the cache.
     pub fn load(&self, input: &Input) -> Result<Arc<Document>, Error> {
         let is_in_memory = matches!(input.place, InputSource::Given(_));
-        if let Some(document) = self.cached.get(&input.shown).filter(|_| !is_in_memory) {
+        if !is_in_memory && let Some(document) = self.cached.get(&input.shown) {
             return Ok(Arc::clone(document));
         }
+
         let source = files::read(input)?;
-        let same = self.seeds.get(&input.shown).filter(|known| known.source().bytes() == source.bytes());
-        Ok(same.map_or_else(|| Arc::new(reader::read(source)), Arc::clone))
+        let unchanged = self.seeds.get(&input.shown).filter(|seed| seed.source().bytes() == source.bytes());
+        Ok(unchanged.map_or_else(|| Arc::new(reader::read(source)), Arc::clone))
     }
 
     /// Returns a file's document and caches it for later calls.

@@ -83,20 +83,29 @@ impl FileRequest {
         for source in &scope.given {
             overlay.insert(scope.here.join(source.name()), source.bytes());
         }
+
         let Scope { here: working_dir, config, isolated, overrides, .. } = scope;
         let named = named_project_files(scope, &overlay);
         let mut roots = search_roots(scope, &named);
         let overlay = Arc::new(overlay);
         let (mut found, listings) = files::find_in(&*wrap(overlay.clone()), scope, &roots);
+
+        // The lookup reuses the directory listings of the search.
         let file_system = wrap(Arc::new(ListingCache::new(listings, overlay)));
         let mut lookup =
             Lookup::new_in(file_system, working_dir, config.as_deref(), *isolated, overrides.clone())?;
         add_dependents(scope, &named, &lookup, &mut roots, &mut found);
         lookup = lookup.with_roots(&roots);
         lookup.exclusions = Arc::new(scope.exclusions().unwrap_or_else(|_| Gitignore::empty()));
+
         found.errors.retain(|error| !is_excluded_directory(error, &lookup));
-        found.errors.iter().for_each(|error| notices.error(error));
-        found.notices.iter().for_each(|note| notices.note(note));
+        for error in &found.errors {
+            notices.error(error);
+        }
+        for note in &found.notices {
+            notices.note(note);
+        }
+
         let mut inputs = Vec::with_capacity(found.inputs.len());
         let mut excluded = Vec::new();
         for input in found.inputs {
@@ -109,6 +118,7 @@ impl FileRequest {
                 None => inputs.push(input),
             }
         }
+
         match inputs.first() {
             // Reports an invalid release even if no file turns out to configure a client.
             Some(first) => drop(lookup.settings_for(first, notices)?),
@@ -224,8 +234,11 @@ fn search_roots(scope: &Scope, named: &[PathBuf]) -> Vec<PathBuf> {
 /// Returns the directory that a build file or `ackward.toml` applies to.
 fn directory_configured_by(path: &Path) -> Option<&Path> {
     let parent = path.parent()?;
+    if path.ends_with(FILE_NAME) {
+        return Some(parent);
+    }
+
     let build_directory = match path.extension().and_then(|extension| extension.to_str()) {
-        _ if path.ends_with(FILE_NAME) => None,
         Some("sbt" | "scala") if parent.ends_with("project") => Some(parent),
         Some("txt" | "in") if parent.ends_with("requirements") => Some(parent),
         _ => parent
@@ -243,7 +256,7 @@ fn add_dependents(
     named: &[PathBuf],
     lookup: &Lookup,
     roots: &mut Vec<PathBuf>,
-    found: &mut FoundInputs,
+    search_result: &mut FoundInputs,
 ) {
     let absolute = |path: &Path| normalize_path(scope.here.join(path));
     let build_files: Vec<PathBuf> =
@@ -252,6 +265,8 @@ fn add_dependents(
         let root = lookup.project(path.parent()?).ok()?.root(&lookup.here).to_owned();
         (root.parent().is_some() && path.starts_with(&root)).then_some(root)
     }));
+
+    // A project inside a requested directory has been searched already.
     let requested =
         std::cell::LazyCell::new(|| roots.iter().map(|root| absolute(root)).collect::<HashSet<_>>());
     let is_requested = |path: &Path| path.ancestors().any(|ancestor| requested.contains(ancestor));
@@ -259,29 +274,35 @@ fn add_dependents(
     if searched.is_empty() {
         return;
     }
+
     let mut dependents = BuildFileDependents::of(&build_files, &lookup.file_system);
-    let mut known = HashMap::new();
+    let mut by_directory = HashMap::new();
     let mut is_dependent = |path: &Path| {
-        let Some(directory) = path.parent().filter(|_| !is_requested(path)) else { return false };
-        *known.entry(directory.to_owned()).or_insert_with(|| {
+        let Some(directory) = path.parent() else { return false };
+        if is_requested(path) {
+            return false;
+        }
+        *by_directory.entry(directory.to_owned()).or_insert_with(|| {
             // A dependent file reports its invalid `ackward.toml` later.
             let top = lookup.project(directory).map(|project| project.top.clone());
             dependents.contains(directory, &top.unwrap_or_else(|_| searched[0].clone()))
         })
     };
+
     let (FoundInputs { mut inputs, mut errors, .. }, _) =
         files::find_in(&*lookup.file_system, scope, &searched);
     inputs.retain(|input| !input.named && is_dependent(&input.path(&scope.here)));
     errors.retain(
         |error| matches!(error, Error::Read { path, .. } if is_dependent(&absolute(Path::new(path)))),
     );
+
     if !inputs.is_empty() {
         roots.append(&mut searched);
     }
-    found.errors.append(&mut errors);
-    found.inputs.append(&mut inputs);
-    found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
-    found.inputs.dedup_by(|a, b| a.shown == b.shown);
+    search_result.errors.append(&mut errors);
+    search_result.inputs.append(&mut inputs);
+    search_result.inputs.sort_by(|a, b| a.shown.cmp(&b.shown));
+    search_result.inputs.dedup_by(|a, b| a.shown == b.shown);
 }
 
 /// Whether the error is about a directory whose contents the project excludes.

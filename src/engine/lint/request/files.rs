@@ -87,17 +87,18 @@ pub(crate) fn find_in(
             return (FoundInputs { errors: vec![error], ..FoundInputs::default() }, Listings::default());
         }
     };
-    let (found, listings, searched, links) = Default::default();
+
     let mut search = FileSearch {
         file_system,
         working_dir: &scope.here,
         is_current_dir,
         excluded,
-        found,
-        listings,
-        searched,
-        links,
+        found: FoundInputs::default(),
+        listings: Listings::default(),
+        searched: Vec::new(),
+        links: Vec::new(),
     };
+
     for source in &scope.given {
         let shown = search.display_path(Path::new(source.name()));
         search.push_input(InputSource::Given(source.bytes().into()), shown, true);
@@ -110,11 +111,13 @@ pub(crate) fn find_in(
         }
     }
     search.note_unread_links();
+
     let FileSearch { mut found, excluded, listings, .. } = search;
     // Standard input is never excluded: with `--fix` its text has to be written back.
     found
         .inputs
         .retain(|input| matches!(input.place, InputSource::Given(_)) || !is_excluded(&excluded, input));
+
     // Remove duplicates, preferring the explicitly named entry.
     found.inputs.sort_by(|a, b| a.shown.cmp(&b.shown).then(b.named.cmp(&a.named)));
     found.inputs.dedup_by(|a, b| a.shown == b.shown);
@@ -221,12 +224,16 @@ impl FileSearch<'_> {
         } else {
             self.working_dir.join(typed)
         });
+
         let is_directory = fs::metadata(path).map(|data| data.is_dir()).or_else(|error| {
             // An earlier commit has files that are no longer on the disk.
             let absolute = normalize_path(self.working_dir.join(path));
-            let kind = self.file_system.kind(&absolute).filter(|_| !absolute.exists());
-            kind.map(|kind| kind == FileKind::Directory).ok_or(error)
+            match self.file_system.kind(&absolute) {
+                Some(kind) if !absolute.exists() => Ok(kind == FileKind::Directory),
+                _ => Err(error),
+            }
         });
+
         match is_directory {
             Ok(true) => self.walk(path),
             Ok(false) => self.push_input(InputSource::Disk(path.into()), self.display_path(path), true),
@@ -254,11 +261,15 @@ impl FileSearch<'_> {
         if !typed.components().any(|part| part == Component::ParentDir) {
             return typed.into();
         }
+
         let absolute = normalize_path(self.working_dir.join(typed));
         let real = |path: &Path| fs::canonicalize(path).ok();
-        let same = real(typed).is_some_and(|one| real(&absolute) == Some(one));
+        let is_same_file = real(typed).is_some_and(|target| real(&absolute) == Some(target));
+        if !is_same_file {
+            return real(typed).unwrap_or_else(|| typed.into());
+        }
+
         match absolute.strip_prefix(self.working_dir) {
-            _ if !same => real(typed).unwrap_or_else(|| typed.into()),
             Ok(relative) if relative.as_os_str().is_empty() => ".".into(),
             Ok(relative) => relative.into(),
             Err(_) => normalize_path(typed),
@@ -269,20 +280,25 @@ impl FileSearch<'_> {
     fn walk(&mut self, typed: &Path) {
         // The default scope has an empty working directory, which means the current one.
         let root = self.working_dir.join(typed);
-        let absolute = self.file_system.is_on_disk().then(|| std::path::absolute(&root).ok()).flatten();
+        let absolute = if self.file_system.is_on_disk() { std::path::absolute(&root).ok() } else { None };
         let root = normalize_path(absolute.unwrap_or(root));
+
         let shown_root = self.display_path(typed);
         let is_ancestor =
             self.working_dir != root && self.working_dir.starts_with(&root) && typed.is_absolute();
         let working_dir = self.working_dir;
         let shown = |path: &Path| {
             let relative = path.to_str().zip(root.to_str()).and_then(|(path, root)| path.strip_prefix(root));
-            match relative.and_then(|relative| relative.strip_prefix('/')).filter(|_| !is_ancestor) {
-                Some(relative) if shown_root == "." => relative.to_owned(),
-                Some(relative) => format!("{shown_root}/{relative}"),
-                None => display_path(working_dir, &typed.join(path.strip_prefix(&root).unwrap_or(path))),
+            if !is_ancestor && let Some(relative) = relative.and_then(|relative| relative.strip_prefix('/')) {
+                return if shown_root == "." {
+                    relative.to_owned()
+                } else {
+                    format!("{shown_root}/{relative}")
+                };
             }
+            display_path(working_dir, &typed.join(path.strip_prefix(&root).unwrap_or(path)))
         };
+
         for entry in walk(&root, &self.excluded, self.file_system, &mut self.listings) {
             match entry {
                 WalkEntry::File(path) => {
@@ -306,6 +322,7 @@ impl FileSearch<'_> {
         if self.links.is_empty() {
             return;
         }
+
         let roots: Vec<_> =
             self.searched.iter().filter_map(|root| Some((root, root.canonicalize().ok()?))).collect();
         let is_listed = |target: PathBuf| {
@@ -315,6 +332,7 @@ impl FileSearch<'_> {
                 })
             })
         };
+
         for (_, shown) in self.links.iter().filter(|(link, _)| !link.canonicalize().is_ok_and(is_listed)) {
             let note =
                 format!("{shown}: skipped: symbolic link to a directory; add it to the paths to check it");

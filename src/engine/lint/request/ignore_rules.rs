@@ -69,14 +69,16 @@ impl IgnoreRules {
             self = Self(kept.cloned().collect()).with_patterns(IgnoreFile::Repository, read(exclude));
         }
         for (kind, name) in [(IgnoreFile::Gitignore, ".gitignore"), (IgnoreFile::Ignore, ".ignore")] {
-            self = self.with_patterns(kind, has_entry(name).then(|| read(directory.join(name))).flatten());
+            if has_entry(name) {
+                self = self.with_patterns(kind, read(directory.join(name)));
+            }
         }
         self
     }
 
     pub(crate) fn ignores(&self, path: &Path, is_directory: bool) -> bool {
         let mut matches = self.0.iter().map(|(_, patterns)| patterns.matched(path, is_directory));
-        matches.find(|found| !found.is_none()).as_ref().is_some_and(Match::is_ignore)
+        matches.find(|verdict| !verdict.is_none()).as_ref().is_some_and(Match::is_ignore)
     }
 
     fn with_patterns(self, kind: IgnoreFile, patterns: Option<Gitignore>) -> Self {

@@ -18,10 +18,13 @@ pub(crate) fn read_stream(name: &str, mut stream: impl Read) -> io::Result<Optio
     if stream.by_ref().take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes)? as u64 <= MAX_FILE_SIZE {
         return Ok(Some(bytes));
     }
+
     let start = to_utf8(&bytes);
-    if !may_be_log(name) || !log::has_dump_header(&start) && !has_log_level(&start) {
+    let is_log = may_be_log(name) && (log::has_dump_header(&start) || has_log_level(&start));
+    if !is_log {
         return Ok(None);
     }
+
     let stream = bytes.as_slice().chain(stream);
     match Utf16::detect(&bytes) {
         Some(order) => log::condense(order.reader(stream)),

@@ -152,7 +152,9 @@ impl Lookup {
     /// Returns a copy in which `sources` replace the files with the same names.
     pub(crate) fn with_overlay<'a>(&self, sources: impl Iterator<Item = &'a Source>) -> Self {
         let mut overlay = Memory::over(Arc::clone(&self.file_system));
-        sources.for_each(|source| overlay.insert(self.here.join(source.name()), source.bytes()));
+        for source in sources {
+            overlay.insert(self.here.join(source.name()), source.bytes());
+        }
         Self { file_system: Arc::new(overlay), ..self.clone() }
     }
 
@@ -196,10 +198,11 @@ impl Lookup {
     }
 
     /// Warns about each `--profile` that no application in the run defines.
-    pub(crate) fn warn_of_unknown_profiles(&self, known: &BTreeSet<String>, notices: &mut dyn Notices) {
-        for name in self.profiles.iter().flatten().filter(|name| *name != "default" && !known.contains(*name))
+    pub(crate) fn warn_of_unknown_profiles(&self, defined: &BTreeSet<String>, notices: &mut dyn Notices) {
+        for name in
+            self.profiles.iter().flatten().filter(|name| *name != "default" && !defined.contains(*name))
         {
-            let Some(nearest) = known.iter().min_by_key(|known| spelling::distance(name, known)) else {
+            let Some(nearest) = defined.iter().min_by_key(|profile| spelling::distance(name, profile)) else {
                 return;
             };
             let hint = if spelling::distance(name, nearest) * 3 <= name.len() {
@@ -225,7 +228,9 @@ impl Lookup {
     pub(crate) fn project_of(&self, input: &Input) -> Result<Arc<Project>, Error> {
         let directory = input.shown.rfind('/').map_or("", |end| &input.shown[..=end]);
         let mut last = self.last_project.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, project)) = last.as_ref().filter(|(known, _)| known.as_os_str() == directory) {
+        if let Some((_, project)) =
+            last.as_ref().filter(|(last_directory, _)| last_directory.as_os_str() == directory)
+        {
             return Ok(Arc::clone(project));
         }
         let project = self.projects.of(Path::new(&input.shown))?;
@@ -243,29 +248,33 @@ impl Lookup {
                 notices,
             );
         }
+
         let path = Path::new(&input.shown);
         let mut last = self.last_settings.lock().unwrap_or_else(PoisonError::into_inner);
         let directory = path.parent().unwrap_or(path);
-        if let Some((known, applied)) = &*last
-            && known.as_os_str() == directory.as_os_str()
+        if let Some((last_directory, applied)) = &*last
+            && last_directory.as_os_str() == directory.as_os_str()
         {
             return Ok(Arc::clone(applied));
         }
+
         let applied = Arc::new(self.resolve_settings(&DecidingFiles::alone(path), notices)?);
         *last = (!applied.project.has_overrides()).then(|| (directory.into(), Arc::clone(&applied)));
         Ok(applied)
     }
 
-    /// Returns the settings of a declared client. `own` has its own files in the order of loading, and its block is in
+    /// Returns the settings of a declared client. `own_files` are in the order of loading, and its block is in
     /// `block_directory`.
     pub(crate) fn settings_for_declared(
         &self,
-        own: &[PathBuf],
+        own_files: &[PathBuf],
         block_directory: &Path,
         files: &Files,
         notices: &mut dyn Notices,
     ) -> Result<Option<Arc<FileSettings>>, Error> {
-        let Some(deciding) = DecidingFiles::declared(own, block_directory, files) else { return Ok(None) };
+        let Some(deciding) = DecidingFiles::declared(own_files, block_directory, files) else {
+            return Ok(None);
+        };
         let mut applied = self.resolve_settings(&deciding, notices)?;
         applied.selection.build.file_in_module = Some(deciding.in_module.into());
         Ok(Some(Arc::new(applied)))
@@ -278,10 +287,13 @@ impl Lookup {
 
     /// Whether `path` is in a source set that a Gradle `Test` task runs, although its name does not show that.
     pub(super) fn is_run_by_test_task(&self, path: &Path) -> bool {
-        path.parent().and_then(SourceSet::containing).filter(|set| !set.has_test_name()).is_some_and(|set| {
-            let mut known = self.test_source_sets.lock().unwrap_or_else(PoisonError::into_inner);
-            *known.entry(set.directory.into()).or_insert_with(|| set.is_run_by_test_task(&*self.file_system))
-        })
+        let Some(set) = path.parent().and_then(SourceSet::containing) else { return false };
+        if set.has_test_name() {
+            return false;
+        }
+
+        let mut cache = self.test_source_sets.lock().unwrap_or_else(PoisonError::into_inner);
+        *cache.entry(set.directory.into()).or_insert_with(|| set.is_run_by_test_task(&*self.file_system))
     }
 
     fn resolve_settings(
@@ -293,6 +305,7 @@ impl Lookup {
         for notice in &project.notices {
             self.notify_once(notice, |notice| notices.warning(notice));
         }
+
         let mut settings = files.settings(&self.projects)?;
         if settings.client.value.trim() == "auto"
             && let Some(named) = self.release_named_later(files)
@@ -300,6 +313,7 @@ impl Lookup {
             settings.client = named;
         }
         let settings = self.overrides.apply_to(settings);
+
         let (clients, client_from) =
             self.resolve_releases(&settings.client, &project, files.in_module, notices)?;
         let role = settings.role.value.map(|role| {
@@ -309,6 +323,7 @@ impl Lookup {
             };
             (role, because)
         });
+
         let mut selection = Selection::of(&settings);
         selection.build.is_run_by_test_task =
             self.is_run_by_test_task(&normalize_path(self.here.join(files.last)));
@@ -321,6 +336,7 @@ impl Lookup {
             selection.build.is_release_newer = build.is_newer_than_tables();
             selection.build.is_invalid = build.evidence.iter().any(|evidence| evidence.is_invalid);
         }
+
         Ok(FileSettings {
             clients: clients.set,
             partial: clients.partial,
@@ -350,12 +366,14 @@ impl Lookup {
                 }
                 _ => error,
             })?;
+
             let is_known = ReleaseSpec::expect_known(&spec.value).is_ok();
             for note in &clients.notes {
                 self.notify_once(note, |note| {
                     if is_known { notices.note(note) } else { notices.closing_note(note) }
                 });
             }
+
             let because = match &spec.by {
                 SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
                 by => by.to_string(),
@@ -366,6 +384,8 @@ impl Lookup {
                 return Ok((ReleaseSpec { set, because, ..clients }, ReleaseOrigin::Settings));
             }
         }
+
+        // The settings name no release of the Java client, so the build files decide.
         let detected = if self.isolated { None } else { self.detect_build(&self.here.join(path), project) };
         if let Some(detected) = detected {
             let from = match detected.says {
@@ -396,6 +416,7 @@ impl Lookup {
         if detected.is_some_and(|detected| detected.is_from_image()) {
             return applied;
         }
+
         let ReleaseSpec { set: clients, because, partial, .. } = ReleaseSpec::newest_known();
         let client_because = because.into();
         let client_from = ReleaseOrigin::Nobody;
@@ -417,16 +438,18 @@ impl Lookup {
         if parts.iter().filter_map(Document::client).all(|client| client.deployed_module.is_none()) {
             return;
         }
+
         let guesses = parts.iter().filter(|part| applied.is_release_guessed(part)).map(|part| {
             let module = part.client()?.deployed_module.as_ref()?;
-            let detected =
-                self.detect_build(&module.join("src"), &applied.project).filter(|_| !self.isolated)?;
-            Some(ReleaseSpec::from_evidence(
-                &detected,
-                detected.format_evidence(&*self.file_system, &self.here),
-            ))
+            let detected = self.detect_build(&module.join("src"), &applied.project)?;
+            if self.isolated {
+                return None;
+            }
+            let lines = detected.format_evidence(&*self.file_system, &self.here);
+            Some(ReleaseSpec::from_evidence(&detected, lines))
         });
         let guesses = guesses.collect::<Option<Vec<_>>>().unwrap_or_default();
+
         let older = guesses
             .into_iter()
             .filter(|guess| !guess.set.is_empty() && guess.set.newest() < applied.clients.newest());
@@ -456,6 +479,7 @@ impl Lookup {
         if self.isolated || !applied.partial.is_empty() {
             return;
         }
+
         let path = input.path(&self.here);
         let Some(detected) = self.detect_build(applied.built_file(&path), &applied.project) else { return };
         let built =

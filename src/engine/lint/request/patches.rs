@@ -93,12 +93,8 @@ impl Differences {
 
     /// Emits one note for each partial version whose patches differ.
     pub fn emit_notes(&self, notices: &mut dyn Notices) {
-        for DifferenceSummary {
-            merged: PatchDifference { patches, on, subjects },
-            first_file: first,
-            files,
-        } in self.by_release.values()
-        {
+        for DifferenceSummary { merged, first_file: first, files } in self.by_release.values() {
+            let PatchDifference { patches, on, subjects } = merged;
             let differ = if on.len() == 1 { "differs" } else { "differ" };
             let place = if *files == 1 {
                 first.clone()
@@ -107,14 +103,15 @@ impl Differences {
             };
             let named: Vec<&str> = subjects.iter().copied().take(MAX_LISTED).collect();
             let more = and_more(subjects.len().saturating_sub(MAX_LISTED));
-            let all = patches.all();
-            let oldest = all.iter().next().unwrap_or(patches.read_as);
+
+            let releases = patches.all();
+            let oldest = releases.iter().next().unwrap_or(patches.read_as);
             notices.note(&format!(
                 "{} {differ} from {} in {place}: {}{more}; --client {oldest}..{} shows it",
-                format_releases(*on, all),
+                format_releases(*on, releases),
                 patches.read_as,
                 named.join(", "),
-                all.newest().unwrap_or(patches.read_as),
+                releases.newest().unwrap_or(patches.read_as),
             ));
         }
     }

@@ -68,8 +68,9 @@ impl Pipelines {
             }
         }
         let requested_modules: HashSet<_> = requested.iter().filter_map(|path| module_of(path)).collect();
+
         let mut seen = HashSet::new();
-        let mut all = Vec::new();
+        let mut resolved = Vec::new();
         let layers =
             projects.values().flat_map(|project| project.layers.iter().map(move |layer| (project, layer)));
         for (project, layer) in layers.filter(|(_, layer)| seen.insert(&layer.shown)) {
@@ -80,17 +81,19 @@ impl Pipelines {
                     .map(|(_, path)| normalize_path(layer.folder.join(path)))
                     .collect();
                 let brokers = pipeline_brokers(pipeline, &layer.folder);
-                let is_broker_requested = brokers.file.as_ref().is_some_and(|file| requested.contains(file));
                 let blocks = layer
                     .properties
                     .iter()
                     .filter(|block| members.iter().any(|member| block.matches(member)));
                 let blocks: Vec<_> = blocks.cloned().collect();
+
+                let is_broker_requested = brokers.file.as_ref().is_some_and(|file| requested.contains(file));
                 let may_load_requested =
                     blocks.iter().any(|block| requested.iter().any(|path| block.matches(path)));
                 let is_requested = is_broker_requested
                     || may_load_requested
                     || members.iter().any(|member| requested.contains(member));
+
                 // Another file of a member's module, such as a factory, may configure one of the pipeline's clients.
                 let is_in_requested_module = |member: &PathBuf| {
                     module_of(member).is_some_and(|module| requested_modules.contains(module))
@@ -98,12 +101,12 @@ impl Pipelines {
                 };
                 let is_complete =
                     || pipeline.value.files().all(|(_, path)| exists(&layer.folder, path, lookup));
-                if !(is_requested || members.iter().any(is_in_requested_module) && is_complete()) {
+                let is_relevant =
+                    is_requested || (members.iter().any(is_in_requested_module) && is_complete());
+                if !is_relevant || file_outside_checkout(&pipeline.value, &layer.folder, lookup).is_some() {
                     continue;
                 }
-                if file_outside_checkout(&pipeline.value, &layer.folder, lookup).is_some() {
-                    continue;
-                }
+
                 let invalid = |cause| {
                     Error::from(layer.error(pipeline, format!("pipeline {}: {cause}", pipeline.value.name)))
                 };
@@ -113,7 +116,8 @@ impl Pipelines {
                 let origin = format!("{}:{}", layer.shown, layer.line(pipeline));
                 let facts =
                     brokers.load_facts(&origin, lookup).map_err(|error| invalid(error.to_string()))?;
-                all.push(ResolvedPipeline {
+
+                resolved.push(ResolvedPipeline {
                     declaration: PipelineDeclaration {
                         config_path: Arc::clone(&layer.shown),
                         name: pipeline.value.name.clone(),
@@ -127,7 +131,7 @@ impl Pipelines {
                 });
             }
         }
-        Ok(Self { all })
+        Ok(Self { all: resolved })
     }
 
     /// Returns the broker settings from the last pipeline that contains `input` and specifies any.

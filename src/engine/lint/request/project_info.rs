@@ -62,9 +62,9 @@ impl ProjectInfo for Lookup {
 
     fn root(&self, directory: &Path) -> Option<PathBuf> {
         let project = self.project(directory).ok()?;
-        let known =
+        let candidates =
             [&project.top, &self.here].into_iter().chain(project.layers.first().map(|layer| &layer.folder));
-        known
+        candidates
             .chain(self.roots.iter())
             .find(|root| root.parent().is_some() && directory.starts_with(root))
             .cloned()

@@ -42,6 +42,8 @@ impl ReleaseSpec {
                 }
             }
         }
+
+        // A patch that another item selects is checked after all.
         for patches in &mut clients.partial {
             patches.others = patches.others.difference(clients.set);
         }
@@ -90,6 +92,7 @@ impl ReleaseSpec {
             let because = format!("the newest release that the build can use: {lines}");
             return Self { assumed: true, ..Self::of(VersionSet::one(bound), because) };
         }
+
         let because = match detected.says {
             DeclaredRelease::Releases(set) => return Self::of(set, lines),
             DeclaredRelease::TooOld => lines,
@@ -200,17 +203,19 @@ fn matching_releases(text: &str) -> Result<VersionSet, Error> {
     if number == "latest" || named.is_some() {
         return Ok(VersionSet::one(Version::newest_of(named.unwrap_or(family))));
     }
+
     let platform = text.trim_end_matches("-ccs").trim_end_matches("-ce");
     let version = Version::parse_qualified(platform).ok_or_else(|| Error::NotARelease(text.into()))?;
-    let known = VersionSet::all_of(family);
     let set: VersionSet = if is_partial(number) || platform != text {
-        known.iter().filter(|known| format!("{known}.").starts_with(&format!("{text}."))).collect()
+        let has_prefix = |release: &Version| format!("{release}.").starts_with(&format!("{text}."));
+        VersionSet::all_of(family).iter().filter(has_prefix).collect()
     } else {
         VersionSet::one(version)
     };
     if !set.is_empty() {
         return Ok(set);
     }
+
     // Only some releases of the other families were measured.
     let nearest = version.nearest_release();
     let is_between = nearest < version && nearest < Version::newest_of(family);

@@ -166,6 +166,7 @@ impl Overrides {
         if let Some(fail_on) = self.fail_on {
             settings.fail_on = Sourced::flag(fail_on, "--fail-on");
         }
+
         if self.select.iter().any(|name| name == PREVIEW) {
             settings.preview = Sourced::flag(true, "--preview");
         }
@@ -174,6 +175,7 @@ impl Overrides {
             settings.select = Some(self.selectors().map(named).collect());
             settings.steps.clear();
         }
+
         let step = |name: &String| RuleToggle {
             rule: Sourced::flag(name.trim().to_owned(), "--ignore"),
             applies: false,

@@ -41,9 +41,9 @@ pub(crate) fn walk(
     listings: &mut Listings,
 ) -> Vec<WalkEntry> {
     let is_relevant = |entry: &DirEntry| {
-        if entry.kind == FileKind::File
-            || entry.kind == FileKind::Other && !file_system.is_directory(&entry.path)
-        {
+        let is_file = entry.kind == FileKind::File
+            || (entry.kind == FileKind::Other && !file_system.is_directory(&entry.path));
+        if is_file {
             return may_configure_client(entry);
         }
         let reason = skip_reason(&entry.path, file_system);
@@ -54,13 +54,16 @@ pub(crate) fn walk(
         }
         !excluded.matched(&entry.path, true).is_ignore()
     };
+
     let (mut tree, tracked) =
         with_tracked_files(root, file_system, || Tree::read(root, file_system, is_relevant));
-    let mut found = std::mem::take(&mut tree.unreadable);
+    let mut entries = std::mem::take(&mut tree.unreadable);
+
+    // Add the files that git tracks, but the walk has skipped.
     let tracked = tracked.unwrap_or_else(|why| {
         if tree.ignored > 0 || tree.has_tool_directory(file_system) {
             let note = format!("ignored files are skipped even if git tracks them: {why}");
-            found.push(WalkEntry::Skipped(root.into(), note));
+            entries.push(WalkEntry::Skipped(root.into(), note));
         }
         Vec::new()
     });
@@ -75,48 +78,60 @@ pub(crate) fn walk(
         .filter(|file| !is_copy(&file.path, file_system))
         .collect::<Vec<_>>();
     tree.files.extend(ignored);
+
     for DirEntry { path, kind } in tree.listings.values().flatten() {
         if *kind == FileKind::Directory
             && skip_reason(path, file_system) == Some(SkipReason::Vendored)
             && !excluded.matched(path, true).is_ignore()
         {
             let note = "skipped vendored packages; name a directory to check it";
-            found.push(WalkEntry::Skipped(path.clone(), note.into()));
+            entries.push(WalkEntry::Skipped(path.clone(), note.into()));
         }
     }
     listings.extend(tree.listings);
-    found.extend(parallel::map(tree.files, |file| classify_entry(file, file_system)).into_iter().flatten());
-    if tree.ignored > 0 && !found.iter().any(|entry| matches!(entry, WalkEntry::File(_))) {
+
+    entries.extend(parallel::map(tree.files, |file| classify_entry(file, file_system)).into_iter().flatten());
+    if tree.ignored > 0 && !entries.iter().any(|entry| matches!(entry, WalkEntry::File(_))) {
         let note = format!(
             "skipped {} that ignore files match; name files to check them",
             pluralize(tree.ignored, "path")
         );
-        found.push(WalkEntry::Skipped(root.into(), note));
+        entries.push(WalkEntry::Skipped(root.into(), note));
     }
-    found.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
-    found
+
+    entries.sort_by(|a, b| a.path().as_os_str().cmp(b.path().as_os_str()));
+    entries
 }
 
 /// Returns the reason why a search of `root` does not find `file`, if it does not.
 #[cfg(feature = "system")]
 pub(crate) fn why_not_found(file: &Path, root: &Path, file_system: &dyn FileSystem) -> Option<&'static str> {
-    let found = walk(root, &Gitignore::empty(), file_system, &mut Listings::default());
-    if found.iter().any(|entry| matches!(entry, WalkEntry::File(path) if path == file)) {
+    let entries = walk(root, &Gitignore::empty(), file_system, &mut Listings::default());
+    if entries.iter().any(|entry| matches!(entry, WalkEntry::File(path) if path == file)) {
         return None;
     }
+
+    // Go down from the root, and stop at the first path that a search skips.
     let mut below: Vec<_> = file.ancestors().take_while(|path| *path != root).collect();
     let mut parent = root;
     let mut rules = IgnoreRules::inherited_by(root, file_system);
     while let Some(path) = below.pop() {
         rules = rules.enter_directory(parent, |name| parent.join(name).exists(), file_system);
-        match skip_reason(path, file_system).filter(|_| path != file) {
-            Some(reason) if reason != SkipReason::BuildOutput => return Some(reason.describe()),
-            _ if rules.ignores(path, path != file) => {
-                return Some("an ignore file, such as .gitignore, matches it");
-            }
-            _ if path != file && path.is_symlink() => return Some("it is below a symbolic link"),
-            _ => parent = path,
+
+        let is_directory = path != file;
+        if let Some(reason) = skip_reason(path, file_system)
+            && is_directory
+            && reason != SkipReason::BuildOutput
+        {
+            return Some(reason.describe());
         }
+        if rules.ignores(path, is_directory) {
+            return Some("an ignore file, such as .gitignore, matches it");
+        }
+        if is_directory && path.is_symlink() {
+            return Some("it is below a symbolic link");
+        }
+        parent = path;
     }
     Some("no reader takes files of this name")
 }
@@ -159,6 +174,7 @@ impl Tree {
                 |name| entries.iter().any(|entry| entry.name() == name),
                 file_system,
             );
+
             let mut kept: Vec<DirEntry> =
                 entries.iter().filter(|entry| is_relevant(entry)).cloned().collect();
             let unfiltered = kept.len();
@@ -172,11 +188,13 @@ impl Tree {
             }
             Ok((entries, unfiltered - kept.len(), kept, rules))
         };
+
         let mut tree = Self::default();
         let mut level = vec![(root.to_owned(), IgnoreRules::inherited_by(root, file_system))];
         while !level.is_empty() {
             let listed =
                 parallel::map(std::mem::take(&mut level), |(path, rules)| (list(&path, rules), path));
+
             for (result, directory) in listed {
                 match result {
                     Ok((entries, ignored, kept, rules)) => {

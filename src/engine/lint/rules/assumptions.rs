@@ -73,6 +73,7 @@ impl<'a> Assumptions<'a> {
         if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {
             return;
         }
+
         let source = file.document.source();
         let top = file.task.applied.project.root(&self.context.here);
         let setters = keys_assumed_absent(finding, &file.document).filter_map(|key| {
@@ -81,13 +82,16 @@ impl<'a> Assumptions<'a> {
         let Some((key, (setter, confirms))) = setters.min_by_key(|(_, (_, confirms))| *confirms) else {
             return;
         };
+
         if !confirms || !file.task.applied.settings.preset.value.includes(Edition::V2027_3) {
             return violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
         }
+
         // A weak write of another cure, such as `processing.guarantee`, does not override this finding's fix.
         if !finding.keys.contains(&key) {
             return;
         }
+
         // The code would override a line that a fix adds to the file.
         violation.finding.fix = None;
         violation.advise(Clause::Caution(format!("change {key} in {}, which sets it", setter.name())));
@@ -152,9 +156,9 @@ impl SetByBroker {
         let mentioning =
             sources.filter(|source| finders.iter().any(|finder| finder.find(source.bytes()).is_some()));
         Self(mentioning.map(reader::read).any(|document| {
-            classify(&document)
-                .zip_parts(&document)
-                .any(|(part, found)| found.kind.role() == Some(Role::Broker) && part.last(key).is_some())
+            classify(&document).zip_parts(&document).any(|(part, classification)| {
+                classification.kind.role() == Some(Role::Broker) && part.last(key).is_some()
+            })
         }))
     }
 }

@@ -74,7 +74,7 @@ pub(crate) struct DeployedClient {
 impl DeployedClient {
     /// Whether the file at an absolute path configures the client or its worker.
     pub(crate) fn reads(&self, path: &Path) -> bool {
-        self.files.iter().chain(&self.worker_files).any(|own| own == path)
+        self.files.iter().chain(&self.worker_files).any(|file| file == path)
     }
 }
 
@@ -122,13 +122,17 @@ impl DeployedClients {
         let Inventory { files, links, cache, .. } = inventory;
         let document = |id: ClientId| &files[id.file].parts()[id.part];
         let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).shared_copy());
+        let is_affected = |id: &ClientId| files[id.file].affected[id.part];
         let paths = |id: ClientId| {
             let sources = document(id).client().into_iter().flat_map(LayeredClient::sources);
             sorted_unique(sources.chain([document(id).source()]).map(|source| cache.path(source)))
         };
+
         let requested = files.iter().filter(|file| file.interest == Interest::Requested);
         let requested: HashSet<_> = requested.map(|file| cache.path(file.document.source())).collect();
         let workers: HashMap<ClientId, ClientId> = links.iter().rev().copied().collect();
+
+        // Find the brokers and consumers that a producer may work with.
         let named: &Vec<_> = &named.iter().map(|&file| ClientId { file, part: 0 }).collect();
         let broker = with_role(files, named, Role::Broker).first().map(|id| document(*id));
         let services = ServiceClients::of(files);
@@ -138,6 +142,7 @@ impl DeployedClients {
             (named_consumers.len() == 1).then(|| loaders.with_consumers_in_code(&named_consumers));
         let Neighbours { brokers: nearby, consumers: mut neighbours } = Neighbours::of(inventory, context);
 
+        // Find the clients that each file of a pipeline stands for.
         let clients = LazyCell::new(|| ClientIndex::new(inventory));
         let selected =
             members.iter().flat_map(|path| clients.select(path).clients.into_iter().map(|id| (id, *path)));
@@ -147,7 +152,7 @@ impl DeployedClients {
             .map(|path| (PathBuf::clone(path), configurations_of(path, &clients, inventory)))
             .collect();
 
-        let mut all = Vec::new();
+        let mut producers = Vec::new();
         for (index, file) in files.iter().enumerate().filter(|(_, file)| file.interest != Interest::Excluded)
         {
             let parts = (0..file.parts().len()).map(|part| ClientId { file: index, part });
@@ -156,6 +161,7 @@ impl DeployedClients {
             if !is_member && !with_workers.flat_map(paths).any(|path| is_wanted(&path)) {
                 continue;
             }
+
             for listed in producer_rows(list_every_client(file, context)) {
                 let id = ClientId { file: index, part: listed.part };
                 let in_file = document(id).brokers().iter().map(|part| &file.parts()[*part]);
@@ -166,22 +172,22 @@ impl DeployedClients {
                         in_file.chain(nearby.get(&id).into_iter().flatten().copied()),
                     ),
                 };
+
                 let worker = workers.get(&id).copied();
                 let (pairing, consumers) = match (&named_input, neighbours.remove(&id)) {
                     (Some(consumers), _) => (Pairing::Known, consumers.clone()),
                     (None, Some(consumers)) => (Pairing::Nearby, loaders.with_consumers_in_code(&consumers)),
                     (None, None) => services.consumers_of(id, document(id)),
                 };
-                let paired = consumers.iter().filter(|_| pairing == Pairing::Known);
-                all.push(DeployedClient {
+                let has_affected_consumer = consumers.iter().any(is_affected);
+
+                producers.push(DeployedClient {
                     id,
-                    is_affected: paired
-                        .chain(&worker)
-                        .chain([&id])
-                        .any(|id| files[id.file].affected[id.part]),
+                    is_affected: (pairing == Pairing::Known && has_affected_consumer)
+                        || worker.iter().chain([&id]).any(is_affected),
                     consumers: consumers.iter().copied().map(with_task).collect(),
                     pairing,
-                    has_affected_consumer: consumers.iter().any(|id| files[id.file].affected[id.part]),
+                    has_affected_consumer,
                     listed,
                     merged: Vec::new(),
                     variants: Vec::new(),
@@ -200,15 +206,19 @@ impl DeployedClients {
                 });
             }
         }
-        record_loaded_files(&mut all, &loaders);
+        record_loaded_files(&mut producers, &loaders);
+
         // A worker's tasks are listed under its connectors, if it has any.
-        let with_connectors: HashSet<_> = all.iter().filter_map(|client| workers.get(&client.id)).collect();
-        all.retain(|client| !with_connectors.contains(&client.id));
-        let mut all = merge_equal_windows(all);
-        all.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
-        let by_file = index_by_file(&all);
-        let by_member = index_by_member(&all, &standing_for);
-        Self { all, by_file, by_member, configurations, unused_layers: find_unused_layers(inventory) }
+        let with_connectors: HashSet<_> =
+            producers.iter().filter_map(|client| workers.get(&client.id)).collect();
+        producers.retain(|client| !with_connectors.contains(&client.id));
+        let mut producers = merge_equal_windows(producers);
+        producers.sort_by(|a, b| a.listed.path.cmp(&b.listed.path));
+
+        let by_file = index_by_file(&producers);
+        let by_member = index_by_member(&producers, &standing_for);
+        let unused_layers = find_unused_layers(inventory);
+        Self { all: producers, by_file, by_member, configurations, unused_layers }
     }
 
     /// Whether `--profile` left out every declared client that loads the file at an absolute path.
@@ -246,21 +256,22 @@ impl<'a> Neighbours<'a> {
         let pairs =
             of_any_library.map(|pair| ClientGroup::Files(pair.iter().map(|member| member.id).collect()));
 
-        let mut found = Self::default();
+        let mut neighbours = Self::default();
         for group in pairs.chain(ClientGroup::all(files, links, context)) {
             match group {
                 ClientGroup::Cluster([producer, broker]) => {
-                    found.brokers.entry(producer).or_default().push(&files[broker.file].parts()[broker.part]);
+                    let document = &files[broker.file].parts()[broker.part];
+                    neighbours.brokers.entry(producer).or_default().push(document);
                 }
                 ClientGroup::Files(members) | ClientGroup::Pipeline(members, _) => {
                     for producer in with_role(files, &members, Role::Producer) {
-                        found.consumers.insert(producer, with_role(files, &members, Role::Consumer));
+                        neighbours.consumers.insert(producer, with_role(files, &members, Role::Consumer));
                     }
                 }
                 _ => {}
             }
         }
-        found
+        neighbours
     }
 }
 
@@ -301,26 +312,27 @@ fn index_by_member(
 }
 
 fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
-    let Some(own) = index.file(path) else { return Vec::new() };
+    let Some(file) = index.file(path) else { return Vec::new() };
     let name = |id: &ClientId| &inventory.files[id.file].task.input.shown;
     let mut clients = sorted_unique(index.contributed_by(path));
-    clients.sort_by_key(|id| (*name(id) != own.task.input.shown, name(id)));
+    clients.sort_by_key(|id| (*name(id) != file.task.input.shown, name(id)));
 
     let configuration = |id| Configuration::of(id, inventory);
-    let mut all: Vec<_> = clients.into_iter().map(configuration).collect();
+    let mut configurations: Vec<_> = clients.into_iter().map(configuration).collect();
 
     // An application file or a listener's source file also stands for consumers that take no setting from it.
-    let is_consumer = |one: &Configuration| one.roles.contains(&Role::Consumer);
-    if !all.iter().any(is_consumer) {
-        all.extend(index.select(path).clients.into_iter().map(configuration).filter(is_consumer));
+    let is_consumer = |client: &Configuration| client.roles.contains(&Role::Consumer);
+    if !configurations.iter().any(is_consumer) {
+        configurations.extend(index.select(path).clients.into_iter().map(configuration).filter(is_consumer));
     }
-    all
+    configurations
 }
 
 fn find_unused_layers(Inventory { files, cache, .. }: &Inventory) -> HashSet<PathBuf> {
     let declared = files.iter().filter(|file| file.is_declared).map(|file| &file.document);
     let clients = declared.clone().flat_map(|file| file.parts()).filter_map(Document::declared);
-    let loaded: HashSet<_> = clients.flat_map(|client| &client.files).map(|one| one.file.name()).collect();
+    let loaded: HashSet<_> =
+        clients.flat_map(|client| &client.files).map(|layer| layer.file.name()).collect();
     let unused = declared.filter(|file| !loaded.contains(file.source().name()));
     unused.map(|file| cache.path(file.source())).collect()
 }
@@ -332,29 +344,23 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
     for client in clients {
         let listed = &client.listed;
         let (_, document) = &client.config;
-        let settings = document.entries().filter(|entry| may_affect_window(entry.key));
+        let settings = document.entries().filter(|entry| may_affect_window(entry.key)).map(|entry| {
+            (entry.key.to_owned(), entry.value.to_owned(), entry.source().name().to_owned(), entry.line)
+        });
         let key = (
             (listed.id(), listed.location(), listed.title(), listed.unread.clone()),
-            settings
-                .map(|entry| {
-                    (
-                        entry.key.to_owned(),
-                        entry.value.to_owned(),
-                        entry.source().name().to_owned(),
-                        entry.line,
-                    )
-                })
-                .collect::<Vec<_>>(),
-            listed.guarantees.iter().map(|one| one.answer.holds).collect::<Vec<_>>(),
+            settings.collect::<Vec<_>>(),
+            listed.guarantees.iter().map(|guarantee| guarantee.answer.holds).collect::<Vec<_>>(),
             document.client().is_some_and(LayeredClient::is_open),
         );
+
         let equal = positions.entry(key).or_default();
         let is_same = |index: &&usize| {
-            let known = &merged[**index];
+            let earlier = &merged[**index];
             // A Flink job and a worker have inputs that are not settings of the client.
             Host::of(document) != Some(Host::Flink)
                 && client.worker.is_none()
-                && (&known.brokers, known.listed.releases, known.listed.evidence)
+                && (&earlier.brokers, earlier.listed.releases, earlier.listed.evidence)
                     == (&client.brokers, listed.releases, listed.evidence)
         };
         let Some(&index) = equal.iter().find(is_same) else {
@@ -362,15 +368,20 @@ fn merge_equal_windows(clients: Vec<DeployedClient>) -> Vec<DeployedClient> {
             merged.push(client);
             continue;
         };
-        let known = &mut merged[index];
-        known.consumers.extend(client.consumers.into_iter().filter(|_| client.pairing == known.pairing));
-        known.merged.extend(document.declared().map(|_| client.id));
-        known.variants.push(client.config);
-        known.is_affected |= client.is_affected;
-        known.has_affected_consumer |= client.has_affected_consumer;
-        known.listed.environments =
-            sorted_unique(known.listed.environments.drain(..).chain(client.listed.environments));
-        known.files = sorted_unique(known.files.drain(..).chain(client.files));
+
+        let earlier = &mut merged[index];
+        if client.pairing == earlier.pairing {
+            earlier.consumers.extend(client.consumers);
+        }
+        if document.declared().is_some() {
+            earlier.merged.push(client.id);
+        }
+        earlier.variants.push(client.config);
+        earlier.is_affected |= client.is_affected;
+        earlier.has_affected_consumer |= client.has_affected_consumer;
+        earlier.listed.environments =
+            sorted_unique(earlier.listed.environments.drain(..).chain(client.listed.environments));
+        earlier.files = sorted_unique(earlier.files.drain(..).chain(client.files));
     }
     merged
 }

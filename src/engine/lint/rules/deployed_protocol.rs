@@ -55,13 +55,8 @@ pub(crate) fn downgrade_if_protocol_is_deployed<'a>(
     let deployed = in_containers.copies_of(client, inventory);
     // A client in code has no copy for a container that changes none of its settings.
     let changes_nothing = |container: &&ContainerId| deployed.iter().all(|copy| copy.container != *container);
-    if part
-        .identity()
-        .runs_in
-        .iter()
-        .filter(changes_nothing)
-        .any(|one| may_be_production_workload(one, inventory))
-    {
+    let mut without_copy = part.identity().runs_in.iter().filter(changes_nothing);
+    if without_copy.any(|container| may_be_production_workload(container, inventory)) {
         return;
     }
 
@@ -124,34 +119,37 @@ fn running_profiles_of<'a>(
         let mut names: Vec<_> = label.split(',').chain(active).collect();
         names.retain(|name| !Stage::preferring_production(name).is_early());
 
-        workloads.retain(|copy| copy.profiles().any(|own| names.contains(&own)));
-        let is_deployed = |name: &&str| workloads.iter().any(|copy| copy.profiles().any(|own| own == *name));
+        workloads.retain(|copy| copy.profiles().any(|profile| names.contains(&profile)));
+        let is_deployed =
+            |name: &&str| workloads.iter().any(|copy| copy.profiles().any(|profile| profile == *name));
         if !names.iter().all(is_deployed) {
             return None;
         }
     }
-    Some(workloads).filter(|all| !all.is_empty())
+    if workloads.is_empty() { None } else { Some(workloads) }
 }
 
 impl<'a> ClientsInContainers<'a> {
     /// Returns the same client in each container that runs its module.
-    fn copies_of(&self, own: &LayeredClient, inventory: &'a Inventory) -> Vec<Deployed<'a>> {
+    fn copies_of(&self, client: &LayeredClient, inventory: &'a Inventory) -> Vec<Deployed<'a>> {
         let cache = &inventory.cache;
         let Some(module) =
-            own.deployed_module.clone().or_else(|| configured_module(&cache.path(&own.file), cache))
+            client.deployed_module.clone().or_else(|| configured_module(&cache.path(&client.file), cache))
         else {
             return Vec::new();
         };
 
         let of_module = self.0.get_or_init(|| index_by_module(inventory)).get(&*module);
-        of_module.into_iter().flatten().filter(|other| is_same_client(own, other.client)).copied().collect()
+        of_module.into_iter().flatten().filter(|copy| is_same_client(client, copy.client)).copied().collect()
     }
 }
 
 fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<Deployed<'_>>> {
     let mut by_module = HashMap::<_, Vec<_>>::new();
     for (id, client) in layered_clients(files) {
-        if let Some((module, container)) = client.deployed_module.as_deref().zip(client.container.as_ref()) {
+        if let Some(module) = client.deployed_module.as_deref()
+            && let Some(container) = &client.container
+        {
             let part = &files[id.file].parts()[id.part];
             by_module.entry(module).or_default().push(Deployed { part, client, container });
         }
@@ -159,8 +157,8 @@ fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<De
     by_module
 }
 
-pub(super) fn is_same_client(one: &LayeredClient, other: &LayeredClient) -> bool {
-    (one.role, one.metadata.reader, one.name_in_every_container())
+pub(super) fn is_same_client(client: &LayeredClient, other: &LayeredClient) -> bool {
+    (client.role, client.metadata.reader, client.name_in_every_container())
         == (other.role, other.metadata.reader, other.name_in_every_container())
 }
 

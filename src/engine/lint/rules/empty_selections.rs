@@ -55,34 +55,39 @@ pub(crate) fn report(
 ) -> Result<Vec<String>, Error> {
     let lookup = &request.lookup;
     let (projects, candidates, profiles) = survey(inventory, request, context);
+
     // A named build file adds the project to the roots, but only its dependents to the run.
     let is_filtered = lookup.profiles.is_some()
         || !lookup.exclusions.is_empty()
         || lookup.roots.iter().any(|root| is_build_file(&slash_path(root)));
-    let mut warnings = Vec::new();
-    let mut seen = HashSet::new();
-    let none = Candidates::default();
+
     let layers = projects.iter().filter_map(|project| project.layers.first());
     let roots = layers.filter(|layer| layer.config.root.as_ref().is_some_and(|root| root.value));
     let roots: Vec<_> = roots.filter_map(|layer| Some((layer, candidates.get(&layer.shown)?))).collect();
+
+    let mut warnings = Vec::new();
+    let mut seen = HashSet::new();
+    let no_candidates = Candidates::default();
     for (project, layer) in projects.iter().flat_map(|project| project.enclosing_layers()) {
-        let candidates = candidates.get(&layer.shown).unwrap_or(&none);
+        let candidates = candidates.get(&layer.shown).unwrap_or(&no_candidates);
         let is_strict = project.has_strict_preset();
         // A file in another directory may be a policy that several repositories share.
         let is_own = std::ptr::eq(layer, &raw const project.layers[0])
-            || is_strict && layer.folder == project.layers[0].folder;
+            || (is_strict && layer.folder == project.layers[0].folder);
         if !seen.insert((&layer.shown, is_own)) {
             continue;
         }
         warnings.extend(lookup.profiles.iter().flat_map(|chosen| layer.skipped_profiles(chosen)));
+
         let is_complete = is_own && request.covers(&layer.folder);
         let is_enforced = is_strict && is_complete && !is_filtered;
-        let mut found =
+        let mut empty_selections =
             layer.unmatched_in_requirements(candidates, &profiles, &roots, is_complete, &lookup.here);
         if is_complete {
-            found.extend(layer.unmatched_paths(&candidates.files, is_enforced, &lookup.here));
+            empty_selections.extend(layer.unmatched_paths(&candidates.files, is_enforced, &lookup.here));
         }
-        for unmatched in found {
+
+        for unmatched in empty_selections {
             if is_enforced && unmatched.affects_requirement {
                 add_finding(unmatched, layer, lookup, report, tasks)?;
             } else {
@@ -100,10 +105,13 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
     let lookup = &request.lookup;
     let (mut projects, mut candidates, mut profiles) = Survey::default();
     projects.extend(lookup.roots.iter().filter_map(|root| lookup.project(root).ok()));
+
+    // Each file is a candidate for the paths of the configuration files that enclose it.
     for input in request.inputs.iter().chain(inventory.files.iter().map(|file| &file.task.input)) {
-        let Some(project) = lookup.project_of(input).ok().filter(|one| !one.layers.is_empty()) else {
+        let Ok(project) = lookup.project_of(input) else { continue };
+        if project.layers.is_empty() {
             continue;
-        };
+        }
         for (_, layer) in project.enclosing_layers().filter(|(_, layer)| layer.selects_files()) {
             candidates
                 .entry(Arc::clone(&layer.shown))
@@ -115,26 +123,33 @@ fn survey<'a>(inventory: &'a Inventory, request: &FileRequest, context: &Context
             projects.push(project);
         }
     }
-    let is_needed =
-        has_requirements(inventory, lookup) || projects.iter().any(|project| project.has_requirements());
-    for file in inventory
-        .files
-        .iter()
-        .filter(|file| is_needed && file.interest != Interest::Excluded && !is_test(file, context))
+
+    // Only requirements select clients, services and profiles.
+    if !has_requirements(inventory, lookup) && !projects.iter().any(|project| project.has_requirements()) {
+        return (projects, candidates, profiles);
+    }
+
+    for file in
+        inventory.files.iter().filter(|file| file.interest != Interest::Excluded && !is_test(file, context))
     {
         for (part, service) in clients(file) {
             let mentioned = part.client().into_iter().flat_map(|client| client.profiles.mentioned());
             let identities = file.unread_clients.get().into_iter().flatten().map(|(_, identity)| identity);
             let rendered =
                 identities.chain([part.identity()]).filter_map(|identity| identity.rendered.as_ref());
+
             // A requirement selects the environment `prod-eu` by any of its words.
             let declared = part.declared().and_then(|client| client.environments.first());
             let names = rendered.chain(declared).flat_map(|environment| &environment.alternatives);
             let words = names.flat_map(|name| name.split(['-', '_', '.']).chain([name.as_str()]));
-            let has_production =
-                declared.is_some_and(|own| own.alternatives.iter().any(|name| is_production(name)));
-            let words = words.chain(["prod", "production"].into_iter().filter(|_| has_production));
-            profiles.entry(service.full).or_default().extend(mentioned.map(String::as_str).chain(words));
+            let service_profiles = profiles.entry(service.full).or_default();
+            service_profiles.extend(mentioned.map(String::as_str).chain(words));
+            let has_production = declared
+                .is_some_and(|environment| environment.alternatives.iter().any(|name| is_production(name)));
+            if has_production {
+                service_profiles.extend(["prod", "production"]);
+            }
+
             for path in selecting_paths(file, part, inventory, lookup) {
                 let project = path.parent().and_then(|directory| lookup.project(directory).ok());
                 for (_, layer) in project.iter().flat_map(|project| project.enclosing_layers()) {
@@ -174,6 +189,7 @@ fn add_finding(
     let input = named_input(Path::new(source.name()), &lookup.here);
     let applied = lookup.settings_for(&input, &mut NoNotices)?;
     let id = FileId(tasks.iter().rposition(|task| task.input.shown == input.shown).unwrap_or(tasks.len()));
+
     let details =
         Details { variant: Some(Variant::Selection), ..Details::new([(Argument::Fault, unmatched.message)]) };
     let mut finding = Finding {
@@ -183,14 +199,17 @@ fn add_finding(
         label: Some("selects nothing".into()),
         ..engine_finding(FileRule::RequirementNotProved, id, Some(layer.span_of(unmatched.at)), &details)
     };
+
     if !applied.selection.is_selected(&finding) {
         return Ok(());
     }
     applied.selection.adjust(&mut finding);
+
     let document = unparsed_document(source, Syntax::Properties);
     let (reported, suppressed) = silence(&document, id, vec![finding]);
     report.findings.extend(reported);
     report.suppressed.extend(suppressed);
+
     if id.0 == tasks.len() {
         report.files.push(ReportedFile {
             document: Arc::new(document.with_backing(Arc::new(PublicSpans(layer.selector_spans())))),

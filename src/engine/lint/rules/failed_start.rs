@@ -52,7 +52,8 @@ impl FailedStarts {
         if self.0.is_empty() || !is_about_producer(finding, Outcome::WeakerGuarantee) {
             return true;
         }
-        let failing = |only_conflicts: bool| {
+
+        let failing_releases = |only_conflicts: bool| {
             let by_client = others.iter().chain([&client]).map(|client| {
                 let failures = self.0.get(client).into_iter().flatten().filter(|failure| {
                     (failure.is_conflict || !only_conflicts)
@@ -62,14 +63,16 @@ impl FailedStarts {
             });
             by_client.fold(finding.clients, VersionSet::intersection)
         };
-        let conflicting = failing(true);
-        let failing = failing(false);
+        let conflicting = failing_releases(true);
+        let failing = failing_releases(false);
+
         if !conflicting.is_empty() && rule(finding.rule).is_some_and(|rule| rule.category() == "producer") {
             finding.clients = finding.clients.difference(conflicting);
             if finding.clients.is_empty() {
                 return false;
             }
         }
+
         if finding.clients.overlaps(failing) && PolicyFlag::AssumesStart.applies_to(finding) {
             finding.message = format!("if the producer starts, {}", finding.message.replace(" silently", ""));
         }

@@ -67,77 +67,109 @@ pub(crate) fn check_requirements_and_gaps(
     if is_excluded && !(needs_standings && file.has_clients()) {
         return Vec::new();
     }
-    let id = FileId(index);
-    let project = &file.task.applied.project;
+
     let is_guessed = |part: usize| file.task.applied.is_release_guessed(&file.parts()[part]);
     if needs_standings && file.is_checked() && (0..file.parts().len()).any(is_guessed) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
         evaluation.assumed = assumed_guarantees(&target, &context.options(&file.task), &is_guessed);
     }
-    let fails_on_gaps = lookup.gate.fails_on_unchecked || project.fails_on_unchecked();
-    if !has_requirements && !fails_on_gaps || is_test(file, context) {
+
+    let fails_on_gaps = lookup.gate.fails_on_unchecked || file.task.applied.project.fails_on_unchecked();
+    if !(has_requirements || fails_on_gaps) || is_test(file, context) {
         return Vec::new();
     }
-    let requirements_of = |part: &Document, identity: &ClientIdentity| {
-        select_requirements(file, part, identity, inventory, lookup)
-    };
-    let for_part = |(index, part): (usize, &Document)| {
-        let mut requirements = requirements_of(part, part.identity());
-        if let Some(real) = file.real_clients.get(&index) {
-            let file = &inventory.files[real.file];
-            let part = &inventory.files[real.file].parts()[real.part];
-            let checked = select_requirements(file, part, part.identity(), inventory, lookup);
-            requirements.retain(|own| {
-                checked.iter().all(|one| (&one.origin, one.offset) != (&own.origin, own.offset))
-            });
-        }
-        let accepts_guess = !project.has_strict_requirements();
-        let is_release_guessed = (needs_standings || !accepts_guess)
-            && !requirements.is_empty()
-            && file.task.applied.is_release_guessed(part);
-        PartRequirements {
-            requirements,
-            is_release_guessed,
-            is_release_newer: is_release_guessed && file.task.applied.is_release_newer(part),
-            accepts_guess,
-            is_mention: file.is_mention,
-            judges_written_values: file.task.applied.settings.preset.value.includes(Edition::V2026_5),
-            overruled: overruled_releases(file, part, inventory, lookup),
-        }
-    };
-    let by_part: Vec<_> = file
-        .parts()
-        .iter()
-        .enumerate()
-        .filter(|_| has_requirements && (is_excluded || file.is_checked()))
-        .map(for_part)
-        .collect();
+
+    let mut by_part = Vec::new();
+    if has_requirements && (is_excluded || file.is_checked()) {
+        by_part.extend((0..file.parts().len()).map(|part| part_requirements(file, part, inventory, lookup)));
+    }
+
+    // Report the clients and gaps that cannot be checked.
+    let id = FileId(index);
     let boxed = |(finding, facts)| (finding, Some(Box::new(facts)));
     let mut findings: Vec<_> = hidden_by_role(file, id).into_iter().map(boxed).collect();
+
     for (gap, identity) in required_unread_clients(file) {
         let not_read = |requirement: &Arc<Requirement>| {
             let (finding, mut facts) = requirement.unverified_finding(id, gap)?;
             facts.clients.push(unread_key(file, gap));
             Some((finding, facts))
         };
-        findings.extend(requirements_of(&file.document, identity).iter().filter_map(not_read).map(boxed));
+        let requirements = select_requirements(file, &file.document, identity, inventory, lookup);
+        findings.extend(requirements.iter().filter_map(not_read).map(boxed));
     }
-    for gap in gaps_outside_tests(file).into_iter().filter(|_| fails_on_gaps) {
-        let details = Details::new([(Argument::Fault, gap.reason)]);
-        findings.push((engine_finding(FileRule::NotChecked, id, gap.span, &details), None));
+    if fails_on_gaps {
+        for gap in gaps_outside_tests(file) {
+            let details = Details::new([(Argument::Fault, gap.reason)]);
+            findings.push((engine_finding(FileRule::NotChecked, id, gap.span, &details), None));
+        }
     }
+
     let clients = file.task.applied.releases_for(&file.document).clients;
     let observed = |(finding, shortfall)| Violation {
         shortfall,
         ..Violation::new(Finding { clients, ..finding }, EvidenceLevel::Observed)
     };
     let mut violations: Vec<Violation> = findings.into_iter().map(observed).collect();
+
+    // Check the clients that were read.
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
         let mut options = context.options(&file.task);
         options.complete &= is_complete_for_requirements(&file.task.applied, file.task.input.shown.as_ref());
         violations.extend(check_requirements(&target, &options, &by_part, evaluation));
     }
+    record_shortfalls(file, &violations, evaluation);
+
+    if !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
+        violations.retain(|violation| {
+            !doubts_linked_worker(violation, ClientId { file: index, part: violation.client }, inventory)
+        });
+    }
+    if is_excluded { Vec::new() } else { violations }
+}
+
+/// Returns the requirements for the part of `file` at `index`, with the facts that are needed to check them.
+fn part_requirements(
+    file: &LoadedFile,
+    index: usize,
+    inventory: &Inventory,
+    lookup: &Lookup,
+) -> PartRequirements {
+    let part = &file.parts()[index];
+    let applied = &file.task.applied;
+    let mut requirements = select_requirements(file, part, part.identity(), inventory, lookup);
+
+    // If the part only stands in for a client in code, the requirements that they share are checked on that client.
+    if let Some(real) = file.real_clients.get(&index) {
+        let real_file = &inventory.files[real.file];
+        let real_part = &real_file.parts()[real.part];
+        let checked = select_requirements(real_file, real_part, real_part.identity(), inventory, lookup);
+        requirements.retain(|requirement| {
+            checked
+                .iter()
+                .all(|other| (&other.origin, other.offset) != (&requirement.origin, requirement.offset))
+        });
+    }
+
+    let needs_standings = lookup.gate.purpose != Purpose::Findings;
+    let accepts_guess = !applied.project.has_strict_requirements();
+    let is_release_guessed =
+        (needs_standings || !accepts_guess) && !requirements.is_empty() && applied.is_release_guessed(part);
+    PartRequirements {
+        requirements,
+        is_release_guessed,
+        is_release_newer: is_release_guessed && applied.is_release_newer(part),
+        accepts_guess,
+        is_mention: file.is_mention,
+        judges_written_values: applied.settings.preset.value.includes(Edition::V2026_5),
+        overruled: overruled_releases(file, part, inventory, lookup),
+    }
+}
+
+/// Adds the demands that the clients of `file` fall short of to `evaluation`.
+fn record_shortfalls(file: &LoadedFile, violations: &[Violation], evaluation: &mut Evaluation) {
+    let is_excluded = file.interest == Interest::Excluded;
     for facts in violations.iter().filter_map(|violation| violation.shortfall.as_ref()) {
         for client in &facts.clients {
             evaluation
@@ -149,11 +181,6 @@ pub(crate) fn check_requirements_and_gaps(
             }
         }
     }
-    if !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
-        violations
-            .retain(|one| !doubts_linked_worker(one, ClientId { file: index, part: one.client }, inventory));
-    }
-    if is_excluded { Vec::new() } else { violations }
 }
 
 /// Whether a requirement is not proved only because a template names a connector's worker, although that worker was
@@ -162,7 +189,7 @@ fn doubts_linked_worker(violation: &Violation, connector: ClientId, inventory: &
     let layers = inventory.files[connector.file].parts()[connector.part]
         .client()
         .into_iter()
-        .flat_map(|own| &own.layers);
+        .flat_map(|client| &client.layers);
     violation
         .shortfall
         .as_ref()
@@ -180,24 +207,29 @@ fn select_requirements(
     lookup: &Lookup,
 ) -> Vec<Arc<Requirement>> {
     // A failed render may hide any service, and so may a file that names several.
-    let has_failed = identity.rendered.as_ref().is_some_and(|own| own.has_failed);
+    let has_failed = identity.rendered.as_ref().is_some_and(|environment| environment.has_failed);
     let is_shared = part.client().is_none() && file.named_modules.len() > 1;
     let service = (!has_failed && !is_shared).then_some(identity.service_name());
-    let of = |path: &Path, service: Option<ServiceName<'_>>| {
+
+    let requirements_of = |path: &Path, service: Option<ServiceName<'_>>| {
         Some(lookup.project(path.parent()?).ok()?.requirements_of(path, service))
     };
     let paths = selecting_paths(file, part, inventory, lookup);
+
     let inherited = match Overridden::by(file, part, identity, &inventory.cache) {
         Overridden::Any => file.task.applied.project.all_requirements(),
-        Overridden::Services(all) => {
-            all.iter().filter_map(|(path, name)| of(path, Some(ServiceName::plain(name)))).flatten().collect()
-        }
+        Overridden::Services(services) => services
+            .iter()
+            .filter_map(|(path, name)| requirements_of(path, Some(ServiceName::plain(name))))
+            .flatten()
+            .collect(),
     };
-    let inherited = inherited.iter().map(|one| Arc::new(one.for_any_service()));
-    let found = paths.iter().filter_map(|path| of(path, service)).flatten().chain(inherited);
-    let all = found.chain(lookup.gate.required.clone());
+    let inherited = inherited.iter().map(|requirement| Arc::new(requirement.for_any_service()));
+
+    let selected = paths.iter().filter_map(|path| requirements_of(path, service)).flatten();
+    let requirements = selected.chain(inherited).chain(lookup.gate.required.clone());
     let mut seen = BTreeSet::new();
-    all.filter(|one| seen.insert((one.origin.clone(), one.offset))).collect()
+    requirements.filter(|requirement| seen.insert((requirement.origin.clone(), requirement.offset))).collect()
 }
 
 /// Reports a saved window that could not be checked, if `--fail-on-unchecked` applies to its client.
@@ -226,7 +258,8 @@ fn unread_key(file: &LoadedFile, gap: &Gap) -> ClientKey {
 pub(crate) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
     let mut projects = inventory.files.iter().map(|file| &file.task.applied.project);
     lookup.gate.required.is_some()
-        || projects.any(|project| project.enclosing_layers().any(|(one, _)| one.has_requirements()))
+        || projects
+            .any(|project| project.enclosing_layers().any(|(enclosing, _)| enclosing.has_requirements()))
 }
 
 /// Returns the paths whose requirements apply to a part of `file`.
@@ -240,15 +273,13 @@ pub(super) fn selecting_paths(
     lookup: &Lookup,
 ) -> Vec<PathBuf> {
     let mut paths = vec![normalize_path(lookup.here.join(&file.task.input.shown))];
-    paths.extend(
-        file.named_modules
-            .iter()
-            .filter(|_| part.client().is_none())
-            .map(|module| module.join(MAIN_RESOURCES)),
-    );
+    if part.client().is_none() {
+        paths.extend(file.named_modules.iter().map(|module| module.join(MAIN_RESOURCES)));
+    }
     if let Some(rendered) = inventory.renders.of_client(part) {
         paths.extend(contributing_paths(rendered, inventory));
     }
+
     let Some(client) = part.client() else { return paths };
     let project = &file.task.applied.project;
     paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
@@ -258,6 +289,7 @@ pub(super) fn selecting_paths(
             .filter_map(|source| inventory.renders.files.get(source.name())?.origin.clone())
             .collect::<BTreeSet<_>>(),
     );
+
     if project.has_strict_requirements() {
         let mut seen = BTreeSet::from([part.source().name()]);
         paths.extend(

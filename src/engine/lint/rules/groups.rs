@@ -40,16 +40,18 @@ impl<'a> ClientGroup<'a> {
         let mut groups: Vec<Self> = multi_file_applications(files).map(Self::Application).collect();
         let links = links.iter().filter(|(connector, _)| files[connector.file].is_checked());
         groups.extend(links.map(|link| Self::Link((*link).into())));
+
         let ids = |members: Vec<Member<'_>>| members.iter().map(|member| member.id).collect();
         for siblings in Siblings::all(files) {
             let related = siblings.pairs().into_iter().chain([siblings.with_role(Role::Streams)]);
             groups.extend(related.map(|members| Self::Files(ids(members))));
             groups.extend(siblings.producers_with_brokers().into_iter().map(Self::Cluster));
         }
+
         if context.pipelines.groups().next().is_some() {
             let members = Member::by_name(files)
                 .into_iter()
-                .map(|(name, own)| (normalize_path(context.here.join(name)), own));
+                .map(|(name, member)| (normalize_path(context.here.join(name)), member));
             let by_path: HashMap<PathBuf, _> = group_by_key(members).into_iter().collect();
             for (paths, facts) in context.pipelines.groups() {
                 let mut members: Vec<_> =
@@ -62,6 +64,7 @@ impl<'a> ClientGroup<'a> {
                 );
             }
         }
+
         groups.retain(
             |group| !matches!(group, Self::Files(members) | Self::Pipeline(members, _) if members.len() < 2),
         );
@@ -90,8 +93,9 @@ impl<'a> ClientGroup<'a> {
         };
         log::debug!(
             "checked together: {:?}",
-            members.iter().map(|one| one.document.source().name()).collect::<Vec<_>>()
+            members.iter().map(|member| member.document.source().name()).collect::<Vec<_>>()
         );
+
         let mut options: Options = context.options(&files[members[0].id.0].task);
         match self {
             Self::Files(_) => options.facts = context.facts.clone().unwrap_or_default(),
@@ -100,12 +104,14 @@ impl<'a> ClientGroup<'a> {
             }
             _ => {}
         }
+
         let mut targets = Vec::new();
         for member in members {
             let task = &files[member.id.0].task;
             options.rules.add(task.applied.selection.rules);
             targets.push(context.target(task, &member, task.applied.releases_for(member.document).clients));
         }
+
         match self {
             Self::Application(_) => check_application(&targets, &options),
             Self::Cluster(_) => check_against_broker(&targets[0], targets[1].file.document, &options),

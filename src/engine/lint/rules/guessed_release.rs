@@ -35,16 +35,22 @@ pub(super) fn downgrade_for_guessed_release(
     violations: &mut [Violation],
 ) {
     let is_scala = target.file.classification.is_scala;
-    let likely: VersionSet =
-        LIKELY_RELEASES.into_iter().chain(is_scala.then_some(LAST_WITH_SCALA_CLIENTS)).collect();
+    let mut likely: VersionSet = LIKELY_RELEASES.into_iter().collect();
+    if is_scala {
+        likely = likely.union(VersionSet::one(LAST_WITH_SCALA_CLIENTS));
+    }
     let compared = likely.union(VersionSet::one(LEGACY_RELEASE));
+
+    // Checking the file again is costly, so it waits until a finding needs the result.
     let problems =
         LazyCell::new(|| OtherProblems::new(check_each_client(&target.with_releases(compared), options)));
     let reported = LazyCell::new(|| {
-        violations.iter().map(|one| (one.client, one.finding.rule, one.finding.span)).collect::<HashSet<_>>()
+        let identities = violations
+            .iter()
+            .map(|violation| (violation.client, violation.finding.rule, violation.finding.span));
+        identities.collect::<HashSet<_>>()
     });
-    let mut downgrades = Vec::new();
-    let mut still_failing = HashSet::new();
+
     let reason_to_downgrade = |violation: &Violation| {
         let finding = &violation.finding;
         let is_removed = PolicyFlag::RemovedSetting.applies_to(finding);
@@ -57,6 +63,7 @@ pub(super) fn downgrade_for_guessed_release(
         if is_removed || !finding.clients.contains(Version::NEWEST) {
             return is_removed.then_some(DowngradeReason::RemovedSetting);
         }
+
         let is_error = finding.severity == Severity::Error;
         let accepting = likely.difference(problems.releases_with_setting_problems(finding));
         let starting = compared.difference(problems.releases_with_error(violation));
@@ -68,6 +75,7 @@ pub(super) fn downgrade_for_guessed_release(
             });
             others.max_by_key(|other| other.severity).map(|other| other.message.as_str())
         };
+
         match [accepting, starting].map(|releases| newest_release_supporting_role(releases, finding)) {
             [_, None] => None,
             [Some(release), _] if !is_error || preset.includes(Edition::V2026_2) => {
@@ -76,12 +84,17 @@ pub(super) fn downgrade_for_guessed_release(
             [_, Some(release)] => is_error.then(|| DowngradeReason::NoErrorOn(release, instead(release))),
         }
     };
+
+    let mut downgrades = Vec::new();
+    let mut still_failing = HashSet::new();
     for (index, violation) in violations.iter().enumerate() {
-        match reason_to_downgrade(violation) {
-            Some(reason) => downgrades.push((index, reason)),
-            None => still_failing.extend(is_failure(&violation.finding).then_some(violation.client)),
+        if let Some(reason) = reason_to_downgrade(violation) {
+            downgrades.push((index, reason));
+        } else if is_failure(&violation.finding) {
+            still_failing.insert(violation.client);
         }
     }
+
     for (index, reason) in downgrades {
         let violation = &mut violations[index];
         // Unrelated mistakes can together stop the client on every release.
@@ -150,18 +163,23 @@ struct OtherProblems {
 }
 
 impl OtherProblems {
-    fn new(mut all: Vec<Violation>) -> Self {
-        all.retain(|violation| violation.finding.severity > Severity::Info);
+    fn new(mut problems: Vec<Violation>) -> Self {
+        problems.retain(|violation| violation.finding.severity > Severity::Info);
+
         let mut by_span = HashMap::<_, Vec<_>>::new();
         let mut failing = HashMap::new();
-        for (index, Violation { finding, client, .. }) in all.iter().enumerate() {
-            spans(finding).for_each(|span| by_span.entry(span).or_default().push(index));
-            for role in finding.roles.iter().filter(|_| is_failure(finding)) {
-                let releases = failing.entry((*client, *role)).or_insert(VersionSet::NONE);
-                *releases = releases.union(finding.clients);
+        for (index, Violation { finding, client, .. }) in problems.iter().enumerate() {
+            for span in spans(finding) {
+                by_span.entry(span).or_default().push(index);
+            }
+            if is_failure(finding) {
+                for role in &finding.roles {
+                    let releases = failing.entry((*client, *role)).or_insert(VersionSet::NONE);
+                    *releases = releases.union(finding.clients);
+                }
             }
         }
-        Self { all, by_span, failing }
+        Self { all: problems, by_span, failing }
     }
 
     fn at(&self, span: Option<Span>) -> impl Iterator<Item = &Violation> {
@@ -169,24 +187,28 @@ impl OtherProblems {
     }
 
     /// Returns the problems of the same client that involve one of the violation's settings.
-    fn about_same_settings<'a>(&'a self, own: &Violation) -> impl Iterator<Item = &'a Finding> {
+    fn about_same_settings<'a>(&'a self, violation: &Violation) -> impl Iterator<Item = &'a Finding> {
         let is_same_client = |other: &&Violation| {
-            other.client == own.client
-                && other.finding.roles.iter().any(|role| own.finding.roles.contains(role))
+            other.client == violation.client
+                && other.finding.roles.iter().any(|role| violation.finding.roles.contains(role))
         };
-        spans(&own.finding).flat_map(|span| self.at(span)).filter(is_same_client).map(|other| &other.finding)
+        spans(&violation.finding)
+            .flat_map(|span| self.at(span))
+            .filter(is_same_client)
+            .map(|other| &other.finding)
     }
 
     /// Returns the releases that have this error. If the error stops the client, this includes the releases on which
     /// another rule reports that the same settings stop it.
     fn releases_with_error(&self, violation: &Violation) -> VersionSet {
-        let own = &violation.finding;
-        let same = self.at(own.span).map(|other| &other.finding).filter(|other| {
+        let error = &violation.finding;
+        let same = self.at(error.span).map(|other| &other.finding).filter(|other| {
             other.severity == Severity::Error
-                && (other.rule, other.span, other.keys.first()) == (own.rule, own.span, own.keys.first())
+                && (other.rule, other.span, other.keys.first())
+                    == (error.rule, error.span, error.keys.first())
         });
         let failures =
-            self.about_same_settings(violation).filter(|other| is_failure(own) && is_failure(other));
+            self.about_same_settings(violation).filter(|other| is_failure(error) && is_failure(other));
         same.chain(failures).map(|other| other.clients).fold(VersionSet::NONE, VersionSet::union)
     }
 
@@ -199,7 +221,7 @@ impl OtherProblems {
     /// Returns the releases on which any of the finding's settings has an error or warning.
     fn releases_with_setting_problems(&self, finding: &Finding) -> VersionSet {
         let problems =
-            spans(finding).flat_map(|span| self.at(span).filter(move |one| one.finding.span == span));
+            spans(finding).flat_map(|span| self.at(span).filter(move |other| other.finding.span == span));
         problems.map(|other| other.finding.clients).fold(VersionSet::NONE, VersionSet::union)
     }
 }

@@ -30,18 +30,20 @@ impl Deref for Member<'_> {
 impl<'a> Member<'a> {
     /// Returns each member under the name of its file, or of each of its own files, sorted by that name.
     pub(super) fn by_name(files: &'a [LoadedFile]) -> Vec<(&'a str, Self)> {
-        let mut all = Vec::new();
+        let mut members = Vec::new();
         for (index, file) in files.iter().enumerate().filter(|(_, file)| file.is_checked()) {
             for part in 0..if file.is_declared { file.parts().len() } else { 1 } {
                 let member = Self { id: ClientId { file: index, part }, file, role: file.plain_role(part) };
                 match member.declared() {
-                    Some(declared) => all.extend(declared.own_files().map(|own| (own.name(), member))),
-                    None => all.push((&*file.task.input.shown, member)),
+                    Some(declared) => {
+                        members.extend(declared.own_files().map(|source| (source.name(), member)));
+                    }
+                    None => members.push((&*file.task.input.shown, member)),
                 }
             }
         }
-        all.sort_by_key(|(name, _)| *name);
-        all
+        members.sort_by_key(|(name, _)| *name);
+        members
     }
 
     /// Returns the members that run in each environment. One without environments runs in all.
@@ -50,17 +52,20 @@ impl<'a> Member<'a> {
         let mut general = Vec::new();
         let mut seen = HashSet::new();
         for member in members.into_iter().filter(|member| seen.insert(member.id)) {
-            match member.declared().filter(|own| own.environments[0].alternatives != ["default"]) {
-                Some(own) => {
-                    own.environments.iter().for_each(|one| groups.entry(&one.name).or_default().push(member));
+            match member.declared() {
+                Some(client) if client.environments[0].alternatives != ["default"] => {
+                    for environment in &client.environments {
+                        groups.entry(&environment.name).or_default().push(member);
+                    }
                 }
-                None => general.push(member),
+                _ => general.push(member),
             }
         }
+
         if groups.is_empty() {
             return vec![general];
         }
-        groups.into_values().map(|own| [own, general.clone()].concat()).collect()
+        groups.into_values().map(|specific| [specific, general.clone()].concat()).collect()
     }
 
     fn declared(self) -> Option<&'a DeclaredClient> {
@@ -83,7 +88,7 @@ impl<'a> Member<'a> {
     /// Returns the name of the file, or of a declared client's first own file.
     pub(super) fn name(self) -> &'a str {
         self.declared()
-            .and_then(|own| own.own_files().next())
+            .and_then(|client| client.own_files().next())
             .unwrap_or(self.file.document.source())
             .file_name()
     }

@@ -38,11 +38,13 @@ pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Sho
     if expected == role.value || matches!(role.by, SettingSource::Flag(_)) {
         return Vec::new();
     }
+
     let document = &*file.document;
     let before = expected.map_or_else(|| classify(document), |role| classify_as(document, role, "")).roles();
     let now = file.classification.roles();
     let span = document.entries().next().map(|entry| entry.span());
     let requirements = outer.requirements_of(path, Some(file.parts()[0].identity().service_name()));
+
     let hidden = requirements.iter().filter_map(|requirement| {
         let lost = *before.iter().find(|role| requirement.stops_checking(**role, &now))?;
         let reason = format!("{} changes its role from `{lost}`", applied.project.layers[0].shown);
@@ -67,22 +69,24 @@ pub(super) fn overruled_releases(
     let outer = project.requiring_ancestor(path)?;
     let spec =
         Some(outer.settings(path).client).filter(|spec| spec.value != applied.settings.client.value)?;
+
     let built = if part.family() == Family::Java {
         let auto = spec.clone().map(|_| "auto".to_owned());
-        let (found, client_from) =
+        let (detected, client_from) =
             lookup.resolve_releases(&auto, outer, applied.built_file(path), &mut NoNotices).ok()?;
-        let found = FileSettings { clients: found.set, client_from, ..FileSettings::clone(applied) }
+        let selection = FileSettings { clients: detected.set, client_from, ..FileSettings::clone(applied) }
             .releases_for(part);
-        match found.from {
+        match selection.from {
             ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => None,
             ReleaseOrigin::TooOld => Some(VersionSet::ALL),
-            _ => Some(found.clients),
+            _ => Some(selection.clients),
         }
     } else {
         let path = inventory.cache.path(file.document.source());
         release_of(part.client()?.library, applied.built_file(&path).parent()?, &inventory.cache)
-            .map(|found| found.release.releases)
+            .map(|selected| selected.release.releases)
     };
+
     let declared = || Some(ReleaseSpec::parse(&spec.value).ok().filter(|spec| !spec.assumed)?.set);
     let releases = built.or_else(declared)?.of_family(part.family());
     (!releases.overlaps(applied.releases_for(part).clients)).then(|| (releases, outer.requirements(path)))

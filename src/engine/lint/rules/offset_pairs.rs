@@ -37,18 +37,15 @@ impl<'a> ServiceClients<'a> {
         let mut services = HashMap::<_, Vec<_>>::new();
         for (file, loaded) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
             for (part, document) in loaded.parts().iter().enumerate() {
-                if document
-                    .client()
-                    .is_some_and(|client| client.is_unused || client.is_test || client.is_unattached())
-                {
+                let is_left_out =
+                    |client: &LayeredClient| client.is_unused || client.is_test || client.is_unattached();
+                if document.client().is_some_and(is_left_out) {
                     continue;
                 }
+
                 let id = ClientId { file, part };
-                let members = loaded.client(id).classification.roles().into_iter().map(|role| Member {
-                    id,
-                    role,
-                    document,
-                });
+                let roles = loaded.client(id).classification.roles();
+                let members = roles.into_iter().map(|role| Member { id, role, document });
                 services.entry(&*document.identity().service).or_default().extend(members);
             }
         }
@@ -57,12 +54,9 @@ impl<'a> ServiceClients<'a> {
 
     pub(super) fn consumers_of(&self, id: ClientId, producer: &Document) -> (Pairing, Vec<ClientId>) {
         let mut peers = self.0.get(&*producer.identity().service).cloned().unwrap_or_default();
-        peers.retain(|peer| {
-            peer.document
-                .client()
-                .zip(producer.client())
-                .is_none_or(|(one, other)| may_run_together(one, other))
-        });
+        if let Some(client) = producer.client() {
+            peers.retain(|peer| peer.document.client().is_none_or(|other| may_run_together(other, client)));
+        }
 
         // Every client has a link to each call in its module, so the calls of other producers are ruled out first.
         let other_producers = peers.iter().filter(|peer| peer.role == Role::Producer && peer.id != id);
@@ -110,18 +104,19 @@ fn users(peers: &[Member<'_>], route: &OffsetRoute, role: Role) -> (Vec<ClientId
     if !certain.is_empty() {
         return (certain, true);
     }
+
     let name = |peer: &Member<'_>| peer.document.identity().id(Some(role), None);
-    (
-        possible.iter().map(|peer| peer.id).collect(),
-        possible.iter().all(|peer| name(peer) == name(possible[0])),
-    )
+    let is_one_client = possible.iter().all(|peer| name(peer) == name(possible[0]));
+    (possible.iter().map(|peer| peer.id).collect(), is_one_client)
 }
 
 /// Whether two clients of a service share a profile and a container. A client without either runs in all.
-fn may_run_together(one: &LayeredClient, other: &LayeredClient) -> bool {
-    let own = &one.profiles.active;
-    let others = &other.profiles.active;
-    let shares_profile = own.is_empty() || others.is_empty() || own.iter().any(|name| others.contains(name));
+fn may_run_together(client: &LayeredClient, other: &LayeredClient) -> bool {
+    let profiles = &client.profiles.active;
+    let other_profiles = &other.profiles.active;
+    let shares_profile = profiles.is_empty()
+        || other_profiles.is_empty()
+        || profiles.iter().any(|name| other_profiles.contains(name));
     shares_profile
-        && one.container.as_ref().zip(other.container.as_ref()).is_none_or(|(own, other)| own == other)
+        && (client.container.is_none() || other.container.is_none() || client.container == other.container)
 }

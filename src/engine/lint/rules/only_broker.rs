@@ -48,8 +48,8 @@ pub(crate) fn brokers_with_limits(roots: &[PathBuf], lookup: &Lookup) -> Vec<Bro
     });
     let (local, deployed): (Vec<_>, Vec<_>) =
         brokers.into_iter().flatten().flatten().partition(|(is_compose, _)| *is_compose);
-    let all = if deployed.is_empty() { local } else { deployed };
-    all.into_iter().map(|(_, facts)| facts).collect()
+    let preferred = if deployed.is_empty() { local } else { deployed };
+    preferred.into_iter().map(|(_, facts)| facts).collect()
 }
 
 /// Whether a file may set a broker's limit on transactions.
@@ -72,10 +72,13 @@ fn mentions_any_setting(source: &Source, names: &[&str]) -> bool {
 
 /// Whether a file defines brokers.
 pub(crate) fn defines_brokers(input: &files::Input, lookup: &Lookup) -> bool {
+    if reader::is_source_code(&input.shown) {
+        return false;
+    }
+
     // `read_in` would consume a named pipe.
-    let read = || lookup.file_system.read(&input.path(&lookup.here)).ok();
-    let bytes = (!reader::is_source_code(&input.shown)).then(read).flatten();
-    bytes.is_some_and(|bytes| !nodes_in(&reader::read(Source::new(input.shown.clone(), bytes))).is_empty())
+    let Ok(bytes) = lookup.file_system.read(&input.path(&lookup.here)) else { return false };
+    !nodes_in(&reader::read(Source::new(input.shown.clone(), bytes))).is_empty()
 }
 
 /// Returns the brokers and controllers that a file defines.

@@ -26,13 +26,13 @@ pub(crate) fn stands_despite_lookups(
     client: &Document,
     files: &Files,
 ) -> bool {
-    let Some((span, key)) = violation.finding.span.zip(violation.key_that_code_may_read()) else {
-        return true;
-    };
+    let Some(span) = violation.finding.span else { return true };
+    let Some(key) = violation.key_that_code_may_read() else { return true };
     let source = file.document.locate(span).0;
     if source.name() == STDIN || is_source_code(source.name()) {
         return true;
     }
+
     let path = files.path(source);
     let Some((key_use, reader)) = path.parent().and_then(|directory| find_key_use(directory, key, files))
     else {
@@ -50,6 +50,7 @@ pub(crate) fn stands_despite_lookups(
 pub(crate) fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, String)> {
     /// The two searches have different results for the same word, so each needs a type of its own.
     struct OfConstant(FileUses);
+
     let with_key = search_module(
         directory,
         key,
@@ -57,11 +58,13 @@ pub(crate) fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option
         |source| FileUses::of_key(source, key),
         |uses, name| Some((uses.strongest(key), uses.constants.clone(), name)),
     );
-    let mut found = Vec::new();
+
+    // Code may also use the key through a constant that holds it.
+    let mut key_uses = Vec::new();
     for (key_use, constants, owner) in with_key {
         for name in constants {
             let constant = KeyConstant { name, file: owner.clone() };
-            found.extend(search_module(
+            key_uses.extend(search_module(
                 directory,
                 &constant.name,
                 files,
@@ -73,16 +76,18 @@ pub(crate) fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option
                 },
             ));
         }
-        found.push((key_use, owner));
+        key_uses.push((key_use, owner));
     }
-    found.into_iter().max_by_key(|(key_use, _)| *key_use)
+    key_uses.into_iter().max_by_key(|(key_use, _)| *key_use)
 }
 
 /// Whether every line of `source` is known to reach a client.
 fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -> bool {
-    let in_code = client.client().filter(|own| own.call.is_some());
+    let in_code = client.client().filter(|layered| layered.call.is_some());
     let mut loaded = in_code.into_iter().flat_map(LayeredClient::whole_files);
-    file.is_declared || file.task.applied.complete || loaded.any(|own| own.name() == source.name())
+    file.is_declared
+        || file.task.applied.complete
+        || loaded.any(|whole_file| whole_file.name() == source.name())
 }
 
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
@@ -92,11 +97,12 @@ pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &L
     if !violation.lacks_login() || source.name() == STDIN {
         return;
     }
-    let path = files.path(source);
-    let Some(directory) = path.parent().filter(|_| applied.settings.preset.value.includes(Edition::V2027_3))
-    else {
+    if !applied.settings.preset.value.includes(Edition::V2027_3) {
         return;
-    };
+    }
+
+    let path = files.path(source);
+    let Some(directory) = path.parent() else { return };
     let test = |text: &Source| supplies_login(text).then_some(());
     let search = |word| search_module(directory, word, files, test, |(), name| Some(name)).pop();
     if let Some(supplier) = search(LOGIN_SECTION).or_else(|| search(LOGIN_PROPERTY)) {

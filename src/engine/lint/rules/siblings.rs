@@ -39,8 +39,9 @@ pub(crate) struct Siblings<'a> {
 impl<'a> Siblings<'a> {
     pub(crate) fn all(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
         let members = Member::by_name(files).into_iter();
-        let directories =
-            group_by_key(members.map(|(name, own)| (name.rfind('/').map_or("", |end| &name[..=end]), own)));
+        let directories = group_by_key(
+            members.map(|(name, member)| (name.rfind('/').map_or("", |end| &name[..=end]), member)),
+        );
         directories.into_iter().flat_map(|(directory, members)| {
             Member::by_environment(members).into_iter().map(move |members| Self { directory, members })
         })
@@ -48,8 +49,10 @@ impl<'a> Siblings<'a> {
 
     /// Like [`Self::all`], for windows, which also take values from the files of other libraries.
     pub(super) fn of_any_library(files: &'a [LoadedFile]) -> impl Iterator<Item = Self> {
-        Self::all(files)
-            .map(|own| Self { members: own.members.into_iter().map(Member::in_any_library).collect(), ..own })
+        Self::all(files).map(|siblings| Self {
+            members: siblings.members.into_iter().map(Member::in_any_library).collect(),
+            ..siblings
+        })
     }
 
     /// Whether the preset also pairs files by name and reads plain broker files.
@@ -73,18 +76,21 @@ impl<'a> Siblings<'a> {
         if self.members[0].uses_legacy_pairing() {
             return vec![self.filter_members(|file| file.task.input.named)];
         }
+
         let named = self
             .filter_members(|file| self.has_extended_pairing() && is_producer_or_consumer(file))
             .into_iter()
             .filter_map(|file| Some(((mask_role(file.name())?, bootstrap_servers(file)?), file)));
         let mut pairs: Vec<_> =
             group_by_key(named).into_iter().map(|(_, pair)| pair).filter(|pair| pair.len() > 1).collect();
+
         if let (&[producer], &[consumer]) =
             (&self.with_role(Role::Producer)[..], &self.with_role(Role::Consumer)[..])
             && bootstrap_servers(producer).is_some_and(|servers| Some(servers) == bootstrap_servers(consumer))
         {
             pairs.retain(|pair| {
-                ![producer, consumer].iter().all(|own| pair.iter().any(|one| one.id == own.id))
+                let contains = |id| pair.iter().any(|member| member.id == id);
+                !(contains(producer.id) && contains(consumer.id))
             });
             pairs.push(vec![producer, consumer]);
         }
@@ -101,10 +107,9 @@ impl<'a> Siblings<'a> {
                 .map(move |(part, document)| (member.with_part(part), document))
         });
         let is_broker = |(member, document): &(Member<'_>, &Document)| {
+            let is_plain_broker = || member.role() == Some(Role::Broker) && !is_only_controller(document);
             document.client_kind() == Some(ClientKind::Broker)
-                || self.has_extended_pairing()
-                    && member.role() == Some(Role::Broker)
-                    && !is_only_controller(document)
+                || (self.has_extended_pairing() && is_plain_broker())
         };
         parts.filter(is_broker).map(|(member, document)| (member.id, document)).collect()
     }
@@ -113,31 +118,35 @@ impl<'a> Siblings<'a> {
     /// address. If there is only one broker file and it specifies no host, every producer is paired with it.
     pub(super) fn producers_with_brokers(&self) -> Vec<[ClientId; 2]> {
         let brokers = self.brokers();
-        let mut found = Vec::new();
+        let mut pairs = Vec::new();
         for (broker, document) in &brokers {
             let advertised = advertised_addresses(document);
             let is_advertised = |address: &&str| advertised.contains(address);
+            let serves_everyone = brokers.len() == 1 && advertised.is_empty() && !document.is_part();
             let uses = |file: Member<'_>| {
                 if self.has_extended_pairing() {
                     bootstrap_servers(file).is_some_and(|servers| servers.iter().any(is_advertised))
-                        || brokers.len() == 1 && advertised.is_empty() && !document.is_part()
+                        || serves_everyone
                 } else {
                     brokers.len() == 1
                         && is_transactional(file)
                         && bootstrap_servers(file).is_some_and(|servers| servers.iter().all(is_advertised))
                 }
             };
+
             let producers = self.filter_members(|file| self.has_producer(file) && uses(file));
-            found.extend(producers.into_iter().map(|file| [file.id, *broker]));
+            pairs.extend(producers.into_iter().map(|file| [file.id, *broker]));
         }
-        found
+        pairs
     }
 
     fn has_producer(&self, file: Member<'_>) -> bool {
-        file.role() == Some(Role::Producer)
-            || self.has_extended_pairing()
-                && is_producer_or_consumer(file)
-                && file.client(file.id).classification.roles().contains(&Role::Producer)
+        if file.role() == Some(Role::Producer) {
+            return true;
+        }
+        self.has_extended_pairing()
+            && is_producer_or_consumer(file)
+            && file.client(file.id).classification.roles().contains(&Role::Producer)
     }
 }
 
@@ -183,6 +192,7 @@ pub(crate) fn load_siblings(
     let searches: Vec<SiblingSearch> = Siblings::of_any_library(&inventory.files)
         .filter_map(|siblings| SiblingSearch::new(&siblings, &sized_writers))
         .collect();
+
     for mut search in searches {
         let entries = inventory.cache.list(&normalize_path(request.lookup.here.join(&search.directory)));
         for entry in
@@ -191,11 +201,8 @@ pub(crate) fn load_siblings(
             if inventory.is_new(&entry.path, request)
                 && search.should_load(entry.name(), || inventory.cache.scan(&entry.path).ok())
             {
-                search.roles.extend(
-                    inventory
-                        .load_sibling(&entry.path, request, notices)?
-                        .and_then(|file| file.role_in_any_library(0)),
-                );
+                let sibling = inventory.load_sibling(&entry.path, request, notices)?;
+                search.roles.extend(sibling.and_then(|file| file.role_in_any_library(0)));
             }
         }
     }
@@ -219,11 +226,12 @@ impl SiblingSearch {
         let members = siblings.members.iter().copied();
         // Standard input without a file name is not in any directory.
         let requested = members.clone().filter(|file| {
-            (file.interest == Interest::Requested || file.is_declared && file.affected[file.id.part])
+            (file.interest == Interest::Requested || (file.is_declared && file.affected[file.id.part]))
                 && reader::is_candidate(file.document.source().file_name())
         });
         let with_window = members.clone().filter(|file| sized_writers.contains(&file.task.input.shown));
         let with_partner = requested.clone().filter(|file| may_have_partner(*file)).chain(with_window);
+
         let search = Self {
             directory: Path::new(siblings.directory).into(),
             roles: members.filter_map(Member::role).collect(),
@@ -238,12 +246,17 @@ impl SiblingSearch {
 
     fn should_load(&self, name: &str, read: impl FnOnce() -> Option<Source>) -> bool {
         let is_unique = |role| self.roles.iter().filter(|other| **other == role).nth(1).is_none();
-        let may_form_group =
-            || is_unique(Role::Producer) && is_unique(Role::Consumer) || self.roles.contains(&Role::Streams);
+        let may_form_group = || {
+            (is_unique(Role::Producer) && is_unique(Role::Consumer)) || self.roles.contains(&Role::Streams)
+        };
+        let is_named_like_partner =
+            || mask_role(name).is_some_and(|name| self.partners.contains(&Some(name)));
+        let may_be_broker = || read().is_some_and(|source| BROKER_WORDS.is_match(source.bytes()));
+
         self.wants_all
-            || !self.partners.is_empty() && may_form_group()
-            || mask_role(name).is_some_and(|name| self.partners.contains(&Some(name)))
-            || self.wants_brokers && read().is_some_and(|source| BROKER_WORDS.is_match(source.bytes()))
+            || (!self.partners.is_empty() && may_form_group())
+            || is_named_like_partner()
+            || (self.wants_brokers && may_be_broker())
     }
 }
 
@@ -290,7 +303,7 @@ fn advertised_addresses(broker: &Document) -> Vec<&str> {
     // A container's `listeners` are only reachable inside its network.
     let listeners = broker
         .last("advertised.listeners")
-        .or_else(|| broker.last("listeners").filter(|_| !broker.is_part()));
+        .or_else(|| if broker.is_part() { None } else { broker.last("listeners") });
     let listeners = listeners.into_iter().flat_map(|entry| entry.value.split(','));
     let addresses = listeners.filter_map(|listener| Some(java_trim(listener).split_once("://")?.1));
     addresses.filter(|address| !address.starts_with(':') && !address.starts_with("0.0.0.0:")).collect()

@@ -70,11 +70,11 @@ pub enum SizingError {
     },
 }
 
-fn describe_missing(name: Option<&str>, known: &[String]) -> String {
+fn describe_missing(name: Option<&str>, existing: &[String]) -> String {
     match name {
         None => "[[pipeline]] with [pipeline.transaction]".to_owned(),
-        Some(name) if known.is_empty() => format!("pipeline {}", escaped(name)),
-        Some(name) => format!("pipeline {}; it has {}", escaped(name), escaped(&join_and(known))),
+        Some(name) if existing.is_empty() => format!("pipeline {}", escaped(name)),
+        Some(name) => format!("pipeline {}; it has {}", escaped(name), escaped(&join_and(existing))),
     }
 }
 

@@ -67,7 +67,26 @@ impl Sizer<'_> {
             if is_loaded && !adds_role {
                 return Ok(());
             }
-            self.add_file(role, path, absolute, loaded, participants, notices)
+
+            // All writers of a window share its consumer.
+            let is_shared =
+                loaded.is_some() && role == Some(Role::Consumer) && !has_role(participants, Role::Consumer);
+            if is_shared && let Some(consumer) = self.consumers.borrow().get(&absolute) {
+                participants.push(consumer.clone());
+                return Ok(());
+            }
+
+            // Reuse what the run has loaded of a consumer or a broker.
+            let configurations: &[Configuration] = match (loaded, role) {
+                (Some(loaded), Some(Role::Consumer | Role::Broker)) => loaded.configurations(&absolute),
+                _ => &[],
+            };
+            self.select_from_file(role, path, configurations, participants, notices)?;
+
+            if is_shared && let Some(consumer) = participants.last() {
+                self.consumers.borrow_mut().insert(absolute, consumer.clone());
+            }
+            Ok::<_, SizingError>(())
         };
 
         // The command line comes first, because the pipeline only fills the roles that are left.
@@ -95,36 +114,6 @@ impl Sizer<'_> {
         }
         self.drop_loaders_of_other_applications(&mut participants);
         Ok(participants)
-    }
-
-    /// Adds the participants of a file, and reuses what the run has `loaded` of a consumer or a broker.
-    fn add_file(
-        &self,
-        role: Option<Role>,
-        path: &Path,
-        absolute: PathBuf,
-        loaded: Option<&DeployedClients>,
-        participants: &mut Vec<Participant>,
-        notices: &mut dyn Notices,
-    ) -> Result<(), SizingError> {
-        // All writers of a window share its consumer.
-        let is_shared =
-            loaded.is_some() && role == Some(Role::Consumer) && !has_role(participants, Role::Consumer);
-        if is_shared && let Some(consumer) = self.consumers.borrow().get(&absolute) {
-            participants.push(consumer.clone());
-            return Ok(());
-        }
-
-        let configurations: &[Configuration] = match (loaded, role) {
-            (Some(loaded), Some(Role::Consumer | Role::Broker)) => loaded.configurations(&absolute),
-            _ => &[],
-        };
-        self.select_from_file(role, path, configurations, participants, notices)?;
-
-        if is_shared && let Some(consumer) = participants.last() {
-            self.consumers.borrow_mut().insert(absolute, consumer.clone());
-        }
-        Ok(())
     }
 
     /// Adds a participant for `role`, or else for each role of the file. Without `configurations`, it loads the file's clients.

@@ -65,6 +65,7 @@ impl Misfit {
                 format!("a commit cycle of {taken} exceeds max.poll.interval.ms ({allowed})"),
             );
         }
+
         if !answer.transactions_work() {
             let error = answer.notes.iter().find(|note| note.severity == Severity::Error);
             let no_support = || format!("{} has no transactions", answer.clients.format_with_library());

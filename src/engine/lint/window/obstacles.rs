@@ -37,6 +37,7 @@ impl Obstacle {
         {
             return Some(Self::Replaced(format!("{reason}; move its timeout to another file")));
         }
+
         if solution.has_given_timeout() {
             return Some(Self::Other(
                 "the advice is for a timeout that was given, and not the client's own".into(),

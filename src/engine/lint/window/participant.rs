@@ -231,7 +231,9 @@ impl Participant {
         let is_main = |client: &&ResolvedClient<'_>| {
             client.inner.is_none_or(|inner| matches!(inner.name, "producer" | "task-producer"))
         };
-        Some(read(config, clients.iter().find(is_main).or_else(|| clients.iter().find(writes_records))?))
+        let client = clients.iter().find(is_main).or_else(|| clients.iter().find(writes_records))?;
+
+        Some(read(config, client))
     }
 
     /// Returns the `max.poll.interval.ms` of a consumer, or of a framework's input consumer.
@@ -254,12 +256,14 @@ impl Participant {
         read: impl FnOnce(&ClientConfig<'_>, &ResolvedClient<'_>) -> Option<T>,
     ) -> Option<T> {
         let configs = ClientConfig::all(&self.document, &classify_as(&self.document, self.role, ""), false);
-        let written = configs.first()?.as_written();
-        let clients = written.as_ref().unwrap_or(&configs[0]).resolve(release);
+        let config = configs.first()?;
+        let without_outside_sources = config.as_written();
+        let clients = without_outside_sources.as_ref().unwrap_or(config).resolve(release);
+
         let client = clients
             .iter()
             .find(|client| client.effective.role == role && client.handles_application_records())?;
-        read(&configs[0], client)
+        read(config, client)
     }
 
     /// Whether this is a worker whose policy forbids connectors to override the timeout.
@@ -421,22 +425,18 @@ pub(crate) fn select_for_role(
     notices: &mut dyn Notices,
 ) -> Option<Participant> {
     let producer = transactional_producer(participants);
-    let candidates = participants.iter().filter(|participant| participant.role == role);
-    let picked = candidates.clone().min_by_key(|candidate| {
+    let preference = |candidate: &Participant| {
         let closeness =
             producer.map(|producer| Closeness::of(&producer.document, false, &candidate.document));
-        Reverse((candidate.has_transactional_id(), closeness))
-    })?;
+        (candidate.has_transactional_id(), closeness)
+    };
+
+    // Of equally good candidates, the first wins. `max_by_key` would return the last.
+    let candidates = participants.iter().filter(|participant| participant.role == role);
+    let picked = candidates.clone().min_by_key(|candidate| Reverse(preference(candidate)))?;
     let with_loaders = picked.with_loaders(participants);
 
-    // The clients that load a file are not alternatives to it, or to each other: all of them are sized.
-    let is_alternative = |candidate: &&Participant| {
-        let loads_file = picked.document.is_loaded_by(&candidate.document)
-            || (picked.needs_loaders_sized() && !Arc::ptr_eq(&picked.document, &candidate.document));
-        !loads_file && !only_refers_to(&candidate.document, picked.document.source())
-    };
-    let count = candidates.clone().filter(is_alternative).count();
-
+    let count = candidates.clone().filter(|candidate| counts_as_choice(candidate, picked)).count();
     let is_declared_consumer = role == Role::Consumer && picked.document.declared().is_some();
     let uses_all = picked.is_declared_writer() || is_declared_consumer;
     if count > 1 && role != Role::Broker && !uses_all {
@@ -444,6 +444,18 @@ pub(crate) fn select_for_role(
         notices.note(&describe_choice(picked, count, has_profiles));
     }
     Some(with_loaders)
+}
+
+/// Whether `candidate` is one of the configurations from which `picked` was chosen.
+fn counts_as_choice(candidate: &Participant, picked: &Participant) -> bool {
+    // The clients that load a file are not alternatives to it, or to each other: all of them are sized.
+    if picked.document.is_loaded_by(&candidate.document) {
+        return false;
+    }
+    if picked.needs_loaders_sized() && !Arc::ptr_eq(&picked.document, &candidate.document) {
+        return false;
+    }
+    !only_refers_to(&candidate.document, picked.document.source())
 }
 
 /// Says that `picked` is used, of `count` configurations with its role.

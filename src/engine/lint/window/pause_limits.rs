@@ -367,6 +367,7 @@ impl<'a> LimitSearch<'a> {
         let key = format!("group.{protocol}.session.timeout.ms");
         let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
         let template = format!("the broker's {key}");
+
         let limit = PauseLimit {
             client: Role::Consumer,
             id: key::SESSION_TIMEOUT_MS,

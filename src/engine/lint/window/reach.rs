@@ -134,15 +134,17 @@ fn changed_clients(before: &Readers, after: &Readers) -> Vec<ChangedClient> {
         for (branch, old) in branches.iter().enumerate() {
             let new = after.get(key).and_then(|branches| branches.get(branch));
             let change = new.map_or(ValueChange::Used, |new| ValueChange::between(old, new));
-            if change != ValueChange::None {
-                changed.push(ChangedClient {
-                    before: old.clone(),
-                    after: new.cloned(),
-                    key: key.clone(),
-                    branch,
-                    change,
-                });
+            if change == ValueChange::None {
+                continue;
             }
+
+            changed.push(ChangedClient {
+                before: old.clone(),
+                after: new.cloned(),
+                key: key.clone(),
+                branch,
+                change,
+            });
         }
     }
     changed

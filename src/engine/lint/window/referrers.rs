@@ -26,9 +26,11 @@ pub(super) fn is_selected_by_request(client: &DeployedClient, producers: &Deploy
 
 /// Whether writers outside tests refer to a client's source file, so that a window for that file would cover them too.
 pub(crate) fn has_referrers(client: &DeployedClient, producers: &DeployedClients) -> bool {
-    let file = client.config.1.source();
+    let (_, document) = &client.config;
+    let file = document.source();
     let is_referring_writer = |other: &DeployedClient| {
-        only_refers_to(&other.config.1, file) && other.listed.evidence != EvidenceLevel::Test && writes(other)
+        let (_, other_document) = &other.config;
+        only_refers_to(other_document, file) && other.listed.evidence != EvidenceLevel::Test && writes(other)
     };
 
     is_source_code(file.file_name()) && producers.reading(&client.path).any(is_referring_writer)
@@ -40,6 +42,10 @@ pub(super) fn is_referrer(client: &DeployedClient, path: &Path, producers: &Depl
         return false;
     }
 
-    let own_writer = producers.reading(path).find(|other| other.path == path && writes(other));
-    own_writer.is_some_and(|own| only_refers_to(&client.config.1, own.config.1.source()))
+    let Some(writer) = producers.reading(path).find(|other| other.path == path && writes(other)) else {
+        return false;
+    };
+    let (_, client_document) = &client.config;
+    let (_, writer_document) = &writer.config;
+    only_refers_to(client_document, writer_document.source())
 }

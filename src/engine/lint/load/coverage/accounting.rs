@@ -79,79 +79,113 @@ struct Searched<'a> {
 }
 
 impl<'a> Accounting<'a> {
-    /// Returns the evidence in `found` that nothing accounts for, and the files that only say how to connect.
+    /// Returns the evidence that nothing accounts for, and the files that only say how to connect.
     pub(super) fn unaccounted(
         files: &'a [LoadedFile],
-        found: BTreeMap<usize, Vec<Evidence>>,
+        evidence_by_file: BTreeMap<usize, Vec<Evidence>>,
         overrides: &mut Overrides,
         request: &'a FileRequest,
         cache: &'a Files,
     ) -> (Unaccounted, Vec<usize>) {
-        let mut left: Unaccounted = found
+        let mut remaining: Unaccounted = evidence_by_file
             .into_iter()
-            .map(|(index, own)| (index, own.into_iter().map(|one| (one, UnreadClient)).collect()))
+            .map(|(index, pieces)| (index, pieces.into_iter().map(|piece| (piece, UnreadClient)).collect()))
             .collect();
-        if left.iter().all(|(_, own)| own.is_empty()) {
-            return (left, Vec::new());
+        if remaining.iter().all(|(_, pieces)| pieces.is_empty()) {
+            return (remaining, Vec::new());
         }
-        let mut this = Self::new(files, &left, request, cache);
-        // What remains of each round is an unread client, and so accounts for the weaker evidence of later rounds.
+
+        let mut accounting = Self::new(files, &remaining, request, cache);
         for round in 0..=LAST_ROUND {
-            let mut unread = Vec::new();
-            for (index, evidence) in
-                left.iter_mut().filter(|(_, own)| own.iter().any(|(one, _)| round_of(one) == round))
-            {
-                let file = &files[*index];
-                let mut roles = Roles::new();
-                let path = cache.path(file.document.source());
-                let searched =
-                    Searched { file, gaps: file.document.gaps(), patches: patches_in(&path, cache), path };
-                for (one, standing) in evidence.iter_mut().filter(|(one, _)| round_of(one) == round) {
-                    *standing = this.standing_of(one, &searched, overrides);
-                    if *standing == UnreadClient && matches!(one.subject, Subject::Use(_)) {
-                        this.unread_libraries.insert((service_of(&searched.path, cache), one.role));
-                    }
-                    let is_shipper = matches!(one.subject, Subject::Tool(tool) if tool.is_shipper());
-                    roles.extend((*standing == UnreadClient && !is_shipper).then_some(one.role));
-                }
-                evidence.retain(|(_, standing)| standing.has_gap());
-                // The values files of one chart describe the same clients.
-                if round == ADDRESSES_ROUND && !roles.is_empty() {
-                    let chart = charts_around(&searched.path, cache).next();
-                    this.listed.services.extend(chart.map(|chart| (chart.to_owned(), Roles::from([None]))));
-                }
-                unread.extend((!roles.is_empty()).then_some((searched.path, roles)));
-            }
-            for (path, roles) in unread {
-                this.listed.add_roles(&path, &roles, cache);
-            }
-            this.related.take();
+            accounting.run_round(round, &mut remaining, overrides);
         }
-        (left, (0..files.len()).filter(|index| this.only_connects(&files[*index])).collect())
+
+        let only_connecting = (0..files.len()).filter(|index| accounting.only_connects(&files[*index]));
+        (remaining, only_connecting.collect())
     }
 
-    fn new(files: &'a [LoadedFile], found: &Unaccounted, request: &'a FileRequest, cache: &'a Files) -> Self {
-        let mut clients = BTreeMap::<_, Vec<_>>::new();
-        let mut imports = HashMap::<_, bool>::new();
-        for (id, client) in layered_clients(files) {
-            if client.has_code() {
-                let service = client
-                    .deployed_module
-                    .clone()
-                    .unwrap_or_else(|| service_of(&cache.path(&client.file), cache));
-                clients.entry(service).or_default().push(id);
+    /// Decides the standing of one round's evidence, and removes the evidence that gets no gap.
+    fn run_round(&mut self, round: u8, remaining: &mut Unaccounted, overrides: &mut Overrides) {
+        let Self { files, cache, .. } = *self;
+        let mut unread = Vec::new();
+        for (index, pieces) in remaining {
+            if !pieces.iter().any(|(evidence, _)| round_of(evidence) == round) {
+                continue;
             }
+            let file = &files[*index];
+            let path = cache.path(file.document.source());
+            let searched =
+                Searched { file, gaps: file.document.gaps(), patches: patches_in(&path, cache), path };
+
+            let mut unread_roles = Roles::new();
+            for (evidence, standing) in pieces.iter_mut().filter(|(evidence, _)| round_of(evidence) == round)
+            {
+                *standing = self.standing_of(evidence, &searched, overrides);
+                if *standing != UnreadClient {
+                    continue;
+                }
+                if matches!(evidence.subject, Subject::Use(_)) {
+                    self.unread_libraries.insert((service_of(&searched.path, cache), evidence.role));
+                }
+                if !matches!(evidence.subject, Subject::Tool(tool) if tool.is_shipper()) {
+                    unread_roles.insert(evidence.role);
+                }
+            }
+
+            pieces.retain(|(_, standing)| standing.has_gap());
+            if unread_roles.is_empty() {
+                continue;
+            }
+
+            // The values files of one chart describe the same clients.
+            if round == ADDRESSES_ROUND
+                && let Some(chart) = charts_around(&searched.path, cache).next()
+            {
+                self.listed.services.insert(chart.to_owned(), Roles::from([None]));
+            }
+            unread.push((searched.path, unread_roles));
         }
-        let with_camel = services_with_camel(files, found, cache);
-        let found = found.iter().filter(|(_, own)| !own.is_empty()).map(|(index, own)| (&files[*index], own));
-        for (file, own) in found.clone() {
-            for (import, _) in own.iter().filter(|(one, _)| matches!(one.subject, Subject::Import)) {
+
+        // The unread clients of this round account for the weaker evidence of later rounds.
+        for (path, roles) in unread {
+            self.listed.add_roles(&path, &roles, cache);
+        }
+        self.related.take();
+    }
+
+    fn new(
+        files: &'a [LoadedFile],
+        evidence_by_file: &Unaccounted,
+        request: &'a FileRequest,
+        cache: &'a Files,
+    ) -> Self {
+        let mut clients = BTreeMap::<_, Vec<_>>::new();
+        for (id, client) in layered_clients(files).filter(|(_, client)| client.has_code()) {
+            let service = client
+                .deployed_module
+                .clone()
+                .unwrap_or_else(|| service_of(&cache.path(&client.file), cache));
+            clients.entry(service).or_default().push(id);
+        }
+
+        let with_camel = services_with_camel(files, evidence_by_file, cache);
+        let with_evidence = evidence_by_file
+            .iter()
+            .filter(|(_, pieces)| !pieces.is_empty())
+            .map(|(index, pieces)| (&files[*index], pieces));
+
+        let mut imports = HashMap::<_, bool>::new();
+        for (file, pieces) in with_evidence.clone() {
+            for (import, _) in
+                pieces.iter().filter(|(evidence, _)| matches!(evidence.subject, Subject::Import))
+            {
                 let service = service_of(&cache.path(file.document.source()), cache);
                 *imports.entry(service).or_default() |= import.role.is_some() && reports_new_doubt(file);
             }
         }
-        let listed = Listed::new(files, found.map(|(file, _)| file.document.source().name()), cache);
         imports.retain(|_, names_client| !*names_client);
+
+        let listed = Listed::new(files, with_evidence.map(|(file, _)| file.document.source().name()), cache);
         Self {
             listed,
             files,
@@ -175,6 +209,7 @@ impl<'a> Accounting<'a> {
     ) -> Standing {
         let Searched { file, path, .. } = searched;
         let line = file.document.source().whole_line(evidence.span.start);
+
         // A saved window must see each timeout, even if a gap for the whole file or patch already reports it.
         if let Subject::Setting { key, spelling, .. } = &evidence.subject
             && is_timeout(key)
@@ -184,17 +219,27 @@ impl<'a> Accounting<'a> {
         {
             self.record_override(evidence, searched, overrides);
         }
+
+        // No gap of a reader accounts for these subjects.
         match &evidence.subject {
-            Subject::Tool(_) | Subject::Override { .. } => UnreadClient,
-            Subject::Import => Unused,
+            Subject::Tool(_) | Subject::Override { .. } => return UnreadClient,
+            Subject::Import => return Unused,
             // The reader of source code does not know what a system property reaches.
             Subject::Setting { spelling: Spelling::Property, .. }
                 if is_read_as_code(file_name(path)) && !is_module_file(file_name(path)) =>
             {
-                self.record_override(evidence, searched, overrides)
+                return self.record_override(evidence, searched, overrides);
             }
-            _ if searched.is_reported_whole() => Read,
-            _ if searched.patches.iter().any(|patch| patch.contains(evidence.span.start)) => Read,
+            _ => {}
+        }
+
+        if searched.is_reported_whole()
+            || searched.patches.iter().any(|patch| patch.contains(evidence.span.start))
+        {
+            return Read;
+        }
+
+        match &evidence.subject {
             Subject::Setting { spelling, .. } => self
                 .read_setting(evidence, *spelling, line, searched)
                 .unwrap_or_else(|| self.record_override(evidence, searched, overrides)),
@@ -254,6 +299,7 @@ impl<'a> Accounting<'a> {
         let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
         let line = OwnedLine::of(evidence, &at.source, self.cache);
         let owner = &line.owner;
+
         let is_framework_key = spelling.is_of_framework();
         if is_reported(evidence, file) && (is_framework_key || overrides.changes(&at, change.key).is_none()) {
             let reached =
@@ -261,9 +307,12 @@ impl<'a> Accounting<'a> {
             let clients = reached.flat_map(|(_, ids)| ids).copied();
             overrides.offer(clients, &at, change, is_framework_key, self.files, self.cache);
         }
+
+        if **owner == Owner::OtherService {
+            return UnreadClient;
+        }
         let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
         match overrides.changes(&at, change.key) {
-            _ if **owner == Owner::OtherService => UnreadClient,
             Some(true) => Override,
             Some(false) => Harmless,
             None if owner.modules().iter().any(has_library) => Mention,
@@ -291,6 +340,7 @@ impl<'a> Accounting<'a> {
         let section = &evidence.section;
         let path = &searched.path;
         let cache = self.cache;
+
         if self.is_used(if section.label.is_some() { section.span } else { line }, searched) {
             return Read;
         }
@@ -300,6 +350,7 @@ impl<'a> Accounting<'a> {
         if is_source_code(source.file_name()) || self.is_of_unlisted_consumer(line, searched) {
             return UnreadClient;
         }
+
         let owner = Owner::of(source, evidence.span, section, cache);
         // The clients of a module that was not requested are not known.
         let has_client =
@@ -307,31 +358,42 @@ impl<'a> Accounting<'a> {
         if owner.modules().iter().any(has_client) {
             return Harmless;
         }
-        // Older presets accept any module near the line as its owner.
+
         let directory = path.parent().unwrap_or(path);
-        let enclosing = deployed_module(directory, cache).filter(|_| !section.has_literal_image);
-        if enclosing.iter().any(has_client)
-            || !reports_new_doubt(searched.file)
-                && modules_named_in_text_or_path(&section.title, path, cache).iter().any(has_client)
+        let enclosing = if section.has_literal_image { None } else { deployed_module(directory, cache) };
+        if enclosing.iter().any(has_client) {
+            return Harmless;
+        }
+
+        // Older presets accept any module near the line as its owner.
+        if !reports_new_doubt(searched.file)
+            && modules_named_in_text_or_path(&section.title, path, cache).iter().any(has_client)
         {
             return Harmless;
         }
-        let build =
-            build_root(directory, cache).filter(|_| enclosing.is_none() && !section.has_literal_image);
-        if build.is_some_and(|root| self.listed.services.keys().any(|service| service.starts_with(root))) {
+
+        // Outside a module, any listed service of the same build accounts for the address.
+        if enclosing.is_none()
+            && !section.has_literal_image
+            && let Some(root) = build_root(directory, cache)
+            && self.listed.services.keys().any(|service| service.starts_with(root))
+        {
             return Harmless;
         }
+
         // Only values, variables and ConfigMaps just pass an address on.
-        if section.is_container
-            || section.title.starts_with("kind:") && !section.title.starts_with("kind: ConfigMap")
-        {
+        let is_other_resource =
+            section.title.starts_with("kind:") && !section.title.starts_with("kind: ConfigMap");
+        if section.is_container || is_other_resource {
             return UnreadClient;
         }
+
         let chart = charts_around(path, cache).next();
         if self.listed.feeds_client(source) || chart.is_some_and(|chart| self.listed.has_client(chart, None))
         {
             return Harmless;
         }
+
         // A chart deploys a workload, and a pipeline names its input or output.
         if *owner != Owner::Unspecified
             || chart.is_some()
@@ -371,8 +433,9 @@ impl<'a> Accounting<'a> {
         if self.clients.is_empty() || file.task.input.named || !file.has_clients() {
             return false;
         }
+
         let mut entries = file.parts().iter().flat_map(Document::entries);
-        if !file.classification.zip_parts(document).all(|(_, own)| own.kind == Kind::Client)
+        if !file.classification.zip_parts(document).all(|(_, part)| part.kind == Kind::Client)
             || entries.any(|entry| guarantee_key(entry.key).is_some())
         {
             return false;
@@ -380,6 +443,7 @@ impl<'a> Accounting<'a> {
         if is_not_a_client("", document.source().name()) {
             return true;
         }
+
         let path = self.cache.path(document.source());
         let is_workload = document.source().contains_any(&["image:", "apiVersion:"])
             || charts_around(&path, self.cache).next().is_some();
@@ -387,7 +451,9 @@ impl<'a> Accounting<'a> {
         !is_workload
             && !is_source_code(file_name(&path))
             && module.is_none_or(|module| {
-                self.clients.keys().any(|own| *own == module || includes(&module, own, self.cache))
+                self.clients
+                    .keys()
+                    .any(|service| *service == module || includes(&module, service, self.cache))
             })
     }
 
@@ -407,22 +473,32 @@ impl<'a> Accounting<'a> {
                 FRAMEWORK_KEYS.iter().any(|start| key.starts_with(start)) && !key.contains(".env.vars.")
             })
         };
-        // `--profile` leaves out the other profiles, and a syntax error is reported by itself.
+        let is_variable = spelling == Spelling::FrameworkVariable;
+
         // A declared client claims its files too, but reads no key of a framework.
-        file.is_claimed
-            && !file.is_declared
-            && (self.cache.project().profiles().is_some()
-                || spelling != Spelling::FrameworkVariable && is_property())
-            || file.has_clients() && file.document.has_parse_error()
-            || spelling == Spelling::FrameworkVariable && is_bound_by_module(path, line, self.cache)
+        let is_of_framework = file.is_claimed && !file.is_declared;
+        // `--profile` leaves out the other profiles.
+        if is_of_framework && (self.cache.project().profiles().is_some() || (!is_variable && is_property())) {
+            return true;
+        }
+
+        // A syntax error is reported by itself.
+        if file.has_clients() && file.document.has_parse_error() {
+            return true;
+        }
+        is_variable && is_bound_by_module(path, line, self.cache)
     }
 
     /// Whether a client uses a line of the same application file whose placeholder names the property on `line`.
     fn fills_used_placeholder(&self, line: Span, Searched { file, .. }: &Searched<'_>) -> bool {
+        if !file.is_claimed {
+            return false;
+        }
         let document = &file.document;
-        let source = file.document.source();
-        let property = document.entry_on(source.line_at(line.start)).filter(|_| file.is_claimed);
-        let Some(start) = property.map(|entry| format!("${{{}", entry.key)) else { return false };
+        let source = document.source();
+        let Some(property) = document.entry_on(source.line_at(line.start)) else { return false };
+
+        let start = format!("${{{}", property.key);
         document.entries().any(|entry| {
             entry.value.split_once(&start).is_some_and(|(_, rest)| rest.starts_with(['}', ':']))
                 && self.listed.uses(source, entry.span()) == Some(true)
@@ -432,9 +508,13 @@ impl<'a> Accounting<'a> {
     /// Whether the address on a line of an application's file stands beside a group id, although the service has no
     /// row for a consumer.
     fn is_of_unlisted_consumer(&self, line: Span, Searched { file, path, .. }: &Searched<'_>) -> bool {
+        if !file.is_claimed {
+            return false;
+        }
         let document = &file.document;
-        let address = document.entry_on(document.source().line_at(line.start)).filter(|_| file.is_claimed);
+        let address = document.entry_on(document.source().line_at(line.start));
         let Some((section, _)) = address.and_then(|entry| entry.key.rsplit_once('.')) else { return false };
+
         let service = service_of(path, self.cache);
         document
             .entries()
@@ -525,10 +605,11 @@ impl<'a> Accounting<'a> {
                     && Path::new(&input.shown).extension().is_none_or(|extension| extension != "kts")
             });
             let paths = code.map(|input| input.path(&self.request.lookup.here));
+
             let is_build_code = |path: &Path| {
-                path.ends_with("setup.py")
-                    || path.parent().is_some_and(|above| above.ends_with("project"))
-                        && path.extension().is_some_and(|extension| extension == "scala")
+                let is_sbt_code = path.parent().is_some_and(|above| above.ends_with("project"))
+                    && path.extension().is_some_and(|extension| extension == "scala");
+                is_sbt_code || path.ends_with("setup.py")
             };
             let production =
                 paths.filter(|path| !cache.project().is_excluded_or_test(path) && !is_build_code(path));
@@ -551,10 +632,15 @@ impl<'a> Accounting<'a> {
     }
 }
 
-fn services_with_camel(files: &[LoadedFile], found: &Unaccounted, cache: &Files) -> HashSet<PathBuf> {
+fn services_with_camel(
+    files: &[LoadedFile],
+    evidence_by_file: &Unaccounted,
+    cache: &Files,
+) -> HashSet<PathBuf> {
     let rows = layered_clients(files).filter(|(_, client)| Host::Camel.is_source_of(&client.metadata));
-    let endpoints =
-        found.iter().filter(|(_, own)| own.iter().any(|(one, _)| matches!(one.subject, Subject::Endpoint)));
+    let endpoints = evidence_by_file.iter().filter(|(_, pieces)| {
+        pieces.iter().any(|(evidence, _)| matches!(evidence.subject, Subject::Endpoint))
+    });
     let sources = endpoints.map(|(index, _)| files[*index].document.source());
     sources
         .chain(rows.map(|(_, client)| &client.file))
@@ -568,7 +654,7 @@ const LAST_ROUND: u8 = 6;
 /// Returns the round in which a piece of evidence is accounted for. The surest evidence of a client comes first.
 fn round_of(evidence: &Evidence) -> u8 {
     match &evidence.subject {
-        _ if evidence.is_topology() => LAST_ROUND,
+        Subject::Use(_) if evidence.is_topology() => LAST_ROUND,
         Subject::Use(used) if used.library.is_some_and(|library| library.support == Support::Read) => 2,
         Subject::Setting { .. } => 1,
         Subject::Address { .. } if evidence.section.is_container => 3,
@@ -581,8 +667,8 @@ fn round_of(evidence: &Evidence) -> u8 {
 
 impl Searched<'_> {
     fn has_gap_in(&self, span: Span) -> bool {
-        let next = self.gaps.partition_point(|gap| gap.span.is_none_or(|own| own.start < span.start));
-        self.gaps.get(next).and_then(|gap| gap.span).is_some_and(|own| own.start < span.end)
+        let next = self.gaps.partition_point(|gap| gap.span.is_none_or(|place| place.start < span.start));
+        self.gaps.get(next).and_then(|gap| gap.span).is_some_and(|place| place.start < span.end)
     }
 
     /// Whether a reader's gap stands for the whole file.

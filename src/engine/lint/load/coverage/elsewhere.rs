@@ -33,46 +33,53 @@ pub(in super::super) fn files_naming_requested_services<'a>(
     if files.project().root(&lookup.here).is_some_and(|root| request.covers(&root)) {
         return Vec::new();
     }
+
     let has_gate = |module: &PathBuf| {
         lookup.gate.required.is_some()
             || lookup.gate.fails_on_unchecked
             || lookup.project(module).is_ok_and(|project| {
                 project.fails_on_unchecked()
-                    || project.enclosing_layers().any(|(one, _)| one.has_requirements())
+                    || project.enclosing_layers().any(|(enclosing, _)| enclosing.has_requirements())
             })
     };
     let mut modules: BTreeSet<PathBuf> =
         requested.filter_map(|path| configured_module(path, files)).collect();
     modules.retain(has_gate);
+
+    // Source code is searched only in the modules with a gate, and other files throughout the project.
     let is_in_module = |path: &Path| {
         path.parent()
             .and_then(|directory| deployed_module(directory, files))
-            .is_some_and(|own| modules.contains(&own))
+            .is_some_and(|module| modules.contains(&module))
     };
-    let mut paths = Vec::new();
     // The outermost `ackward.toml` marks the project, which may be only a part of its repository.
     let root_of = |module: &PathBuf| {
         let configured =
             lookup.project(module).ok().and_then(|project| Some(project.layers.first()?.folder.clone()));
         configured.or_else(|| files.project().root(module))
     };
+    let mut paths = Vec::new();
     for root in sorted_unique(modules.iter().filter_map(root_of)) {
         let search = ProjectSearch::around(&root, files);
-        let own = search.paths.iter().filter(|path| path.starts_with(&root) && !request.covers(path));
-        paths.extend(own.filter(|path| !is_source_code(file_name(path)) || is_in_module(path)).cloned());
+        let unrequested = search.paths.iter().filter(|path| path.starts_with(&root) && !request.covers(path));
+        paths.extend(
+            unrequested.filter(|path| !is_source_code(file_name(path)) || is_in_module(path)).cloned(),
+        );
     }
+
     let names_module = |source: &Source, evidence: &Evidence| match &evidence.subject {
         Subject::Setting { .. } => {
             let line = OwnedLine::of(evidence, source, files);
-            line.weakens_every_application() || line.owner.modules().iter().any(|own| modules.contains(own))
+            line.weakens_every_application()
+                || line.owner.modules().iter().any(|module| modules.contains(module))
         }
         Subject::Use(used) => used.library.is_none_or(|library| library.support != Support::Read),
         _ => false,
     };
-    let found = parallel::map(paths, |path| {
+    let naming = parallel::map(paths, |path| {
         let source = files.scan(&path).ok()?;
         let is_named = evidence_in(&source, files).iter().any(|evidence| names_module(&source, evidence));
         (is_named && !files.project().is_excluded_or_test(&path)).then_some(path)
     });
-    sorted_unique(found.into_iter().flatten())
+    sorted_unique(naming.into_iter().flatten())
 }

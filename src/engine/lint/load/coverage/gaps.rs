@@ -56,105 +56,147 @@ enum Group {
     },
 }
 
+impl Group {
+    /// Returns the group of a piece of evidence in `file`, which is at position `at` among the unaccounted files.
+    fn of(evidence: &Evidence, at: usize, file: &LoadedFile, cache: &Files) -> Self {
+        let section = |start| Self::Section { file: at, start };
+        match &evidence.subject {
+            Subject::Use(used) => {
+                let path = cache.path(file.document.source());
+                let required = file.task.applied.project.requirements(&path);
+                Self::Library {
+                    service: service_of(&path, cache),
+                    library: library_name(used),
+                    role: evidence.role,
+                    requirements: required.iter().map(|block| (block.origin.clone(), block.offset)).collect(),
+                }
+            }
+            Subject::Tool(_) | Subject::Override { .. } => section(evidence.span.start),
+            Subject::Setting { key, .. } if is_timeout(key) => section(evidence.span.start),
+            _ if unsupported_format(file).is_some() => section(usize::MAX),
+            Subject::ConnectorClass => Self::Connectors { file: at },
+            _ => section(evidence.section.span.start),
+        }
+    }
+}
+
 impl FileGaps {
     /// Returns the gaps of each file in `unaccounted`, in the same order.
     pub(super) fn of_all(files: &[LoadedFile], unaccounted: &Unaccounted, cache: &Files) -> Vec<Self> {
-        let mut all: Vec<Self> = unaccounted.iter().map(|_| Self::default()).collect();
-        let mut clients = HashSet::new();
+        let file_at = |at: usize| &files[unaccounted[at].0];
+        let mut by_file: Vec<Self> = unaccounted.iter().map(|_| Self::default()).collect();
+
+        // Group the evidence by the client that it suggests. A group may span several files.
+        let mut unread_clients = HashSet::new();
         let mut groups = BTreeMap::<Group, Vec<(usize, &Evidence)>>::new();
-        for (at, (index, evidence)) in unaccounted.iter().enumerate().filter(|(_, (_, own))| !own.is_empty())
+        for (at, (_, pieces)) in unaccounted.iter().enumerate().filter(|(_, (_, pieces))| !pieces.is_empty())
         {
-            let file = &files[*index];
-            let own = &mut all[at];
-            let path = cache.path(file.document.source());
-            let unread = evidence.iter().filter(|(_, standing)| *standing == Standing::UnreadClient);
-            clients.extend(unread.map(|(one, _)| (at, one.span)));
-            let evidence: Vec<_> = evidence.iter().map(|(one, _)| one).collect();
-            let whole = whole_file_gap(file, cache);
-            let required = || file.task.applied.project.requirements(&path);
-            let has_use = evidence.iter().any(|one| matches!(one.subject, Subject::Use(_)));
-            for &one in &evidence {
-                let is_reported = is_reported(one, file);
-                let group = match &one.subject {
-                    Subject::Tool(_) | Subject::Override { .. } if is_reported => {
-                        Group::Section { file: at, start: one.span.start }
-                    }
-                    _ if whole.is_some() => {
-                        own.has_evidence = true;
-                        own.places.push((one.span.start, Span::at(0)));
-                        continue;
-                    }
-                    _ if !is_reported => continue,
-                    Subject::Use(used) => Group::Library {
-                        service: service_of(&path, cache),
-                        library: library_name(used),
-                        role: one.role,
-                        requirements: required().iter().map(|one| (one.origin.clone(), one.offset)).collect(),
-                    },
-                    _ if has_use => continue,
-                    Subject::Setting { key, .. } if is_timeout(key) => {
-                        Group::Section { file: at, start: one.span.start }
-                    }
-                    _ if unsupported_format(file).is_some() => Group::Section { file: at, start: usize::MAX },
-                    Subject::ConnectorClass => Group::Connectors { file: at },
-                    _ => Group::Section { file: at, start: one.section.span.start },
-                };
-                groups.entry(group).or_default().push((at, one));
+            let unread = pieces.iter().filter(|(_, standing)| *standing == Standing::UnreadClient);
+            unread_clients.extend(unread.map(|(evidence, _)| (at, evidence.span)));
+
+            let pieces: Vec<_> = pieces.iter().map(|(evidence, _)| evidence).collect();
+            for evidence in by_file[at].add_whole_file_gap(&pieces, file_at(at), cache) {
+                groups.entry(Group::of(evidence, at, file_at(at), cache)).or_default().push((at, evidence));
             }
-            let settings = evidence.iter().filter(|one| matches!(one.subject, Subject::Setting { .. }));
-            let source = file.document.source();
-            let mut seen = HashSet::new();
-            let distinct =
-                settings.filter(|one| one.section.title.is_empty() || seen.insert(&one.section.title));
-            own.services = sorted_unique(
-                distinct.flat_map(|one| Owner::of(source, one.span, &one.section, cache).modules().to_vec()),
-            );
-            let has_tool =
-                evidence.iter().any(|one| matches!(one.subject, Subject::Tool(_) | Subject::Override { .. }));
-            // Without any other gap, a file is listed by its classification.
-            let is_explicit = |gap: &Gap| {
-                own.has_evidence
-                    && !file.document.gaps().contains(gap)
-                    && (has_tool || gap.kind == "template")
-            };
-            own.added.extend(whole.filter(is_explicit));
+            by_file[at].services = modules_named_by_settings(&pieces, file_at(at), cache);
         }
+
+        // Each client gets a gap at each of its suppression comments, or else one at its best evidence.
         let mut exceptions = BTreeMap::new();
         for members in groups.into_values().flat_map(split_constructions) {
-            let file = |at: usize| &files[unaccounted[at].0];
-            // Streams has both a producer and a consumer.
-            let mut roles =
-                members.iter().map(|(_, evidence)| if evidence.is_topology() { None } else { evidence.role });
-            let role = roles.next().flatten().filter(|first| roles.all(|other| other == Some(*first)));
             let mut places = Vec::new();
-            for (at, one) in &members {
+            for &(at, evidence) in &members {
                 let lines =
-                    exceptions.entry(*at).or_insert_with(|| lines_with_gap_exception(&file(*at).document));
-                places.extend(take_excepted_place(one, file(*at), lines).map(|span| (*at, *one, span)));
+                    exceptions.entry(at).or_insert_with(|| lines_with_gap_exception(&file_at(at).document));
+                if let Some(span) = take_excepted_place(evidence, file_at(at), lines) {
+                    places.push((at, evidence, span));
+                }
             }
             if places.is_empty() {
-                places.extend(
-                    members.iter().min_by_key(|(_, one)| rank(one)).map(|(at, one)| (*at, *one, one.span)),
-                );
+                let best = members.iter().min_by_key(|(_, evidence)| rank(evidence));
+                places.extend(best.map(|&(at, evidence)| (at, evidence, evidence.span)));
             }
-            for (at, one) in &members {
-                all[*at].places.push((one.span.start, places[0].2));
+
+            for &(at, evidence) in &members {
+                let (.., first_place) = places[0];
+                by_file[at].places.push((evidence.span.start, first_place));
             }
-            let has_row = members.iter().any(|(at, one)| clients.contains(&(*at, one.span)));
-            for (at, one, span) in places {
-                all[at].added.push(Gap { role, has_row, ..describe(one, file(at)).at(span) });
+
+            let role = common_role(&members);
+            let has_row = members.iter().any(|&(at, evidence)| unread_clients.contains(&(at, evidence.span)));
+            for (at, evidence, span) in places {
+                by_file[at].added.push(Gap { role, has_row, ..describe(evidence, file_at(at)).at(span) });
             }
         }
-        all
+        by_file
     }
+
+    /// Assigns evidence to the gap for the whole file, if there is one. Returns the evidence that needs other gaps.
+    fn add_whole_file_gap<'e>(
+        &mut self,
+        pieces: &[&'e Evidence],
+        file: &LoadedFile,
+        cache: &Files,
+    ) -> Vec<&'e Evidence> {
+        let is_tool =
+            |evidence: &Evidence| matches!(evidence.subject, Subject::Tool(_) | Subject::Override { .. });
+        let is_use = |evidence: &Evidence| matches!(evidence.subject, Subject::Use(_));
+        let has_use = pieces.iter().copied().any(is_use);
+        let whole = whole_file_gap(file, cache);
+
+        let mut separate = Vec::new();
+        for &evidence in pieces {
+            let is_reported = is_reported(evidence, file);
+            if is_reported && is_tool(evidence) {
+                separate.push(evidence);
+            } else if whole.is_some() {
+                self.has_evidence = true;
+                self.places.push((evidence.span.start, Span::at(0)));
+            } else if is_reported && (is_use(evidence) || !has_use) {
+                separate.push(evidence);
+            }
+        }
+
+        // Without any other gap, a file is listed by its classification.
+        if let Some(gap) = whole
+            && self.has_evidence
+            && !file.document.gaps().contains(&gap)
+            && (pieces.iter().copied().any(is_tool) || gap.kind == "template")
+        {
+            self.added.push(gap);
+        }
+        separate
+    }
+}
+
+/// Returns the modules that own the settings among `pieces`, sorted.
+fn modules_named_by_settings(pieces: &[&Evidence], file: &LoadedFile, cache: &Files) -> Vec<PathBuf> {
+    let source = file.document.source();
+    let settings = pieces.iter().filter(|evidence| matches!(evidence.subject, Subject::Setting { .. }));
+    let mut titles = HashSet::new();
+    let distinct =
+        settings.filter(|setting| setting.section.title.is_empty() || titles.insert(&setting.section.title));
+    sorted_unique(
+        distinct
+            .flat_map(|setting| Owner::of(source, setting.span, &setting.section, cache).modules().to_vec()),
+    )
+}
+
+/// Returns the role that all evidence of a client has, if there is one.
+fn common_role(members: &[(usize, &Evidence)]) -> Option<Role> {
+    // Streams has both a producer and a consumer.
+    let mut roles =
+        members.iter().map(|(_, evidence)| if evidence.is_topology() { None } else { evidence.role });
+    let first = roles.next()??;
+    roles.all(|role| role == Some(first)).then_some(first)
 }
 
 /// Makes each construction of a client library its own client. Their other uses then add nothing.
 fn split_constructions(members: Vec<(usize, &Evidence)>) -> Vec<Vec<(usize, &Evidence)>> {
     const CONSTRUCTORS: [&str; 5] =
         ["consumer", "consumerbuilder", "kafkaconsumer", "producer", "producerbuilder"];
-    let constructions = members.iter().filter(|(_, one)| {
-        matches!(&one.subject, Subject::Use(used)
+    let constructions = members.iter().filter(|(_, evidence)| {
+        matches!(&evidence.subject, Subject::Use(used)
             if is_client_library(used) && used.is_called && CONSTRUCTORS.contains(&&*used.name.to_lowercase()))
     });
     let constructions: Vec<_> = constructions.map(|member| vec![*member]).collect();
@@ -163,7 +205,7 @@ fn split_constructions(members: Vec<(usize, &Evidence)>) -> Vec<Vec<(usize, &Evi
 
 /// Whether a use is of a client library itself, in a language that is not read.
 fn is_client_library(used: &LibraryUse) -> bool {
-    used.package.is_empty() || used.library.is_some_and(|known| known.support == Support::Unread)
+    used.package.is_empty() || used.library.is_some_and(|library| library.support == Support::Unread)
 }
 
 /// Ranks the evidence of one client by how well it shows that client. The lowest comes first.
@@ -179,17 +221,20 @@ fn rank(evidence: &Evidence) -> u8 {
 /// `lines`. The gap is reported there, so that the comment covers it whichever of the client's lines it is above.
 fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashSet<usize>) -> Option<Span> {
     let source = file.document.source();
-    let mut own = [evidence.span].into_iter().chain(evidence.section.label);
-    if let Some(span) = own.find(|span| lines.remove(&source.line_at(span.start))) {
+    let mut spans = [evidence.span].into_iter().chain(evidence.section.label);
+    if let Some(span) = spans.find(|span| lines.remove(&source.line_at(span.start))) {
         return Some(span);
     }
+
+    // In a file that no reader parsed, the nearest comment counts, unless its line names only another role.
     let is_other_role = |line: usize| {
         let text = source.line_span(line).map(|span| source.text(span).to_lowercase()).unwrap_or_default();
         let names = |role: Role| text.contains(role.name());
         evidence
             .role
-            .is_some_and(|own| !names(own) && [Role::Producer, Role::Consumer].into_iter().any(names))
+            .is_some_and(|role| !names(role) && [Role::Producer, Role::Consumer].into_iter().any(names))
     };
+
     let is_unparsed = file.document.entries().len() == 0 && file.document.gaps().is_empty();
     let nearest = lines.iter().copied().filter(|line| is_unparsed && !is_other_role(*line));
     let line = nearest.min_by_key(|line| (line.abs_diff(source.line_at(evidence.span.start)), *line))?;
@@ -199,10 +244,11 @@ fn take_excepted_place(evidence: &Evidence, file: &LoadedFile, lines: &mut HashS
 
 /// Returns the gap that stands for all evidence in a file that is only known by its syntax or its product.
 fn whole_file_gap(file: &LoadedFile, cache: &Files) -> Option<Gap> {
-    let own = file.document.gaps().into_iter().find(Gap::is_whole_template);
-    if own.is_some() || file.is_claimed {
-        return own;
+    let template_gap = file.document.gaps().into_iter().find(Gap::is_whole_template);
+    if template_gap.is_some() || file.is_claimed {
+        return template_gap;
     }
+
     let Kind::Dialect(dialect) = file.classification.kind else { return None };
     let gap = file_gaps(file).into_iter().find(|gap| gap.span.is_none())?;
     let is_in_chart = dialect == Dialect::Template
@@ -241,8 +287,9 @@ fn first_preset(evidence: &Evidence, file: &LoadedFile) -> Option<InputKind> {
     let has_kafka_spelling = ["bootstrap", "spring", "enable.", "connector.class", "kafka:"]
         .iter()
         .any(|part| name.contains(part));
+
     match &evidence.subject {
-        _ if evidence.is_topology() => Some(InputKind::WrapperLibraries),
+        Subject::Use(_) if evidence.is_topology() => Some(InputKind::WrapperLibraries),
         Subject::Use(used) => (!is_client_library(used)).then_some(InputKind::WrapperLibraries),
         Subject::Tool(tool) if tool.is_of_framework() => Some(InputKind::UnmodelledFeatures),
         Subject::Tool(_) | Subject::Dependency(_) => Some(InputKind::UnreadTools),
@@ -300,12 +347,27 @@ fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Ga
     }
 }
 
+/// Describes the address of a broker that no client is known to use.
+fn describe_address(spelling: Spelling, evidence: &Evidence, file: &LoadedFile) -> Gap {
+    let subject = if evidence.section.is_container { "a container" } else { "the file" };
+    let reason = format!("{subject} has a broker's address, but no client is known to use it");
+    if is_resource(file) || !matches!(spelling, Spelling::Variable | Spelling::FrameworkVariable) {
+        Gap::new(Gap::TOOL, "clients of other tools", reason)
+    } else {
+        Gap::new("environment", "environment variables", reason)
+    }
+}
+
+/// Whether a file has a Kubernetes resource.
+fn is_resource(file: &LoadedFile) -> bool {
+    file.document.source().contains_any(&["apiVersion:"])
+}
+
 fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
     const REVIEW: &str = "review them, then exclude the file";
     const LINK: &str = "link its container to the code with [[service]], or exclude the file";
     let client = evidence.role.map_or("client", Role::name);
-    let is_resource = || file.document.source().contains_any(&["apiVersion:"]);
-    let is_container = evidence.section.is_container;
+
     match (&evidence.subject, unsupported_format(file)) {
         (Subject::Tool(tool), _) if tool.is_of_framework() => Gap::new(
             "framework-client",
@@ -314,11 +376,13 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
         ),
         (Subject::Tool(tool), _) => {
             let reason = format!("{} {client} settings are not read; {REVIEW}", tool.name);
-            match tool.name {
-                // Logstash has the same kind under every preset.
-                "Logstash" => Gap::new("logstash", Gap::SHIPPERS, reason),
-                _ if tool.is_shipper() => Gap::new("log-shipper", Gap::SHIPPERS, reason),
-                _ => Gap::new(Gap::TOOL, "clients of other tools", reason),
+            // Logstash has the same kind under every preset.
+            if tool.name == "Logstash" {
+                Gap::new("logstash", Gap::SHIPPERS, reason)
+            } else if tool.is_shipper() {
+                Gap::new("log-shipper", Gap::SHIPPERS, reason)
+            } else {
+                Gap::new(Gap::TOOL, "clients of other tools", reason)
             }
         }
         (Subject::Override { tool, command }, _) => Gap::new(
@@ -349,23 +413,15 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
             "a nested connector is not read; pipe its JSON to `ackward -`, then exclude the file",
         ),
         (Subject::Setting { key, spelling: Spelling::Variable | Spelling::FrameworkVariable, .. }, _) => {
-            let help = if is_container { format!("; {LINK}") } else { String::new() };
+            let help = if evidence.section.is_container { format!("; {LINK}") } else { String::new() };
             Gap::new(
                 Gap::UNCLAIMED_VARIABLE,
                 UNKNOWN_CLIENTS,
                 format!("{key} is set, but no client is known to receive it{help}"),
             )
         }
-        (Subject::Address { spelling, .. }, _) => {
-            let subject = if is_container { "a container" } else { "the file" };
-            let reason = format!("{subject} has a broker's address, but no client is known to use it");
-            if is_resource() || !matches!(spelling, Spelling::Variable | Spelling::FrameworkVariable) {
-                Gap::new(Gap::TOOL, "clients of other tools", reason)
-            } else {
-                Gap::new("environment", "environment variables", reason)
-            }
-        }
-        (Subject::Endpoint, _) if is_resource() => {
+        (Subject::Address { spelling, .. }, _) => describe_address(*spelling, evidence, file),
+        (Subject::Endpoint, _) if is_resource(file) => {
             Gap::new(Gap::TOOL, "clients of other tools", "the settings of a Camel endpoint are not read")
         }
         (subject, _) => {

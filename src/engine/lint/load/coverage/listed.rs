@@ -38,56 +38,69 @@ impl<'a> Listed<'a> {
         let mut listed =
             Self { lines: wanted.map(|name| (name, BTreeMap::new())).collect(), ..Self::default() };
         for file in files {
-            let is_test = || file.task.is_test(&file.task.applied.project.here);
-            let mut sources = HashMap::<&str, (&Source, Roles)>::new();
+            let mut roles_by_source = HashMap::<&str, (&Source, Roles)>::new();
             for (part, classification) in file.classification.zip_parts(&file.document) {
                 let client = part.client();
                 let is_client = classification.is_checked();
-                for entry in part.entries().filter(|_| part.is_part()) {
-                    let (source, span) = entry.document().locate(entry.key_span);
-                    listed.add_lines(source, span, is_client);
-                    if client.is_some_and(LayeredClient::is_unattached) {
-                        listed.unattached.insert((source.name(), source.line_at(span.start)));
+
+                // Record the lines of the part's entries.
+                if part.is_part() {
+                    for entry in part.entries() {
+                        let (source, span) = entry.document().locate(entry.key_span);
+                        listed.add_lines(source, span, is_client);
+                        if client.is_some_and(LayeredClient::is_unattached) {
+                            listed.unattached.insert((source.name(), source.line_at(span.start)));
+                        }
                     }
                 }
-                for at in
-                    client.into_iter().flat_map(LayeredClient::settings).filter_map(LayerSetting::location)
-                {
-                    listed.add_lines(at.source(), at.entry().key_span.cover(at.value_span), is_client);
-                    at.via.iter().for_each(|via| listed.add_lines(&via.source, via.span, is_client));
+                if let Some(client) = client {
+                    listed.add_lines_of_layers(client, is_client);
                 }
-                for at in client.iter().flat_map(|own| &own.caveats).flat_map(|caveat| &caveat.at) {
-                    listed.add_lines(&at.source, at.span, is_client);
-                }
-                if file.has_clients()
-                    && client.is_none_or(|own| !own.is_test && !own.is_unused && !own.is_unattached())
-                {
-                    let roles = classification.roles().into_iter().filter_map(client_role).collect::<Roles>();
+
+                // Record the part's roles under each file that contributes to it.
+                let is_created = client
+                    .is_none_or(|client| !client.is_test && !client.is_unused && !client.is_unattached());
+                if file.has_clients() && is_created {
+                    let part_roles: Roles =
+                        classification.roles().into_iter().filter_map(client_role).collect();
                     for source in client.into_iter().flat_map(LayeredClient::sources).chain([part.source()]) {
-                        sources
-                            .entry(source.name())
-                            .or_insert_with(|| (source, Roles::new()))
-                            .1
-                            .extend(&roles);
+                        let (_, roles) =
+                            roles_by_source.entry(source.name()).or_insert_with(|| (source, Roles::new()));
+                        roles.extend(&part_roles);
                     }
                 }
             }
+
             // A gap for the whole file may only say that the file is a template.
-            let gaps = gaps_hiding_clients(file)
-                .into_iter()
-                .filter(|gap| gap.span.is_some() || gap.kind == "preset");
-            for gap in gaps {
+            let gaps = gaps_hiding_clients(file).into_iter();
+            for gap in gaps.filter(|gap| gap.span.is_some() || gap.kind == "preset") {
                 let source = file.document.source();
-                sources.entry(source.name()).or_insert_with(|| (source, Roles::new())).1.insert(gap.role);
+                let (_, roles) =
+                    roles_by_source.entry(source.name()).or_insert_with(|| (source, Roles::new()));
+                roles.insert(gap.role);
             }
-            for (name, (source, roles)) in
-                sources.into_iter().filter(|(_, (_, roles))| !roles.is_empty() && !is_test())
-            {
-                listed.sources.insert(name);
-                listed.add_roles(&cache.path(source), &roles, cache);
+
+            for (name, (source, roles)) in roles_by_source {
+                if !roles.is_empty() && !file.task.is_test(&file.task.applied.project.here) {
+                    listed.sources.insert(name);
+                    listed.add_roles(&cache.path(source), &roles, cache);
+                }
             }
         }
         listed
+    }
+
+    /// Records the lines of a client's settings, of the values that they refer to, and of its caveats.
+    fn add_lines_of_layers(&mut self, client: &LayeredClient, is_client: bool) {
+        for at in client.settings().filter_map(LayerSetting::location) {
+            self.add_lines(at.source(), at.entry().key_span.cover(at.value_span), is_client);
+            if let Some(via) = &at.via {
+                self.add_lines(&via.source, via.span, is_client);
+            }
+        }
+        for at in client.caveats.iter().flat_map(|caveat| &caveat.at) {
+            self.add_lines(&at.source, at.span, is_client);
+        }
     }
 
     fn add_lines(&mut self, source: &Source, span: Span, is_client: bool) {

@@ -43,32 +43,38 @@ pub(super) fn add_gaps(
     request: &FileRequest,
     cache: &Files,
 ) -> HashMap<(String, usize), Span> {
-    let found = parallel::map(files.iter().zip(0_usize..).collect(), |(file, index)| {
+    // Collect the evidence. Where both searches found the same place, the search for names wins.
+    let searched = parallel::map(files.iter().zip(0_usize..).collect(), |(file, index)| {
         Some((index, evidence_to_account_for(file, cache)?))
     });
-    let mut found: BTreeMap<usize, Vec<Evidence>> = found.into_iter().flatten().collect();
+    let mut evidence_by_file: BTreeMap<usize, Vec<Evidence>> = searched.into_iter().flatten().collect();
     for (index, evidence) in foreign {
-        if let Some(own) = found.get_mut(&index) {
-            own.retain(|one| one.span != evidence.span);
-            own.push(evidence);
+        if let Some(pieces) = evidence_by_file.get_mut(&index) {
+            pieces.retain(|other| other.span != evidence.span);
+            pieces.push(evidence);
         }
     }
-    let (unaccounted, mentions) = Accounting::unaccounted(files, found, overrides, request, cache);
+
+    let (unaccounted, mentions) = Accounting::unaccounted(files, evidence_by_file, overrides, request, cache);
     let gaps = FileGaps::of_all(files, &unaccounted, cache);
-    let mut all_places = HashMap::new();
+
+    // Write the results to the files.
     for index in mentions {
         files[index].is_mention = true;
     }
-    for ((index, evidence), FileGaps { added, has_evidence, services, places }) in
+    let mut all_places = HashMap::new();
+    for ((index, pieces), FileGaps { added, has_evidence, services, places }) in
         unaccounted.into_iter().zip(gaps)
     {
         let file = &mut files[index];
-        all_places.extend(
-            places.into_iter().map(|(start, gap)| ((file.document.source().name().to_owned(), start), gap)),
-        );
+        let name = file.document.source().name();
+        all_places.extend(places.into_iter().map(|(start, gap)| ((name.to_owned(), start), gap)));
+
         file.is_mention |= has_evidence
             && !file.has_clients()
-            && evidence.iter().all(|(_, standing)| *standing != Standing::UnreadClient);
+            && pieces.iter().all(|(_, standing)| *standing != Standing::UnreadClient);
+
+        // A template or a foreign syntax matters only if the file has evidence of a client.
         if !has_evidence && !file.has_clients() {
             if matches!(file.classification.kind, Kind::Dialect(dialect) if dialect.is_only_a_syntax()) {
                 file.classification.kind = Kind::NotKafka;
@@ -77,6 +83,7 @@ pub(super) fn add_gaps(
                 file.document = Arc::new(file.document.copy().without_gaps(Gap::is_whole_template));
             }
         }
+
         if !added.is_empty() {
             file.document = Arc::new(file.document.copy().with_gaps(added));
         }
@@ -98,7 +105,7 @@ fn evidence_to_account_for(file: &LoadedFile, cache: &Files) -> Option<Vec<Evide
     if file.is_declared {
         // The user has stated who reads the file, so only a weak value for a framework leaves doubt.
         let mut evidence = evidence_of_framework(document, cache);
-        evidence.retain(|one| one.weakening().is_some());
+        evidence.retain(|piece| piece.weakening().is_some());
         return (!evidence.is_empty()).then_some(evidence);
     }
 
@@ -119,8 +126,8 @@ fn evidence_of_framework(document: &Document, cache: &Files) -> Vec<Evidence> {
 
     let source = document.source();
     let mut evidence = evidence_in(source, cache).to_vec();
-    evidence.retain(|one| {
-        document.entry_on(source.line_at(one.span.start)).is_some_and(|entry| is_framework_key(entry.key))
+    evidence.retain(|piece| {
+        document.entry_on(source.line_at(piece.span.start)).is_some_and(|entry| is_framework_key(entry.key))
     });
     evidence
 }

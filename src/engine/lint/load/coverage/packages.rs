@@ -13,21 +13,26 @@ const RELATIVE: [&str; 8] = [".", "@/", "~", "#", "src/", "crate::", "self::", "
 /// Whether the file at `path` gets a client from the project's own code.
 pub(super) fn is_in_project(used: &LibraryUse, path: &Path, files: &Files) -> bool {
     let package = &*used.package;
+    if package.is_empty() {
+        return false;
+    }
+    if RELATIVE.iter().any(|start| package.starts_with(start)) {
+        return true;
+    }
+
     let directory = path.parent().unwrap_or(path);
     let roots = || {
         let above = files.ancestors(directory).map(Path::to_owned);
         above.chain(files.project().modules(directory, files))
     };
     match path.extension().and_then(|extension| extension.to_str()).unwrap_or_default() {
-        _ if package.is_empty() => false,
-        _ if RELATIVE.iter().any(|start| package.starts_with(start)) => true,
         #[cfg(feature = "tree-sitter")]
         "java" | "kt" | "scala" | "groovy" => crate::input::code::declares_import(package, directory, files),
         #[cfg(not(feature = "tree-sitter"))]
         "java" | "kt" | "scala" | "groovy" => false,
         "go" => roots()
             .filter_map(|root| go_module_path(&root, files))
-            .any(|own| Path::new(package).starts_with(own)),
+            .any(|module_path| Path::new(package).starts_with(module_path)),
         "py" => {
             let top = package.split('.').next().unwrap_or(package);
             let has_module = |root: &Path| {
@@ -45,7 +50,7 @@ pub(super) fn is_in_project(used: &LibraryUse, path: &Path, files: &Files) -> bo
         _ => files.project().modules(directory, files).iter().map(|module| file_name(module)).any(|name| {
             package.strip_prefix(name).is_some_and(|rest| rest.starts_with('.'))
                 || package.ends_with(&format!("/{name}"))
-                || package == name && used.library.is_none()
+                || (package == name && used.library.is_none())
         }),
     }
 }

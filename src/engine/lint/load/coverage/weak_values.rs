@@ -41,15 +41,15 @@ pub(crate) struct WeakValue {
 
 /// Returns the weak values of a text, whether or not a reader understands them.
 pub(crate) fn weak_evidence(source: &Source) -> Vec<Evidence> {
-    let mut found = search(source, source.name(), SearchScope::Whole, &[]);
-    found.retain(|one| one.weakening().is_some());
+    let mut weak = search(source, source.name(), SearchScope::Whole, &[]);
+    weak.retain(|evidence| evidence.weakening().is_some());
     // A setting and its value `read_uncommitted` are found separately.
-    found.dedup_by(|next, last| {
+    weak.dedup_by(|next, last| {
         next.weakening() == last.weakening()
             && source.text(next.span).to_ascii_lowercase().contains("uncommitted")
             && !source.text(last.span).to_ascii_lowercase().contains("uncommitted")
     });
-    found
+    weak
 }
 
 /// Returns the weak values in the files of a run that may reach a client whose row does not show them.
@@ -85,7 +85,7 @@ pub(crate) fn weak_values(inventory: &Inventory) -> Vec<WeakValue> {
                 // An inferred row rests on names alone, and a chart's values may have the same names.
                 if has_row && file.parts().iter().all(is_inferred) {
                     values.extend(
-                        as_chart_value(&evidence, file, inventory).filter(|own| own.scopes.is_empty()),
+                        as_chart_value(&evidence, file, inventory).filter(|value| value.scopes.is_empty()),
                     );
                 }
                 continue;
@@ -109,7 +109,7 @@ fn has_weak_line(file: &LoadedFile, cache: &Files) -> bool {
     if is_source_code(source.file_name()) {
         return !file.document.gaps().is_empty();
     }
-    evidence_in(source, cache).iter().any(|one| one.weakening().is_some())
+    evidence_in(source, cache).iter().any(|evidence| evidence.weakening().is_some())
 }
 
 /// Whether Argo CD or Flux takes values from a file. The search reports such a resource as a whole, without its lines.
@@ -162,14 +162,16 @@ fn may_override(evidence: &Evidence, source: &Source, cache: &Files) -> bool {
 
 /// Returns the lines of a chart or overlay that may be the origin of a value in its output.
 fn in_render_inputs(evidence: &Evidence, file: &LoadedFile, inventory: &Inventory) -> Vec<WeakValue> {
-    let inputs = inventory.renders.file(&file.document).into_iter().flat_map(|own| &own.render.inputs);
+    let inputs =
+        inventory.renders.file(&file.document).into_iter().flat_map(|rendered| &rendered.render.inputs);
     let loaded = inputs
         .filter_map(|path| Some(inventory.files[*inventory.render_inputs.get(path)?].document.source()));
-    let found = loaded.flat_map(|source| {
-        let same = weak_evidence(source).into_iter().filter(|one| one.weakening() == evidence.weakening());
-        same.filter_map(|one| WeakValue::new(&one, source, false, &inventory.cache))
+    let values = loaded.flat_map(|source| {
+        let same =
+            weak_evidence(source).into_iter().filter(|other| other.weakening() == evidence.weakening());
+        same.filter_map(|origin| WeakValue::new(&origin, source, false, &inventory.cache))
     });
-    found.collect()
+    values.collect()
 }
 
 impl WeakValue {

@@ -14,7 +14,7 @@ use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
         assembly::{AssembledFile, Assembly, Files, merge_into},
-        declared::{Ambiguity, DeclaredBlock, DeclaredClients, LoadOrder},
+        declared::{Ambiguity, DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder},
         reader::has_keys_beside_framework,
     },
     workspace::project::ProjectError,
@@ -23,76 +23,64 @@ use crate::{
 /// Adds the declared clients that load one of `paths`, or that lie beside one. Returns the names of their files.
 pub(crate) fn assemble_declared<'a>(
     paths: impl Iterator<Item = &'a Path> + Clone,
-    found: &mut Assemblies,
+    assemblies: &mut Assemblies,
     lookup: &Lookup,
     files: &Files,
     notices: &mut dyn Notices,
 ) -> Result<HashSet<String>, Error> {
     let mut directories: Vec<_> = paths.clone().filter_map(Path::parent).collect();
     directories.dedup_by_key(|directory| directory.as_os_str());
-    let own = blocks_of(&directories, lookup);
-    let later = lookup.current.as_deref().map(|now| blocks_of(&directories, now)).unwrap_or_default();
-    if own.is_empty() && later.is_empty() {
+    let blocks = blocks_of(&directories, lookup);
+    // A base revision also uses the current blocks for the files that its own do not match. Adding a block therefore
+    // does not stop a commit.
+    let later_blocks = lookup.current.as_deref().map(|now| blocks_of(&directories, now)).unwrap_or_default();
+    if blocks.is_empty() && later_blocks.is_empty() {
         return Ok(HashSet::new());
     }
+
     let paths: HashSet<_> = paths.collect();
-    let mut assemblies = Vec::new();
-    // A base revision also uses the current blocks for the files that its own do not match, so declaring blocks nothing.
-    for (block, is_later) in
-        own.iter().map(|block| (block, false)).chain(later.iter().map(|block| (block, true)))
-    {
-        let mut declared =
-            match DeclaredClients::of(block, &*lookup.file_system, |file| selected_profiles(file, lookup)) {
-                Ok(declared) => declared,
-                Err(_) if lookup.is_base_revision() => continue,
-                Err(Ambiguity { path, reason }) => {
-                    let message = format!("{} {reason}", files.name(&path));
-                    return Err(ProjectError { place: block.origin.clone(), message }.into());
-                }
-            };
+    let mut declared_assemblies = Vec::new();
+    let later = later_blocks.iter().map(|block| (block, true));
+    for (block, is_later) in blocks.iter().map(|block| (block, false)).chain(later) {
+        // Find the block's files and environments.
+        let mut declared = match declared_clients(block, lookup) {
+            Ok(declared) => declared,
+            Err(_) if lookup.is_base_revision() => continue,
+            Err(Ambiguity { path, reason }) => {
+                let message = format!("{} {reason}", files.name(&path));
+                return Err(ProjectError { place: block.origin.clone(), message }.into());
+            }
+        };
+
         if let Some(now) = &lookup.current {
-            let edited = later
-                .iter()
-                .filter(|new| new.patterns == block.patterns)
-                .min_by_key(|new| !new.continues(block))
-                .unwrap_or(block);
-            if let Ok(current) =
-                DeclaredClients::of(edited, &*now.file_system, |file| selected_profiles(file, now))
-            {
+            let same_patterns = later_blocks.iter().filter(|new| new.patterns == block.patterns);
+            let edited = same_patterns.min_by_key(|new| !new.continues(block)).unwrap_or(block);
+            if let Ok(current) = declared_clients(edited, now) {
                 declared.anticipate(&current, |path| files.name(path));
             }
         } else {
-            reject_unlisted_environments(&declared, &own, lookup, files)?;
+            reject_unlisted_environments(&declared, &blocks, lookup, files)?;
         }
-        found.profiles.extend(declared.environments().cloned());
+        assemblies.profiles.extend(declared.environments().cloned());
+
+        // Select the clients that this run concerns.
         let mut clients = declared.clients();
-        for client in clients.iter_mut().filter(|_| is_later) {
-            client
-                .orders
-                .retain(|order| order.own_files().any(|path| own.iter().all(|block| !block.matches(path))));
+        if is_later {
+            let is_unmatched = |path: &Path| blocks.iter().all(|block| !block.matches(path));
+            for client in &mut clients {
+                client.orders.retain(|order| order.own_files().any(is_unmatched));
+            }
         }
-        let orders = clients.iter().flat_map(|client| &client.orders);
-        let requested = orders.filter(|order| order.paths().any(|path| paths.contains(path)));
-        let near = requested
-            .flat_map(LoadOrder::own_files)
-            .filter_map(Path::parent)
-            .chain(directories.iter().copied());
-        let near: BTreeSet<PathBuf> = near.map(Path::to_owned).collect();
-        clients.retain(|client| {
-            client
-                .orders
-                .iter()
-                .flat_map(LoadOrder::own_files)
-                .filter_map(Path::parent)
-                .any(|own| near.contains(own))
-        });
-        let is_of_framework = |path: &Path| is_only_for_framework(path, block, found, files);
+        retain_near_requested(&mut clients, &paths, &directories);
+        let is_of_framework = |path: &Path| is_only_for_framework(path, block, assemblies, files);
         clients.retain(|client| !client.orders.iter().flat_map(LoadOrder::own_files).any(is_of_framework));
+
         if !lookup.is_base_revision() {
             for warning in find_warnings(&declared, &clients, lookup, files) {
                 lookup.notify_once(&warning, |text| notices.warning(text));
             }
         }
+
         let builder = ClientBuilder { block, lookup, files, requested: &paths };
         for (assembly, client) in parallel::map(clients, |client| (builder.assemble(&client), client)) {
             let assembly = assembly?;
@@ -102,31 +90,55 @@ pub(crate) fn assemble_declared<'a>(
             {
                 lookup.notify_once(&warning, |text| notices.warning(text));
             }
-            assemblies.push(assembly);
+            declared_assemblies.push(assembly);
         }
     }
-    let names =
-        assemblies.iter().flat_map(|one| &one.claimed).map(|file| file.source().name().to_owned()).collect();
-    replace_guessed_clients(found, assemblies, files);
+
+    let claimed = declared_assemblies.iter().flat_map(|assembly| &assembly.claimed);
+    let names = claimed.map(|file| file.source().name().to_owned()).collect();
+    replace_guessed_clients(assemblies, declared_assemblies, files);
     Ok(names)
 }
 
+/// Finds the files and environments of a block in the revision of `lookup`.
+fn declared_clients(block: &Arc<DeclaredBlock>, lookup: &Lookup) -> Result<DeclaredClients, Ambiguity> {
+    DeclaredClients::of(block, &*lookup.file_system, |file| selected_profiles(file, lookup))
+}
+
+/// Keeps the clients with an own file in one of `directories`, or beside an own file that is loaded together with a
+/// `requested` one.
+fn retain_near_requested(
+    clients: &mut Vec<DeclaredFiles>,
+    requested: &HashSet<&Path>,
+    directories: &[&Path],
+) {
+    let orders = clients.iter().flat_map(|client| &client.orders);
+    let with_requested = orders.filter(|order| order.paths().any(|path| requested.contains(path)));
+    let beside = with_requested.flat_map(LoadOrder::own_files).filter_map(Path::parent);
+    let near: BTreeSet<PathBuf> = beside.chain(directories.iter().copied()).map(Path::to_owned).collect();
+
+    clients.retain(|client| {
+        let own_files = client.orders.iter().flat_map(LoadOrder::own_files);
+        own_files.filter_map(Path::parent).any(|directory| near.contains(directory))
+    });
+}
+
 /// Whether another reader has claimed a file, and leaves none of its keys for the clients of `block`.
-fn is_only_for_framework(path: &Path, block: &DeclaredBlock, found: &Assemblies, files: &Files) -> bool {
-    if !found.by_file.get(path).is_some_and(AssembledFile::is_claimed) {
+fn is_only_for_framework(path: &Path, block: &DeclaredBlock, assemblies: &Assemblies, files: &Files) -> bool {
+    if !assemblies.by_file.get(path).is_some_and(AssembledFile::is_claimed) {
         return false;
     }
     !block.prefixes.is_empty() || !has_keys_beside_framework(path, files)
 }
 
 /// Adds the declared clients. They receive the bare keys of their files, so those keys form no second client.
-fn replace_guessed_clients(found: &mut Assemblies, declared: Vec<Assembly>, files: &Files) {
+fn replace_guessed_clients(assemblies: &mut Assemblies, declared: Vec<Assembly>, files: &Files) {
     for file in declared.iter().flat_map(|assembly| &assembly.claimed) {
-        if let Some(assembled) = found.by_file.get_mut(&files.path(file.source())) {
+        if let Some(assembled) = assemblies.by_file.get_mut(&files.path(file.source())) {
             assembled.remove_guess_about_bare_keys();
         }
     }
-    merge_into(&mut found.by_file, declared, files);
+    merge_into(&mut assemblies.by_file, declared, files);
 }
 
 fn blocks_of(directories: &[&Path], lookup: &Lookup) -> Vec<Arc<DeclaredBlock>> {

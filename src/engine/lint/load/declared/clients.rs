@@ -56,27 +56,31 @@ impl ClientBuilder<'_> {
             let unreadable = |error: Arc<_>| read_error(&named_input(path, &self.lookup.here), &error);
             documents.insert(path, self.files.document(path).map_err(unreadable)?);
         }
-        let own = sorted_unique(client.orders.iter().flat_map(LoadOrder::own_files));
+
         let is_plain = |file: &Arc<Document>| file.syntax() == Syntax::Properties && file.parts().is_empty();
-        let Some(first) = own.first().filter(|_| documents.values().all(is_plain)) else {
-            return Ok(assembly);
-        };
-        let mut lines = LayeredClient::of_files(
-            as_intended(&documents[first]),
-            own.iter().map(|path| ClientLayer::of(as_intended(&documents[path]))).collect(),
-        );
-        self.remove_framework_keys(&mut lines.layers);
-        lines.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
-        let lines = flatten_alone(as_intended(&documents[first]), lines);
-        let framework = may_tune_framework(&lines).then(|| framework_of(&documents[first], &documents));
-        let role = framework.flatten().or_else(|| role_of_own_lines(&lines));
-        if role == Some(Role::Broker)
-            || role.is_none()
-                && !lines.entries().any(|entry| is_kafka_key(entry.key))
-                && self.block.prefixes.is_empty()
-        {
+        if !documents.values().all(is_plain) {
             return Ok(assembly);
         }
+
+        // The role comes from the own files of all environments together.
+        let own_files = sorted_unique(client.orders.iter().flat_map(LoadOrder::own_files));
+        let Some(first) = own_files.first().map(|path| &documents[path]) else { return Ok(assembly) };
+        let layers = own_files.iter().map(|path| ClientLayer::of(as_intended(&documents[path])));
+        let mut merged = LayeredClient::of_files(as_intended(first), layers.collect());
+        self.remove_framework_keys(&mut merged.layers);
+        merged.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
+        let own_lines = flatten_alone(as_intended(first), merged);
+        let framework = if may_tune_framework(&own_lines) { framework_of(first, &documents) } else { None };
+        let role = framework.or_else(|| role_of_own_lines(&own_lines));
+
+        // Files with neither a role nor a Kafka key, such as `log4j.properties`, form no client.
+        let is_unrelated = role.is_none()
+            && !own_lines.entries().any(|entry| is_kafka_key(entry.key))
+            && self.block.prefixes.is_empty();
+        if is_unrelated || role == Some(Role::Broker) {
+            return Ok(assembly);
+        }
+
         for order in &client.orders {
             let is_requested = order.paths().any(|path| self.requested.contains(path));
             if is_requested || !self.lookup.gate.skips_other_environments {
@@ -96,18 +100,19 @@ impl ClientBuilder<'_> {
     ) -> Result<(), Error> {
         let Some(last) = order.own_files().next_back() else { return Ok(()) };
         let file = &documents[last];
-        let own: Vec<_> = order.own_files().map(Path::to_owned).collect();
-        let applied =
-            self.lookup.settings_for_declared(&own, &self.block.directory, self.files, &mut NoNotices)?;
+        let own_files: Vec<_> = order.own_files().map(Path::to_owned).collect();
+        let applied = self.lookup.settings_for_declared(
+            &own_files,
+            &self.block.directory,
+            self.files,
+            &mut NoNotices,
+        )?;
         let Some(applied) = applied else { return Ok(()) };
         let task = Task { applied, input: named_input(last, &self.lookup.here) };
-        let role = task
-            .applied
-            .role
-            .as_ref()
-            .map(|(role, _)| *role)
-            .or(role)
-            .filter(|_| self.block.prefixes.is_empty());
+        let configured_role = task.applied.role.as_ref().map(|(role, _)| *role);
+        let role = if self.block.prefixes.is_empty() { configured_role.or(role) } else { None };
+
+        // Stack the files into one document.
         let layers = order.files.iter().map(|DeclaredFile { file, is_own }| {
             let mut layer = ClientLayer::of(&documents[&**file]);
             if !is_own {
@@ -119,6 +124,8 @@ impl ClientBuilder<'_> {
         self.remove_framework_keys(&mut whole.layers);
         link_overrides(&mut whole.layers);
         let whole = flatten_alone(file, whole);
+
+        // Split that document into clients and gaps.
         let mut declared = self.describe(client, order, &task, documents);
         let (mut clients, mut gaps) = self.split(&whole, &task, role, &mut declared);
         if clients.is_empty() && gaps.is_empty() {
@@ -128,20 +135,20 @@ impl ClientBuilder<'_> {
         if declared.environments.is_empty() {
             return Ok(());
         }
+
         for client in &mut clients {
-            client
-                .layers
-                .iter_mut()
-                .flat_map(|layer| &mut layer.settings)
-                .for_each(LayerSetting::locate_in_own_file);
+            for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
+                setting.locate_in_own_file();
+            }
             link_overrides(&mut client.layers);
             client.site.take_if(|site| whole.locate(*site).1 != *site);
             client.depends_on.extend(declared.sources().cloned());
             client.declared = Some(Arc::new(declared.clone()));
         }
         gaps.extend(self.unread_prefixes(&whole, &clients));
+
         // A shared file may have a prefix for the other role.
-        let is_own = |name: &str| declared.own_files().any(|own| own.name() == name);
+        let is_own = |name: &str| declared.own_files().any(|source| source.name() == name);
         let suits =
             |other: Option<Role>| role.and_then(Role::client).is_none() || other.is_none() || other == role;
         gaps.retain(|gap| suits(gap.role) || gap.span.is_none_or(|span| is_own(whole.locate(span).0.name())));
@@ -150,6 +157,8 @@ impl ClientBuilder<'_> {
                 || client.settings().filter_map(LayerSetting::location).any(|at| is_own(at.source().name()))
                 || classify(&flatten_alone(file, client.clone())).roles().into_iter().map(Some).any(suits)
         });
+
+        // All gaps are listed under the last own file, so one from another file names that file instead of a line.
         for mut gap in gaps {
             if let Some(span) = gap.span.take_if(|span| whole.locate(*span).1 != *span) {
                 gap.reason = format!("in {}, {}", whole.locate(span).0.name(), gap.reason);
@@ -163,14 +172,18 @@ impl ClientBuilder<'_> {
     /// Leaves the keys of Spring and Quarkus to their framework, if the client has bare keys. They would otherwise decide
     /// its kind and its role.
     fn remove_framework_keys(&self, layers: &mut [ClientLayer]) {
-        let has_bare_key =
-            layers.iter().flat_map(|layer| &layer.settings).any(|own| KeyId::named(&own.key).is_some());
+        let has_bare_key = layers
+            .iter()
+            .flat_map(|layer| &layer.settings)
+            .any(|setting| KeyId::named(&setting.key).is_some());
         if !has_bare_key || !self.block.prefixes.is_empty() {
             return;
         }
 
         for layer in layers {
-            layer.settings.retain(|own| !is_framework_key(&own.key) && !is_spring_property(&own.key));
+            layer
+                .settings
+                .retain(|setting| !is_framework_key(&setting.key) && !is_spring_property(&setting.key));
         }
     }
 
@@ -199,16 +212,18 @@ impl ClientBuilder<'_> {
             }
             return (clients, Vec::new());
         }
-        let found = classify(whole);
+
+        let classification = classify(whole);
         let inputs = task.applied.settings.preset.value.inputs();
         let split = assign_families(whole, task, self.lookup, self.files)
-            .or_else(|| split_by_prefix(whole, &found, false, inputs));
+            .or_else(|| split_by_prefix(whole, &classification, false, inputs));
         if let Some(split) = split {
             return (split.parts().iter().filter_map(Document::client).cloned().collect(), split.gaps());
         }
-        match found.kind {
+
+        match classification.kind {
             Kind::Dialect(dialect) => {
-                (Vec::new(), vec![Gap::new(dialect.name(), dialect.title(), found.because)])
+                (Vec::new(), vec![Gap::new(dialect.name(), dialect.title(), classification.because)])
             }
             Kind::NotKafka if role.is_none() => Default::default(),
             kind => {
@@ -224,21 +239,24 @@ impl ClientBuilder<'_> {
         if prefixes.is_empty() && !has_list {
             return Vec::new();
         }
+
         let mut read = HashSet::new();
         for client in clients {
             let part = flatten_alone(whole, client.clone());
-            let found = classify(&part);
-            let seen = found.views.iter().flat_map(|view| view.settings(&part));
+            let classification = classify(&part);
+            let seen = classification.views.iter().flat_map(|view| view.settings(&part));
             // A framework has prefixes of its own.
-            let seen = seen.filter(|(name, _)| KeyId::named(name).is_some() || !found.kind.is_client());
+            let seen =
+                seen.filter(|(name, _)| KeyId::named(name).is_some() || !classification.kind.is_client());
             let direct = client
                 .settings()
-                .filter(|own| KeyId::named(&own.key).is_some())
+                .filter(|setting| KeyId::named(&setting.key).is_some())
                 .filter_map(LayerSetting::location);
             read.extend(
                 seen.map(|(_, entry)| entry.raw_key().to_owned()).chain(direct.map(|at| at.raw_key.clone())),
             );
         }
+
         let is_read = |entry: Entry<'_>| read.contains(entry.raw_key());
         let gaps = PrefixedKeys::gaps(&prefixes, whole, is_read);
         if gaps.is_empty() && has_list {
@@ -274,46 +292,48 @@ impl ClientBuilder<'_> {
         documents: &Documents<'_>,
     ) -> DeclaredClient {
         let project = &task.applied.project;
-        let last = task.input.path(&self.lookup.here);
         let service = self.configured_service(client, order, project).or_else(|| client.service.clone());
         let path = slash_path(
             client.template.strip_prefix(project.root(&self.lookup.here)).unwrap_or(&client.template),
         );
         let stem =
             file_name(&client.template).trim_end_matches(".properties").trim_matches(['*', '-', '_', '.']);
+        let name = client.name.as_deref().unwrap_or(stem);
+
         let mut environments = order.environments.clone();
         if let Some(chosen) = &self.lookup.profiles {
-            environments.retain(|own| chosen.iter().any(|name| own.is_selected_by(name) != Some(false)));
+            environments.retain(|environment| {
+                chosen.iter().any(|profile| environment.is_selected_by(profile) != Some(false))
+            });
         }
-        let others = client.orders.iter().filter(|other| other.own_files().any(|path| path == last));
+
+        // Other environments may load the same last file, together with files that this one lacks.
+        let last = task.input.path(&self.lookup.here);
+        let sharing = client.orders.iter().filter(|other| other.own_files().any(|path| path == last));
         let shares_last_file =
-            others.clone().map(|other| other.environments.len()).sum::<usize>() > environments.len();
+            sharing.clone().map(|other| other.environments.len()).sum::<usize>() > environments.len();
         let mut varying_keys = BTreeSet::new();
-        for other in others {
-            let position = other.paths().position(|path| path == last);
-            for (index, DeclaredFile { file: path, .. }) in
-                other.files.iter().enumerate().filter(|(_, file)| !order.files.contains(file))
-            {
+        for other in sharing {
+            let position_of_last = other.paths().position(|path| path == last);
+            let further = other.files.iter().enumerate().filter(|(_, file)| !order.files.contains(file));
+            for (index, DeclaredFile { file: path, .. }) in further {
+                let is_loaded_earlier = Some(index) < position_of_last;
                 let keys = documents[&**path].entries().map(|entry| entry.key.to_owned());
-                varying_keys
-                    .extend(keys.map(|name| VaryingKey { name, is_loaded_earlier: Some(index) < position }));
+                varying_keys.extend(keys.map(|name| VaryingKey { name, is_loaded_earlier }));
             }
         }
+
+        let files = order.files.iter().map(|DeclaredFile { file, is_own }| DeclaredFile {
+            file: documents[&**file].source().clone(),
+            is_own: *is_own,
+        });
         DeclaredClient {
             is_service_named: service.is_some(),
-            name: client
-                .name
-                .clone()
-                .or_else(|| Some(stem.into()))
-                .filter(|name| service.is_some() && !name.is_empty()),
+            name: (service.is_some() && !name.is_empty()).then(|| name.to_owned()),
             service: service.unwrap_or(path),
             block_directory: Arc::clone(&self.block.directory),
             environments,
-            files: order
-                .files
-                .iter()
-                .map(|one| DeclaredFile { file: documents[&*one.file].source().clone(), is_own: one.is_own })
-                .collect(),
+            files: files.collect(),
             shares_last_file,
             varying_keys,
             role: None,
@@ -331,10 +351,11 @@ pub(super) fn as_intended(file: &Document) -> &Document {
 }
 
 /// Returns the framework, such as Streams, that all of a client's files configure together.
-fn framework_of(own: &Document, documents: &Documents<'_>) -> Option<Role> {
-    let all = LayeredClient::of_files(own, documents.values().map(|file| ClientLayer::of(file)).collect());
-    let kind = classify(&flatten_alone(own, all)).kind;
-    kind.role().filter(|_| !kind.is_client())
+fn framework_of(first: &Document, documents: &Documents<'_>) -> Option<Role> {
+    let merged =
+        LayeredClient::of_files(first, documents.values().map(|file| ClientLayer::of(file)).collect());
+    let kind = classify(&flatten_alone(first, merged)).kind;
+    if kind.is_client() { None } else { kind.role() }
 }
 
 /// Links each line to the one that it overrides in an earlier layer, because removing it would bring that value back. A
@@ -342,14 +363,17 @@ fn framework_of(own: &Document, documents: &Documents<'_>) -> Option<Role> {
 fn link_overrides(layers: &mut [ClientLayer]) {
     let mut earlier: HashMap<&str, Entry<'_>> = HashMap::new();
     for layer in layers {
-        layer.settings.retain(|own| earlier.get(&*own.key).is_none_or(|entry| !entry.is_malformed));
+        layer.settings.retain(|setting| earlier.get(&*setting.key).is_none_or(|entry| !entry.is_malformed));
+
         // Of duplicates, only the last one has to stay.
         for LayerSetting { key, origin, .. } in layer.settings.iter_mut().rev() {
             if let (LayerOrigin::File(at), Some(entry)) = (origin, earlier.remove(key.as_str())) {
                 at.overridden.get_or_insert_with(|| Arc::new(entry.into()));
             }
         }
-        let entries = layer.settings.iter().filter_map(|own| Some((&*own.key, own.location()?.entry())));
+
+        let entries =
+            layer.settings.iter().filter_map(|setting| Some((&*setting.key, setting.location()?.entry())));
         earlier.extend(entries.clone().chain(entries.filter(|(_, entry)| entry.is_malformed)));
     }
 }

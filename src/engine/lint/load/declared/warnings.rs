@@ -26,6 +26,7 @@ pub(super) fn find_warnings(
     if declared.files().next().is_none() {
         return vec![no_file];
     }
+
     let mut warnings: Vec<_> =
         declared.unmatched_patterns().map(|path| format!("{no_file} at {}", files.name(&path))).collect();
     for prefix in declared.block.prefixes.iter().flatten() {
@@ -33,6 +34,7 @@ pub(super) fn find_warnings(
             warnings.push(format!("{origin}: [[properties]] matches no key with the prefix `{prefix}`"));
         }
     }
+
     warnings.extend(declared.matched.unclear.iter().map(|(path, name)| {
         format!(
             "{origin}: {} is read as environment `{name}`, but may be a client of its own; \
@@ -40,6 +42,7 @@ pub(super) fn find_warnings(
             files.name(path)
         )
     }));
+
     let orders = clients.iter().flat_map(|client| &client.orders);
     warnings.extend(orders.filter_map(|order| describe_lost_release(order, lookup, files)));
     warnings
@@ -52,12 +55,16 @@ pub(super) fn describe_empty_service(
     lookup: &Lookup,
     files: &Files,
 ) -> Option<String> {
-    let service = client.service.as_ref().filter(|_| client.name.is_none())?;
-    let own = || client.orders.iter().flat_map(LoadOrder::own_files);
-    if own().any(|path| has_key(path, files, |_| true)) {
+    if client.name.is_some() {
         return None;
     }
-    let path = own().find(|path| !lookup.excludes(&named_input(path, &lookup.here)))?;
+    let service = client.service.as_ref()?;
+    let own_files = || client.orders.iter().flat_map(LoadOrder::own_files);
+    if own_files().any(|path| has_key(path, files, |_| true)) {
+        return None;
+    }
+
+    let path = own_files().find(|path| !lookup.excludes(&named_input(path, &lookup.here)))?;
     Some(format!(
         "{}: service `{service}` is not checked, because {} has no key; add a Kafka key such as client.id, or exclude the file",
         block.origin,
@@ -96,8 +103,10 @@ fn has_key(path: &Path, files: &Files, is_wanted: impl Fn(&str) -> bool) -> bool
 
 /// Describes an `[[override]]` that sets the release of a client's first own file, but misses the last, which decides.
 fn describe_lost_release(order: &LoadOrder, lookup: &Lookup, files: &Files) -> Option<String> {
-    let mut own = order.own_files();
-    let (first, last) = (own.next()?, own.next_back()?);
+    let mut own_files = order.own_files();
+    let first = own_files.next()?;
+    let last = own_files.next_back()?;
+
     let project = lookup.project(last.parent()?).ok()?;
     let [intended, used] = [first, last].map(|path| project.settings(path).client);
     // An environment may have a release of its own.
@@ -106,6 +115,7 @@ fn describe_lost_release(order: &LoadOrder, lookup: &Lookup, files: &Files) -> O
     {
         return None;
     }
+
     let [first, last] = [first, last].map(|path| files.name(path));
     Some(format!(
         "{}: the release of {first} does not apply where {last} follows it; add that path",

@@ -64,7 +64,8 @@ fn lines_of_chart(key: &str, name: &str, chart: &Render, files: &Files) -> Vec<T
         Templates(texts.map(|(path, text)| (path.clone(), without_comments("", text.as_bytes()))).collect())
     });
     let Templates(templates) = &*cached;
-    let mut found = Vec::new();
+
+    let mut lines = Vec::new();
     for (path, text) in templates {
         for line in find_assignments(&Source::new(files.name(path), text.clone().into_bytes()), name) {
             let above = &text[..line.at.span.start];
@@ -76,10 +77,11 @@ fn lines_of_chart(key: &str, name: &str, chart: &Render, files: &Files) -> Vec<T
                     values_in(&switch.condition, above).into_iter().map(|path| (path, Some(switch.clone()))),
                 );
             }
-            found.push(TemplateLine { line, chart: chart.unit.directory().into(), values });
+
+            lines.push(TemplateLine { line, chart: chart.unit.directory().into(), values });
         }
     }
-    found
+    lines
 }
 
 /// Returns the innermost `if` around a weak literal.

@@ -29,7 +29,7 @@ use crate::{
 #[derive(Default)]
 pub(in super::super) struct Overrides {
     /// The overrides of each client, with the keys that they may set.
-    found: BTreeMap<ClientId, Vec<(Override, Vec<String>)>>,
+    by_client: BTreeMap<ClientId, Vec<(Override, Vec<String>)>>,
     /// The settings that change nothing by themselves. Together they still may.
     harmless: HashMap<ClientId, Vec<(String, String)>>,
     /// Whether each line that reaches a client changes any, by file, line and key.
@@ -81,25 +81,34 @@ impl Overrides {
         if settings.is_empty() {
             return;
         }
+
         let is_checked =
             || cache.project().checked_keys(&cache.path(file.document.source())).contains(&change.key);
-        let changes = changes_answer || changes_value && is_checked();
+        let changes = changes_answer || (changes_value && is_checked());
         *self.lines.entry((at.source.name().into(), at.line(), change.key)).or_default() |= changes;
         if !changes {
-            return harmless.extend(settings.into_iter().filter(|_| changes_value));
+            if changes_value {
+                harmless.extend(settings);
+            }
+            return;
         }
-        let reason = format!("{} may override {}", at.source.file_name().escape_debug(), change.key);
+
         let number = literal(change.value).and_then(|text| text.parse().ok());
         let setting = Weakening::of(change.key, change.value)
             .map(|weak| weak.setting)
             .or(number.map(|number| format!("{}={number}", change.key)));
-        let known = self.found.entry(id).or_default();
-        let own = (change.key, &setting, at.source.name(), at.line());
-        if known.iter().any(|(one, _)| (one.key, &one.setting, one.at.source.name(), one.at.line()) == own) {
+        let recorded = self.by_client.entry(id).or_default();
+        let identity = (change.key, &setting, at.source.name(), at.line());
+        if recorded
+            .iter()
+            .any(|(old, _)| (old.key, &old.setting, old.at.source.name(), old.at.line()) == identity)
+        {
             return;
         }
+
+        let reason = format!("{} may override {}", at.source.file_name().escape_debug(), change.key);
         let line = Override { at: at.clone(), key: change.key, number, setting, reason, removes, gap: None };
-        known.push((line, settings.into_iter().map(|(key, _)| key).collect()));
+        recorded.push((line, settings.into_iter().map(|(key, _)| key).collect()));
     }
 
     /// Returns whether a line changes any client, or `None` if it reaches none.
@@ -108,19 +117,20 @@ impl Overrides {
     }
 
     pub(in super::super) fn sources(&self) -> impl Iterator<Item = &Source> {
-        self.found.values().flatten().map(|(line, _)| &line.at.source)
+        self.by_client.values().flatten().map(|(line, _)| &line.at.source)
     }
 
     /// Adds the overrides to their clients. `gaps` has the place of each line's gap, by file and offset.
     pub(in super::super) fn apply(self, files: &mut [LoadedFile], gaps: &HashMap<(String, usize), Span>) {
         for (index, parts) in
-            group_by_key(self.found.into_iter().map(|(id, lines)| (id.file, (id.part, lines))))
+            group_by_key(self.by_client.into_iter().map(|(id, lines)| (id.file, (id.part, lines))))
         {
             let document = &files[index].document;
             // Plain parts come before those that have layers.
             let plain = document.parts().iter().take_while(|part| part.client().is_none());
             let plain: Vec<_> = plain.map(Document::copy).collect();
             let mut clients: Vec<_> = document.parts().iter().filter_map(Document::client).cloned().collect();
+
             for (part, lines) in parts {
                 let client = &mut clients[part - plain.len()];
                 for (mut line, keys) in lines {
@@ -130,12 +140,14 @@ impl Overrides {
                         UnreadSource { is_override: true, ..line.reason.clone().into() },
                     );
                     // Idempotence changes neither a written `acks` nor written `retries`.
-                    layer.open_keys =
-                        layer.open_keys.filter(|_| line.key != "enable.idempotence").or(Some(keys));
+                    if line.key == "enable.idempotence" {
+                        layer.open_keys = Some(keys);
+                    }
                     client.layers.push(ClientLayer { opened_at: Some(line.at.clone()), ..layer });
                     client.overrides.push(line);
                 }
             }
+
             files[index].document =
                 Arc::new(attach(document.shared_copy().copy().with_parts(plain), clients));
         }

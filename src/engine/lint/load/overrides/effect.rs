@@ -46,17 +46,21 @@ impl Effect {
         id: ClientId,
     ) -> Self {
         let part = file.client(id);
-        let mut effect = Self::default();
         let key = KeyId::named(change.key).and_then(|key| key.counterpart(part.document.family()));
         let value = literal(change.value).unwrap_or_else(|| UNKNOWN.into());
         let weakened = Weakening::of(change.key, change.value).map(|weak| weak.guarantee);
         let releases = file.task.applied.releases_for(part.document).clients;
+
+        let mut effect = Self::default();
         for config in ClientConfig::all(part.document, part.classification, file.task.applied.complete) {
             for before in releases.iter().flat_map(|release| config.resolve_known_settings(None, release)) {
                 let Effective { role, version, .. } = before.effective;
-                if !before.handles_application_records() || change.role.is_some_and(|own| own != role) {
+                if !before.handles_application_records()
+                    || change.role.is_some_and(|intended| intended != role)
+                {
                     continue;
                 }
+
                 let prefix = config.prefix(before.inner, &[version]);
                 let setting =
                     (key.map_or(change.key.into(), |key| format!("{prefix}{}", key.name())), value.clone());
@@ -66,7 +70,10 @@ impl Effect {
                 {
                     effect.compare(&before.effective, &after.effective, key, weakened);
                 }
-                effect.settings.extend(Some(setting).filter(|new| !effect.settings.contains(new)));
+
+                if !effect.settings.contains(&setting) {
+                    effect.settings.push(setting);
+                }
             }
         }
         effect
@@ -85,17 +92,22 @@ impl Effect {
             before.value(key).map(ToString::to_string) != after.value(key).map(ToString::to_string)
         });
         self.changes_answer |= failed != fails;
+
+        let starts_to_fail = fails && !failed;
         for guarantee in DeliveryGuarantee::for_role(before.role) {
             let held = guarantee.is_provided_by(before);
             let holds = guarantee.is_provided_by(after);
+            let is_weakened = weakened == Some(guarantee);
             let is_removed = match held {
                 Some(false) => false,
-                _ if weakened == Some(guarantee) => true,
-                Some(true) => holds != held || fails && !failed,
-                None => holds == Some(false),
+                Some(true) => is_weakened || holds != held || starts_to_fail,
+                None => is_weakened || holds == Some(false),
             };
-            self.changes_answer |= is_removed || held.is_some() && holds != held;
-            self.removes.extend(Some(guarantee).filter(|new| is_removed && !self.removes.contains(new)));
+
+            self.changes_answer |= is_removed || (held.is_some() && holds != held);
+            if is_removed && !self.removes.contains(&guarantee) {
+                self.removes.push(guarantee);
+            }
         }
     }
 }

@@ -22,7 +22,7 @@ use crate::{
     input::{
         application::config_repository_of,
         assembly::{Files, InputKind},
-        client::{FileSpan, LayerSetting, LayeredClient},
+        client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
         config_source::is_application_file,
         evidence::{
             Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
@@ -58,11 +58,12 @@ pub(in super::super) fn find_named_overrides(
     let mut overrides = Overrides::default();
     let mut foreign = Vec::new();
     for (id, client) in layered_clients(files) {
-        let path = cache.path(&client.file);
-        if !files[id.file].task.applied.settings.preset.value.inputs().contains(InputKind::ModuleEnvironments)
-        {
+        let inputs = files[id.file].task.applied.settings.preset.value.inputs();
+        if !inputs.contains(InputKind::ModuleEnvironments) {
             continue;
         }
+
+        let path = cache.path(&client.file);
         let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
         let search = NameSearch { id, client, module, files, renders, cache };
         for (key, name, route) in search.names(&path) {
@@ -79,34 +80,29 @@ impl NameSearch<'_> {
     fn names(&self, path: &Path) -> BTreeSet<DecidingName> {
         let checked = self.cache.project().checked_keys(path);
         let mut names = BTreeSet::new();
+
+        // Only the last setting of each key counts.
         let mut seen = BTreeSet::new();
         for setting in self.client.settings().rev().filter(|setting| seen.insert(&setting.key)) {
             let java = KeyId::named_in(self.client.library.family(), &setting.key)
                 .map_or(&*setting.key, |key| key.java_or_self().name());
-            let Some(key) =
-                guarantee_key(java).or_else(|| checked.iter().copied().find(|key| java.ends_with(key)))
-            else {
-                continue;
-            };
-            let own = names_of(setting, self.cache);
-            names.extend(
-                own.into_iter()
-                    .chain(self.chart_values(key, setting))
-                    .map(|(name, route)| (key, name, route)),
-            );
+            let key = guarantee_key(java).or_else(|| checked.iter().copied().find(|key| java.ends_with(key)));
+            let Some(key) = key else { continue };
+
+            let supplying = names_of(setting, self.cache).into_iter().chain(self.chart_values(key, setting));
+            names.extend(supplying.map(|(name, route)| (key, name, route)));
         }
+
         if self.renders.is_enabled && self.client.has_code() {
             names.extend(self.values_for_module(&names));
         }
-        for key in DeliveryUse::Code.keys().chain(checked).filter(|_| self.client.call.is_some()) {
-            let mut outside = self
-                .client
-                .overriding_layers(key)
-                .filter(|layer| layer.open.as_ref().is_some_and(|source| source.is_outside));
-            if outside
-                .any(|layer| layer.opened_at.as_ref().is_some_and(|at| is_source_code(at.source.file_name())))
-            {
-                names.insert((key, key.into(), Route::LoadedFile));
+
+        // A file that code loads at run time may have Kafka's own keys.
+        if self.client.call.is_some() {
+            for key in DeliveryUse::Code.keys().chain(checked) {
+                if self.client.overriding_layers(key).any(is_loaded_by_code) {
+                    names.insert((key, key.into(), Route::LoadedFile));
+                }
             }
         }
         names
@@ -115,37 +111,36 @@ impl NameSearch<'_> {
     /// Returns the paths of the values that a template puts into a setting.
     fn chart_values(&self, key: &str, setting: &LayerSetting) -> Vec<(String, Route)> {
         let Some(at) = setting.location() else { return Vec::new() };
-        let Some(rendered) =
-            self.renders.files.get(at.via.as_ref().map_or(at.source(), |via| &via.source).name())
-        else {
-            return values_in(&supplied_text(setting), "")
-                .into_iter()
-                .map(|name| (name, Route::ChartValue))
-                .collect();
+        let source = at.via.as_ref().map_or(at.source(), |via| &via.source);
+        let Some(rendered) = self.renders.files.get(source.name()) else {
+            let paths = values_in(&supplied_text(setting), "");
+            return paths.into_iter().map(|name| (name, Route::ChartValue)).collect();
         };
-        let name =
-            setting.provenance.as_ref().and_then(|own| own.defined_names.last()).unwrap_or(&at.raw_key);
-        let lines = template_lines(key, name, self.renders, self.cache);
-        let own = lines.iter().filter(|one| Some(self.cache.path(&one.line.at.source)) == rendered.origin);
-        own.flat_map(rendered_values).collect()
+
+        let defined = setting.provenance.as_ref().and_then(|provenance| provenance.defined_names.last());
+        let lines = template_lines(key, defined.unwrap_or(&at.raw_key), self.renders, self.cache);
+        let is_in_origin =
+            |template: &&TemplateLine| Some(self.cache.path(&template.line.at.source)) == rendered.origin;
+        lines.iter().filter(is_in_origin).flat_map(rendered_values).collect()
     }
 
     /// Returns the values with which a rendered chart would give the client's module a setting or one of `names`.
     fn values_for_module(&self, names: &BTreeSet<DecidingName>) -> Vec<DecidingName> {
         let read = names.iter().filter(|(.., route)| matches!(route, Route::Default | Route::Defined));
         let settings = DeliveryUse::Guarantee.keys().map(|key| (key, key));
-        let mut found = Vec::new();
+
+        let mut values = Vec::new();
         for (key, name) in read.map(|(key, name, _)| (*key, &**name)).chain(settings) {
-            for one in template_lines(key, name, self.renders, self.cache).iter() {
-                let Assignment { at: FileSpan { source, span }, has_prefix, section, .. } = &one.line;
+            for template in template_lines(key, name, self.renders, self.cache).iter() {
+                let Assignment { at: FileSpan { source, span }, has_prefix, section, .. } = &template.line;
                 let written = source.text(*span);
                 let is_read = if name == key { has_client_prefix(&written) } else { !has_prefix };
                 if is_read && self.reach(source, *span, section).is_reached() {
-                    found.extend(rendered_values(one).map(|(name, route)| (key, name, route)));
+                    values.extend(rendered_values(template).map(|(name, route)| (key, name, route)));
                 }
             }
         }
-        found
+        values
     }
 
     fn add_lines(
@@ -161,11 +156,13 @@ impl NameSearch<'_> {
         let mut add = |at: &FileSpan, value: &str| {
             overrides.add(self.id, at, Change { key, value, role: None }, files, cache);
         };
-        cache
-            .project()
-            .varying_assignment(name)
-            .filter(|_| *route == Route::Default)
-            .inspect(|at| add(at, ""));
+
+        if *route == Route::Default
+            && let Some(at) = cache.project().varying_assignment(name)
+        {
+            add(&at, "");
+        }
+
         let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(..));
         for line in search.assignments(name, cache).iter() {
             let FileSpan { source, span } = &line.at;
@@ -175,20 +172,23 @@ impl NameSearch<'_> {
             if !(is_foreign || is_chart_value || reach.is_reached()) || !self.may_read(line, route, &path) {
                 continue;
             }
+
             let value = match route {
                 Route::RenderedValue(_, Some(switch)) => switch.value_for(&line.value),
                 _ => Some(&*line.value),
             };
             let Some(value) = value else { continue };
-            let weakening = Weakening::of(key, value);
             if !is_foreign {
                 for (at, value) in suppliers(&line.at, Change { key, value, role: None }, cache) {
                     add(&at, &value);
                 }
             }
+
+            let weakening = Weakening::of(key, value);
             if weakening.is_none() && !reports_doubt(route, source, cache) {
                 continue;
             }
+
             // Without a weak value, the image may as well be this service under another name.
             if is_foreign && let Some(weak) = &weakening {
                 let role = Some(weak.guarantee.role());
@@ -198,19 +198,21 @@ impl NameSearch<'_> {
                 foreign.push((source.clone(), Evidence { span: *span, subject, role, section }));
                 continue;
             }
-            search
-                .positional_patch(&line.at, cache)
-                .filter(|_| *route == Route::Default)
-                .inspect(|patch| add(patch, ""));
-            // A container that runs the module has its own clients, which get the variable.
-            let linked = linked_variables(&path, line.at.line(), &self.module, cache);
-            let is_unapplied = line.value.starts_with("{{")
-                || source.contains_any(&["containers:"]) && !source.contains_any(&["image:"]);
-            if weakening.is_some() && is_unapplied
-                || !linked
-                    .iter()
-                    .any(|(variable, module)| *module == self.module && squash(variable) == squash(name))
+
+            if *route == Route::Default
+                && let Some(patch) = search.positional_patch(&line.at, cache)
             {
+                add(&patch, "");
+            }
+
+            // A container that runs the module has its own clients, which get the variable.
+            let is_linked = linked_variables(&path, line.at.line(), &self.module, cache)
+                .iter()
+                .any(|(variable, module)| *module == self.module && squash(variable) == squash(name));
+            let lacks_image = || source.contains_any(&["containers:"]) && !source.contains_any(&["image:"]);
+            let is_unapplied_weak_value =
+                weakening.is_some() && (line.value.starts_with("{{") || lacks_image());
+            if !is_linked || is_unapplied_weak_value {
                 add(&line.at, value);
             }
         }
@@ -220,49 +222,57 @@ impl NameSearch<'_> {
     fn may_read(&self, line: &Assignment, route: &Route, path: &Path) -> bool {
         let source = &line.at.source;
         let cache = self.cache;
-        if *route == Route::LoadedFile {
-            let name = source.text(line.at.span);
-            if is_source_code(source.file_name()) || self.reads_file(source) {
-                return false;
-            }
-            if source.file_name().contains(".properties") {
-                return !line.has_prefix || guarantee_key(&name).is_some();
-            }
-            // Scripts and health checks have retries too.
-            let is_own_word = name != "retries"
-                || source.contains_any(&["acks", "bootstrap.servers"]) && !line.section.is_container;
-            return !line.has_prefix && !name.contains(char::is_uppercase) && is_own_word;
-        }
-        if line.has_prefix || self.reads_file(source) && line.section.label.is_none() {
+        let is_applied = || self.reads_file(source) && line.section.label.is_none();
+        if *route != Route::LoadedFile && (line.has_prefix || is_applied()) {
             return false;
         }
-        if *route == Route::Interpolated {
-            const ENV_WORDS: [&str; 7] =
-                ["dotenv", "env", "envfile", "environment", "environments", "envrc", "envs"];
-            let is_env_file = split_words(source.name()).any(|word| ENV_WORDS.contains(&word))
-                && line.section.title.is_empty();
-            return is_env_file
-                || source.contains_any(&["compose ", "COMPOSE", "stack deploy"])
-                    && !line.section.has_literal_image;
+
+        match route {
+            Route::LoadedFile => self.may_load(line),
+            Route::Interpolated => may_reach_compose(line),
+            Route::ChartValue => {
+                let Some(chart) = charts_around(path, cache).next() else { return false };
+                let part = &self.files[self.id.file].parts()[self.id.part];
+                self.renders.of_client(part).is_none()
+                    && self.client.sources().any(|template| cache.path(template).starts_with(chart))
+            }
+            Route::RenderedValue(chart, _) => {
+                charts_around(path, cache).next().is_none() && source.contains_any(&[file_name(chart)])
+            }
+            Route::Default | Route::Defined => !self.is_left_to_application_reader(source, path),
         }
-        if *route == Route::ChartValue {
-            let chart = charts_around(path, cache).next();
-            return self.renders.of_client(&self.files[self.id.file].parts()[self.id.part]).is_none()
-                && chart.is_some_and(|own| {
-                    self.client.sources().any(|template| cache.path(template).starts_with(own))
-                });
+    }
+
+    /// Whether a line may be in a file of Kafka's own keys that the client's code loads at run time.
+    fn may_load(&self, line: &Assignment) -> bool {
+        let source = &line.at.source;
+        if is_source_code(source.file_name()) || self.reads_file(source) {
+            return false;
         }
-        if let Route::RenderedValue(chart, _) = route {
-            return charts_around(path, cache).next().is_none() && source.contains_any(&[file_name(chart)]);
+
+        let name = source.text(line.at.span);
+        if source.file_name().contains(".properties") {
+            return !line.has_prefix || guarantee_key(&name).is_some();
         }
-        // The readers of applications stack the files of a directory and of a config repository.
-        let own = || self.client.sources().map(|own| cache.path(own));
+
+        // Scripts and health checks have retries too.
+        let is_among_kafka_keys =
+            || source.contains_any(&["acks", "bootstrap.servers"]) && !line.section.is_container;
+        !line.has_prefix && !name.contains(char::is_uppercase) && (name != "retries" || is_among_kafka_keys())
+    }
+
+    /// Whether the readers of applications decide if the client gets a file. They stack the files of a directory and of
+    /// a config repository.
+    fn is_left_to_application_reader(&self, source: &Source, path: &Path) -> bool {
+        let cache = self.cache;
+        let mut client_files = self.client.sources().map(|file| cache.path(file));
         if config_repository_of(path, cache).is_some() {
-            return own().all(|own| config_repository_of(&own, cache).is_none());
+            return client_files.any(|file| config_repository_of(&file, cache).is_some());
         }
-        !is_application_file(source.file_name())
-            || !path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES))
-                && own().all(|own| own.parent() != path.parent())
+
+        let is_resource = || path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
+        is_application_file(source.file_name())
+            && (is_resource() || client_files.any(|file| file.parent() == path.parent()))
     }
 
     fn reach(&self, source: &Source, span: Span, section: &Section) -> Reach {
@@ -270,7 +280,7 @@ impl NameSearch<'_> {
     }
 
     fn reads_file(&self, source: &Source) -> bool {
-        self.client.sources().any(|own| own.name() == source.name())
+        self.client.sources().any(|file| file.name() == source.name())
     }
 
     /// Adds the weak values of a framework's properties that an outside source may load from the project, as from a `ConfigMap`.
@@ -282,24 +292,46 @@ impl NameSearch<'_> {
                 .files_with(&[], cache)
                 .into_iter()
                 .filter(|source| !source.name().contains(MAIN_SOURCES));
-            let found = outside_code.map(|source| (evidence_in(&source, cache), source));
-            found.filter(|(all, _)| all.iter().any(|one| one.weakening().is_some())).collect::<Vec<_>>()
+            let searched = outside_code.map(|source| (evidence_in(&source, cache), source));
+            searched
+                .filter(|(pieces, _)| pieces.iter().any(|evidence| evidence.weakening().is_some()))
+                .collect::<Vec<_>>()
         });
-        for (all, source) in candidates.iter().filter(|(_, source)| !self.reads_file(source)) {
-            for one in all.iter() {
+
+        for (pieces, source) in candidates.iter().filter(|(_, source)| !self.reads_file(source)) {
+            for evidence in pieces.iter() {
                 let Subject::Setting { key, spelling: Spelling::Property, value, weakening: Some(_) } =
-                    &one.subject
+                    &evidence.subject
                 else {
                     continue;
                 };
                 // A value that is above every outside source stays certain.
-                if self.client.may_override(key) && self.reach(source, one.span, &one.section).is_reached() {
-                    let at = FileSpan { source: source.clone(), span: one.span };
-                    overrides.add(self.id, &at, Change { key, value, role: one.role }, files, cache);
+                if self.client.may_override(key)
+                    && self.reach(source, evidence.span, &evidence.section).is_reached()
+                {
+                    let at = FileSpan { source: source.clone(), span: evidence.span };
+                    overrides.add(self.id, &at, Change { key, value, role: evidence.role }, files, cache);
                 }
             }
         }
     }
+}
+
+/// Whether a line is in an env file, or in a file that runs Compose.
+fn may_reach_compose(line: &Assignment) -> bool {
+    const ENV_WORDS: [&str; 7] = ["dotenv", "env", "envfile", "environment", "environments", "envrc", "envs"];
+    let source = &line.at.source;
+    let is_env_file =
+        split_words(source.name()).any(|word| ENV_WORDS.contains(&word)) && line.section.title.is_empty();
+    let runs_compose =
+        || source.contains_any(&["compose ", "COMPOSE", "stack deploy"]) && !line.section.has_literal_image;
+    is_env_file || runs_compose()
+}
+
+/// Whether a layer stands for an outside source that a line of code loads.
+fn is_loaded_by_code(layer: &ClientLayer) -> bool {
+    layer.open.as_ref().is_some_and(|source| source.is_outside)
+        && layer.opened_at.as_ref().is_some_and(|at| is_source_code(at.source.file_name()))
 }
 
 fn rendered_values(line: &TemplateLine) -> impl Iterator<Item = (String, Route)> {

@@ -7,7 +7,7 @@ use crate::{
     base::{placeholder, source::Source},
     input::{
         assembly::Files,
-        client::{LayerSetting, LayerValue},
+        client::{LayerSetting, LayerValue, Provenance},
         config_source::{ConfigFiles, is_application_file, is_yaml},
         evidence::{find_assignments, words},
         layout::is_source_code,
@@ -41,24 +41,38 @@ pub(super) fn supplied_text(setting: &LayerSetting) -> String {
 
 /// Returns the variables and properties that give a setting its value.
 pub(super) fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
-    if let Some(own) = &setting.provenance {
-        let text = supplied_text(setting);
-        // A placeholder without a default leaves the value unknown, but a line may still show a weak one.
-        let expected = placeholder::names(&text).filter(|_| setting.value == LayerValue::Unknown);
-        let defined = own.defined_names.iter().map(String::as_str).chain(expected);
-        let mut names: Vec<_> = defined.map(|name| (name.to_owned(), Route::Defined)).collect();
-        names.extend(own.unset_names.iter().map(|name| (name.clone(), Route::Default)));
-        let written = own.defined_names.iter().chain(setting.location().map(|at| &at.raw_key));
-        for variable in written.flat_map(|name| interpolated_variables(&text, name)) {
-            if names.iter().all(|(known, _)| *known != variable) {
-                names.push((variable, Route::Interpolated));
-            }
-        }
-        return names;
+    match &setting.provenance {
+        Some(provenance) => names_of_property(setting, provenance),
+        None => names_in_code(setting, files),
     }
+}
+
+/// Returns the names on the way to a setting that a framework bound from a property.
+fn names_of_property(setting: &LayerSetting, provenance: &Provenance) -> Vec<(String, Route)> {
+    let text = supplied_text(setting);
+    let mut names: Vec<_> =
+        provenance.defined_names.iter().map(|name| (name.clone(), Route::Defined)).collect();
+    // A placeholder without a default leaves the value unknown, but a line may still show a weak one.
+    if setting.value == LayerValue::Unknown {
+        names.extend(placeholder::names(&text).map(|name| (name.to_owned(), Route::Defined)));
+    }
+    names.extend(provenance.unset_names.iter().map(|name| (name.clone(), Route::Default)));
+
+    let written = provenance.defined_names.iter().chain(setting.location().map(|at| &at.raw_key));
+    for variable in written.flat_map(|name| interpolated_variables(&text, name)) {
+        if names.iter().all(|(name, _)| *name != variable) {
+            names.push((variable, Route::Interpolated));
+        }
+    }
+    names
+}
+
+/// Returns the variables and properties that source code reads for a setting.
+fn names_in_code(setting: &LayerSetting, files: &Files) -> Vec<(String, Route)> {
     let Some(at) = setting.location().filter(|at| is_source_code(at.source().file_name())) else {
         return Vec::new();
     };
+
     let mut names = Vec::new();
     let supplier = at.via.iter().map(|via| (&via.source, via.source.whole_line(via.span.start)));
     for (source, span) in supplier.chain([(at.source(), at.value_span)]) {
@@ -69,20 +83,19 @@ pub(super) fn names_of(setting: &LayerSetting, files: &Files) -> Vec<(String, Ro
                 && word.starts_with(char::is_alphabetic)
                 && KeyId::named(word).is_none()
         };
-        let quoted = text
-            .split(['"', '\''])
-            .skip(1)
-            .step_by(2)
-            .filter(is_name)
-            .filter(|_| ["env", "Env", "getProperty"].iter().any(|word| text.contains(word)));
-        names.extend(quoted.chain(placeholder::names(&text)).map(|name| (name.to_owned(), Route::Defined)));
+        if ["env", "Env", "getProperty"].iter().any(|word| text.contains(word)) {
+            let quoted = text.split(['"', '\'']).skip(1).step_by(2);
+            names.extend(quoted.filter(is_name).map(|name| (name.to_owned(), Route::Defined)));
+        }
+        names.extend(placeholder::names(&text).map(|name| (name.to_owned(), Route::Defined)));
+
         if is_application_file(source.file_name())
             && let Ok(file) = files.load(&files.path(source), is_yaml(source.name().as_ref()))
-            && let Some(own) = file.document.entry_on(source.line_at(span.start))
+            && let Some(property) = file.document.entry_on(source.line_at(span.start))
         {
             // Code may read the property through another one.
             let keys = file.document.entries().filter(|entry| {
-                entry.key == own.key || placeholder::names(entry.value).any(|name| name == own.key)
+                entry.key == property.key || placeholder::names(entry.value).any(|name| name == property.key)
             });
             names.extend(keys.map(|entry| (entry.key.to_owned(), Route::Defined)));
         }

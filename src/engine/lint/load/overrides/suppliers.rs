@@ -16,20 +16,24 @@ use crate::{
 /// Dockerfile's `ARG`.
 pub(super) fn suppliers(at: &FileSpan, change: Change<'_>, files: &Files) -> Vec<(FileSpan, String)> {
     let path = files.path(&at.source);
-    let name = at.source.text(at.span);
+    let own_name = at.source.text(at.span);
     let variable =
-        change.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|own| *own != name);
-    let counts = |value: &str| {
-        Weakening::of(change.key, value).is_some() || is_timeout(change.key) && literal(value).is_some()
-    };
+        change.value.strip_prefix('$').and_then(|rest| words(rest).next()).filter(|name| *name != own_name);
     let above = change.value.contains("{{").then(|| at.source.text(Span::new(0, at.span.start)));
-    let mut found = Vec::new();
-    for own in values_in(change.value, &above.unwrap_or_default()).iter().map(String::as_str).chain(variable)
-    {
+    let chart_values = values_in(change.value, &above.unwrap_or_default());
+
+    let counts = |value: &str| {
+        Weakening::of(change.key, value).is_some() || (is_timeout(change.key) && literal(value).is_some())
+    };
+    let mut supplying = Vec::new();
+    for name in chart_values.iter().map(String::as_str).chain(variable) {
         let scope = charts_around(&path, files).next().unwrap_or(&path);
-        let all = ProjectSearch::around(path.parent().unwrap_or(&path), files).assignments(own, files);
-        let near = all.iter().filter(|one| !one.has_prefix && files.path(&one.at.source).starts_with(scope));
-        found.extend(near.filter(|one| counts(&one.value)).map(|one| (one.at.clone(), one.value.clone())));
+        let lines = ProjectSearch::around(path.parent().unwrap_or(&path), files).assignments(name, files);
+        let near =
+            lines.iter().filter(|line| !line.has_prefix && files.path(&line.at.source).starts_with(scope));
+        supplying.extend(
+            near.filter(|line| counts(&line.value)).map(|line| (line.at.clone(), line.value.clone())),
+        );
     }
-    found
+    supplying
 }

@@ -43,6 +43,7 @@ pub(super) fn disabled_clients<'a>(
         let most = counts.entry(origin).or_default().entry(&file.resource).or_default();
         *most = OutputCounts::of(&String::from_utf8_lossy(file.source.bytes())).max(*most);
     }
+
     let packaged_clients = |manifest: &Path| -> usize {
         let entries = written.list(&manifest.with_file_name("charts"));
         let packages =
@@ -50,23 +51,32 @@ pub(super) fn disabled_clients<'a>(
         let templates = packages.flat_map(|entry| packaged_templates(&entry.path, &**written.file_system()));
         templates.map(|text| OutputCounts::of(&text).clients).sum()
     };
+
     let gap = |path: &Path| {
         let rendered = counts.get(path).map(|resources| OutputCounts {
-            clients: resources.values().map(|one| one.clients).sum(),
-            containers: resources.values().map(|one| one.containers).sum(),
+            clients: resources.values().map(|count| count.clients).sum(),
+            containers: resources.values().map(|count| count.containers).sum(),
         });
-        let (place, file) =
-            if path.ends_with("Chart.yaml") && renders.requested.iter().any(|unit| unit.manifest == path) {
-                (packaged_clients(path) > rendered.unwrap_or_default().clients)
-                    .then_some(("a packaged subchart", "package"))?
-            } else {
-                has_disabled_client(path, rendered, written).then_some(("this template", "template"))?
-            };
+
+        let is_chart =
+            path.ends_with("Chart.yaml") && renders.requested.iter().any(|unit| unit.manifest == path);
+        let is_disabled = if is_chart {
+            packaged_clients(path) > rendered.unwrap_or_default().clients
+        } else {
+            has_disabled_client(path, rendered, written)
+        };
+        if !is_disabled {
+            return None;
+        }
+
+        let place = if is_chart { "a packaged subchart" } else { "this template" };
+        let file = if is_chart { "package" } else { "template" };
         let reason = format!(
             "{place} has a client that no values file enables; enable it in one, or exclude the {file}"
         );
         Some(Gap::new("template", "disabled clients", reason))
     };
+
     requested
         .filter(|path| renders.replaced.contains(*path))
         .filter_map(|path| Some((path, gap(path)?)))
@@ -83,18 +93,15 @@ pub(crate) fn mark_ambiguous_workers(
     const REASON: &str = "its worker differs between environments";
     for (connector, worker) in links {
         let Some(linked) = renders.file(&files[worker.file].document) else { continue };
-        let own = renders.file(&files[connector.file].document);
+        let rendered_connector = renders.file(&files[connector.file].document);
         let may_run = |other: &RenderedFile| {
-            other.resource == linked.resource
-                && (other.base == linked.base || other.environment.name != linked.environment.name)
-                && own.is_none_or(|own| {
-                    let name = &own.environment.name;
-                    !Arc::ptr_eq(&own.render, &linked.render)
-                        && (*name != linked.environment.name
-                            || name == "default"
-                                && !own.environment.alternatives.contains(&other.environment.name))
-                })
+            let is_same_worker = other.resource == linked.resource
+                && (other.base == linked.base || other.environment.name != linked.environment.name);
+            is_same_worker
+                && rendered_connector.is_none_or(|connector| may_run_elsewhere(connector, linked, other))
         };
+
+        // Find the keys in which the possible workers differ.
         let settings = inherited_settings(&files[worker.file]);
         let mut keys = Vec::new();
         for other in files.iter().filter(|file| renders.file(&file.document).is_some_and(may_run)) {
@@ -102,19 +109,36 @@ pub(crate) fn mark_ambiguous_workers(
                 inherited_settings(other).symmetric_difference(&settings).map(|(key, _)| (*key).to_owned()),
             );
         }
+        if keys.is_empty() {
+            continue;
+        }
+
+        // Give the connector a copy of its worker in which those keys are unknown.
         let part = &files[worker.file].parts()[worker.part];
-        let Some(mut client) = part.client().filter(|_| !keys.is_empty()).cloned() else { continue };
-        // A policy can change any setting.
-        let keys: Option<Vec<_>> = keys.iter().map(|key| client_key(key).map(str::to_owned)).collect();
-        client
-            .layers
-            .push(keys.map_or_else(|| ClientLayer::open(REASON), |keys| ClientLayer::open_for(keys, REASON)));
+        let Some(mut client) = part.client().cloned() else { continue };
+        let client_keys: Option<Vec<_>> = keys.iter().map(|key| client_key(key).map(str::to_owned)).collect();
+        client.layers.push(match client_keys {
+            Some(client_keys) => ClientLayer::open_for(client_keys, REASON),
+            // A policy can change any setting.
+            None => ClientLayer::open(REASON),
+        });
         let open = attach(unparsed_document(part.source(), part.syntax()), vec![client]);
+
         let gap = Gap::new("unknown-value", "connectors with several workers", REASON);
         let mut document = files[connector.file].document.copy().with_gaps([gap]);
         document.set_worker(connector.part, open.parts()[0].shared_copy());
         files[connector.file].document = Arc::new(document);
     }
+}
+
+/// Whether a rendered connector may run on the worker of an `other` environment, as well as on the `linked` one.
+fn may_run_elsewhere(connector: &RenderedFile, linked: &RenderedFile, other: &RenderedFile) -> bool {
+    if Arc::ptr_eq(&connector.render, &linked.render) {
+        return false;
+    }
+    let environment = &connector.environment;
+    environment.name != linked.environment.name
+        || (environment.name == "default" && !environment.alternatives.contains(&other.environment.name))
 }
 
 /// Returns the settings of a worker that affect the clients of its connectors.

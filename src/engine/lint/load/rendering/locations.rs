@@ -53,8 +53,8 @@ impl<'a> RenderedSetting<'a> {
     ) -> Option<Self> {
         let file = inventory.renders.file(document)?;
         let received = client.entries().find(|entry| {
-            let (source, own) = client.locate(entry.span());
-            source.name() == file.source.name() && own.contains(span.start)
+            let (source, place) = client.locate(entry.span());
+            source.name() == file.source.name() && place.contains(span.start)
         });
         Some(Self { file, entry: received.or_else(|| document.entry_at(span.start))? })
     }
@@ -94,8 +94,9 @@ impl<'a> RenderedSetting<'a> {
 /// Finds a key in the selected inputs of a rendered file, if it occurs only once there.
 fn find_key(file: &RenderedFile, key: &str, is_searched: impl Fn(&Path) -> bool) -> Option<(PathBuf, Span)> {
     let key = key.trim_matches(['"', '\'']);
-    let mut found = Vec::new();
     let is_in_name = |c: char| c.is_alphanumeric() || "._-".contains(c);
+
+    let mut places = Vec::new();
     for (path, text) in file.render.texts().filter(|(path, _)| is_searched(path)) {
         let spans = text.match_indices(key).map(|(start, _)| Span::new(start, start + key.len()));
         let words = spans.filter(|span| {
@@ -104,9 +105,9 @@ fn find_key(file: &RenderedFile, key: &str, is_searched: impl Fn(&Path) -> bool)
                 && !before.ends_with(is_in_name)
                 && !text[span.end..].starts_with(is_in_name)
         });
-        found.extend(words.take(2).map(|span| (path.clone(), span)));
+        places.extend(words.take(2).map(|span| (path.clone(), span)));
     }
-    found.pop().filter(|_| found.is_empty())
+    if places.len() == 1 { places.pop() } else { None }
 }
 
 /// Returns the place in the project of a reported setting that reaches no client, such as one that Strimzi drops.
@@ -114,7 +115,10 @@ fn place_of_dropped(finding: &Finding, file: &RenderedFile, inventory: &Inventor
     let span = finding.span?;
     let text = file.source.text(span);
     let (key, value) = text.split_once([':', '=']).unwrap_or((&text, ""));
-    finding.keys.iter().find(|own| *own == key.trim_matches(['"', '\'', ' ']))?;
+    if !finding.keys.iter().any(|reported| reported == key.trim_matches(['"', '\'', ' '])) {
+        return None;
+    }
+
     let value = Span::new(span.end - value.trim_start().len(), span.end);
     let (path, span) = find_key(file, key, |_| true).or_else(|| file.deciding_line(value))?;
     Some((file_id(&path, inventory)?, span))
@@ -150,12 +154,17 @@ pub(crate) fn move_finding(
     let document = |id: FileId| &*inventory.files[id.0].document;
     let is_rendered = |id: FileId| inventory.renders.file(document(id)).is_some();
     let first = document(violation.finding.file);
+
     let mut public = Vec::new();
     let mut locate = |setting: &RenderedSetting<'_>, span| {
-        setting
-            .deciding_line(span, inventory)
-            .inspect(|place| public.extend(setting.is_public().then(|| with_patch_target(*place, inventory))))
+        let place = setting.deciding_line(span, inventory)?;
+        if setting.is_public() {
+            public.push(with_patch_target(place, inventory));
+        }
+        Some(place)
     };
+
+    // Move the related locations, and drop those that remain in rendered text.
     let finding = &mut violation.finding;
     finding.related.retain_mut(|related| {
         let setting = RenderedSetting::at(related.span, document(related.file), part, inventory);
@@ -164,18 +173,22 @@ pub(crate) fn move_finding(
         }
         !is_rendered(related.file)
     });
+
     let environment = inventory.renders.of_client(part).or_else(|| inventory.renders.file(first));
     finding.fix.take_if(|fix| environment.is_some() || fix.edits.iter().any(|edit| is_rendered(edit.file)));
-    let mut others = Vec::from_iter(environment.map(|file| (file.manifest().to_owned(), None)));
+
+    // Move the finding itself, and collect the other places at which a comment may suppress it.
+    let mut comment_places = Vec::from_iter(environment.map(|file| (file.manifest().to_owned(), None)));
     if let Some(file) = inventory.renders.file(first) {
         let setting = finding.span.and_then(|span| RenderedSetting::at(span, first, part, inventory));
         let setting = setting.filter(|RenderedSetting { entry, .. }| {
             finding.keys.iter().any(|key| key == entry.raw_key() || key == entry.key)
         });
-        let place = match setting.as_ref().zip(finding.span) {
-            Some((own, span)) => locate(own, span),
-            None => place_of_dropped(finding, file, inventory),
+        let place = match (&setting, finding.span) {
+            (Some(setting), Some(span)) => locate(setting, span),
+            _ => place_of_dropped(finding, file, inventory),
         };
+
         if let Some((id, span)) = place {
             finding.file = id;
             finding.span = Some(span);
@@ -186,20 +199,23 @@ pub(crate) fn move_finding(
         } else {
             move_to_manifest(finding, file, setting.as_ref(), inventory);
         }
+
         // A suppression comment in a base does not apply to a value that an overlay sets.
-        let applies = file.render.unit.tool == Tool::Helm
-            || finding.span.is_none() && file_id(&file.base, inventory) == Some(finding.file);
-        if let Some(origin) = file.origin.as_ref().filter(|_| applies) {
+        let is_at_base = || finding.span.is_none() && file_id(&file.base, inventory) == Some(finding.file);
+        if (file.render.unit.tool == Tool::Helm || is_at_base())
+            && let Some(origin) = &file.origin
+        {
             let key = setting.and_then(|setting| setting.find_key(|path| path == origin));
-            others.push((origin.clone(), key.map(|(_, span)| span)));
+            comment_places.push((origin.clone(), key.map(|(_, span)| span)));
         }
     }
+
     let secrets = environment.map(|_| [first, part].map(Secrets::of));
     reword(violation, |text| {
         let text = inventory.renders.reword(text, part);
         secrets.iter().flatten().fold(text, |text, secrets| secrets.scrub(&text).into_owned())
     });
-    move_to_suppression(violation, others, inventory);
+    move_to_suppression(violation, comment_places, inventory);
     public
 }
 
@@ -212,13 +228,15 @@ fn move_to_manifest(
     inventory: &Inventory,
 ) {
     let is_inherited = file.base != file.manifest() && {
-        let mut own = file.render.texts().filter(|(path, _)| path.starts_with(file.render.unit.directory()));
+        let mut overlay =
+            file.render.texts().filter(|(path, _)| path.starts_with(file.render.unit.directory()));
         let words = || finding.keys.iter().map(String::as_str).chain(INDIRECT_CHANGES);
-        !own.any(|(_, text)| words().any(|word| text.contains(word)))
+        !overlay.any(|(_, text)| words().any(|word| text.contains(word)))
     };
-    let base = file_id(&file.base, inventory).filter(|_| is_inherited);
+    let base = if is_inherited { file_id(&file.base, inventory) } else { None };
     finding.file = base.or_else(|| file_id(file.manifest(), inventory)).unwrap_or(finding.file);
     finding.span = None;
+
     if file.render.output.is_ok() {
         let text = setting.map(|setting| format!("`{}` ", setting.quote())).unwrap_or_default();
         finding.message = format!("{} ({text}in {})", finding.message, file.title());
@@ -261,13 +279,15 @@ fn reword(Violation { finding, advice, shortfall, .. }: &mut Violation, change: 
 pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedClient {
     let renders = &inventory.renders;
     let Some(part) = inventory.named(&row.path).map(|file| &file.parts()[row.part]) else { return row };
+
     let mut move_cell = |listed: &mut ListedGuarantee| {
         listed.answer.because = renders.reword(&listed.answer.because, part);
         let Some((name, span, _)) = &listed.location else { return };
         let Some(file) = renders.files.get(name) else { return };
+
         let is_yes = listed.answer.holds == Some(true);
         let is_wanted = if is_yes { renders.finds_lines_of_yes } else { renders.finds_deciding_lines };
-        let loaded = inventory.named(name).filter(|_| is_wanted);
+        let loaded = if is_wanted { inventory.named(name) } else { None };
         let setting = loaded.and_then(|loaded| RenderedSetting::at(*span, &loaded.document, part, inventory));
         let line = setting.and_then(|setting| setting.deciding_line(*span, inventory)).map(|(id, span)| {
             let source = inventory.files[id.0].document.source();
@@ -275,10 +295,16 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
         });
         listed.location = line.or_else(|| Some((manifest_name(file, inventory), Span::at(0), 1)));
     };
-    row.guarantees.iter_mut().for_each(|listed| listed.for_each_answer(&mut move_cell));
-    row.outside_sources.iter_mut().for_each(|reason| *reason = renders.reword(reason, part));
+    for listed in &mut row.guarantees {
+        listed.for_each_answer(&mut move_cell);
+    }
+
+    for reason in &mut row.outside_sources {
+        *reason = renders.reword(reason, part);
+    }
     row.release_reason = renders.reword(&row.release_reason, part).into();
     row.unread = row.unread.map(|reason| renders.reword(&reason, part));
+
     if let Some(file) = renders.file(part) {
         row.path = manifest_name(file, inventory);
         row.span = None;
@@ -289,7 +315,7 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
 
 /// Returns the gaps of all rendered files. The environments of a chart share equal ones.
 pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
-    let mut all = Vec::new();
+    let mut with_environment = Vec::new();
     for loaded @ LoadedFile { document, .. } in
         inventory.files.iter().filter(|file| file.affected.contains(&true))
     {
@@ -299,13 +325,12 @@ pub(crate) fn gaps(inventory: &Inventory) -> Vec<NotChecked> {
             if file.render.output.is_ok() {
                 reason = format!("{reason} (in {})", file.title());
             }
-            all.push((
-                (manifest_name(file, inventory), Gap { span: None, reason, ..gap }),
-                &file.environment.name,
-            ));
+            let gap = Gap { span: None, reason, ..gap };
+            with_environment.push(((manifest_name(file, inventory), gap), &file.environment.name));
         }
     }
-    let entries = group_by_key(all).into_iter().map(|((path, gap), names)| {
+
+    let entries = group_by_key(with_environment).into_iter().map(|((path, gap), names)| {
         let names = describe_environments(&sorted_unique(names.into_iter().cloned()));
         NotChecked::new(&path, Gap { reason: format!("{}, in {names}", gap.reason), ..gap })
     });

@@ -43,18 +43,19 @@ pub(crate) fn add(
         let task = Task { applied: request.lookup.settings_for(&input, &mut NoNotices)?, input };
         Ok(LoadedFile::new_requested(Arc::new(task), Arc::new(document), unrelated.clone()))
     };
+
     for (file, gap) in failed_renders(renders) {
-        if let Some(known) =
-            loaded.iter_mut().find(|known| known.document.source().name() == file.source.name())
-        {
-            known.document = Arc::new(known.document.copy().with_gaps([gap]));
+        let name = file.source.name();
+        if let Some(existing) = loaded.iter_mut().find(|other| other.document.source().name() == name) {
+            existing.document = Arc::new(existing.document.copy().with_gaps([gap]));
         } else {
             let document = unparsed_document(&file.source, Syntax::Yaml).with_gaps([gap]);
             loaded.push(without_clients(unnamed_input(&files.path(&file.source), files), document)?);
         }
     }
+
+    // Collect the files to add: the replaced inputs, the manifests, and the files with a disabled client.
     let requested: HashMap<_, _> = request.inputs.iter().map(|input| (input.path(here), input)).collect();
-    let mut indices: HashMap<_, _> = loaded.iter().map(|file| file.task.input.path(here)).zip(0..).collect();
     let piped = requested.iter().filter(|(_, input)| matches!(input.place, InputSource::Given(_)));
     let mut paths: BTreeSet<_> =
         piped.map(|(path, _)| path).filter(|path| renders.replaced.contains(*path)).collect();
@@ -65,6 +66,8 @@ pub(crate) fn add(
     let is_excluded = |path: &Path| request.excludes(&unnamed_input(path, files));
     let mut disabled = disabled_clients(requested.keys(), is_excluded, renders, files);
     paths.extend(disabled.keys());
+
+    let mut indices: HashMap<_, _> = loaded.iter().map(|file| file.task.input.path(here)).zip(0..).collect();
     for path in paths {
         let (input, interest) = match requested.get(path) {
             Some(input) => (Input { named: false, ..(*input).clone() }, Interest::Requested),
@@ -73,19 +76,22 @@ pub(crate) fn add(
         if request.excludes(&input) {
             continue;
         }
-        if let Some(known) = indices.get(path).map(|index| &mut loaded[*index])
+
+        // A file in which the readers found something keeps its document.
+        if let Some(existing) = indices.get(path).map(|index| &mut loaded[*index])
             && !(renders.replaced.contains(path) && is_hidden_from_readers(path))
-            && (known.has_clients() || known.is_claimed || !known.document.gaps().is_empty())
+            && (existing.has_clients() || existing.is_claimed || !existing.document.gaps().is_empty())
         {
-            known.interest = interest;
+            existing.interest = interest;
             continue;
         }
+
         let source = Source::new(input.shown.clone(), files.file_system().read(path).unwrap_or_default());
         let gap = disabled.remove(path);
         let file = LoadedFile { interest, ..without_clients(input, read_by_line(&source).with_gaps(gap))? };
         let index = *indices.entry(path.clone()).or_insert(loaded.len());
         match loaded.get_mut(index) {
-            Some(known) => *known = file,
+            Some(existing) => *existing = file,
             None => loaded.push(file),
         }
     }

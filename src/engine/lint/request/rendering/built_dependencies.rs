@@ -25,7 +25,7 @@ pub(crate) fn reveal_downloads(work_tree: &WorkTree, snapshot: &mut Snapshot) {
             let lock = chart.join(name);
             let old = snapshot.read(&lock).ok();
             // A lock file that git ignores says nothing about the snapshot.
-            old.is_none() && work_tree.is_untracked(&lock) || old == Disk.read(&lock).ok()
+            (old.is_none() && work_tree.is_untracked(&lock)) || old == Disk.read(&lock).ok()
         };
         if LOCK_FILES.iter().all(has_same_lock)
             && declared_dependencies(chart, snapshot) == declared_dependencies(chart, &Disk)

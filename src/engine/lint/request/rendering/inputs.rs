@@ -60,28 +60,34 @@ pub(crate) fn with_rendered_files(
     let modules: BTreeSet<_> = paths().filter_map(|path| configured_module(&path, files)).collect();
     let mut units = units_around(&modules, request, files);
     units.extend(requested.clone());
-    let mut all = render_all(units, renderer, files)?;
+    let mut results = render_all(units, renderer, files)?;
+
     let mut request = request.clone();
-    let file_system = without_refused_links(&all, &mut request, files);
-    all.retain(|render| {
+    let file_system = without_refused_links(&results, &mut request, files);
+
+    // Drop the failed renders that do not matter, and report the others.
+    results.retain(|render| {
         render.output.is_ok() || requested.contains_key(&render.unit) || may_deploy(render, &modules, files)
     });
-    for (render, note) in charts_that_need_values(&all, files) {
+    for (render, note) in charts_that_need_values(&results, files) {
         request.lookup.notify_once(&note, |note| notices.note(note));
-        all.retain(|other| !Arc::ptr_eq(other, &render));
+        results.retain(|other| !Arc::ptr_eq(other, &render));
     }
-    for render in all.extract_if(.., |render| render.output.is_err() && !may_hide_client(render, files)) {
+    for render in results.extract_if(.., |render| render.output.is_err() && !may_hide_client(render, files)) {
         let name = files.name(&render.unit.manifest);
         let cause = render.output.as_ref().err().cloned().unwrap_or_default();
         let note =
             escaped(&format!("{name} shows no Kafka client, and cannot be rendered: {cause}")).into_owned();
         request.lookup.notify_once(&note, |note| notices.note(note));
     }
+
     if request.lookup.gate.detail == Detail::Brief {
-        for note in failure_notes(&all, files) {
+        for note in failure_notes(&results, files) {
             request.lookup.notify_once(&note, |note| notices.note(note));
         }
     }
+
+    // Split each render into files that exist only in memory.
     let mut renders = Renders::default();
     let mut memory = Memory::over(file_system);
     renders.is_enabled = true;
@@ -90,11 +96,12 @@ pub(crate) fn with_rendered_files(
     let read = |render: Arc<Render>| {
         (split(&render, &root_of(&render.unit.manifest, files), files), replaced_inputs(&render, files))
     };
-    for (manifests, replaced) in parallel::map_heavy(all, read) {
+    for (manifests, replaced) in parallel::map_heavy(results, read) {
         renders.replaced.extend(replaced);
         for file in manifests {
             let path = files.path(&file.source);
             memory.insert(&path, file.source.bytes());
+
             // A project may exclude a whole base only to check it through its overlays.
             let is_excluded = |path: &Path| request.excludes(&unnamed_input(path, files));
             let has_excluded_origin =
@@ -106,6 +113,8 @@ pub(crate) fn with_rendered_files(
         }
     }
     renders.requested = requested.into_keys().collect();
+
+    // The rendered files take the place of their inputs.
     for path in renders.replaced.iter().filter(|path| is_hidden_from_readers(path)) {
         memory.insert(path, "");
     }
@@ -118,11 +127,11 @@ pub(crate) fn with_rendered_files(
 
 /// Handles the charts and overlays that were rejected before rendering. If one of their files links outside the
 /// project, it is removed from `request`. Returns a file system that hides those files.
-fn without_refused_links(all: &[Arc<Render>], request: &mut FileRequest, files: &Files) -> Arc<Confined> {
+fn without_refused_links(renders: &[Arc<Render>], request: &mut FileRequest, files: &Files) -> Arc<Confined> {
     let here = &request.lookup.here;
     let exempt = request.inputs.iter().map(|input| input.path(here)).collect();
     let mut confined = Confined { inner: Arc::clone(files.file_system()), roots: HashSet::new(), exempt };
-    for render in all.iter().filter(|render| render.output.is_err()) {
+    for render in renders.iter().filter(|render| render.output.is_err()) {
         let root = root_of(&render.unit.manifest, files);
         if let Err(refusal) = render.unit.inputs(&root, &*render.file_system) {
             confined.roots.insert(root);
@@ -142,7 +151,8 @@ pub(crate) fn unnamed_input(path: &Path, files: &Files) -> Input {
 /// Whether the readers see a file as empty once rendered output replaces it. The other replaced files keep their
 /// text, because Compose or source code may load them too.
 pub(crate) fn is_hidden_from_readers(path: &Path) -> bool {
-    is_yaml(path) && !is_application_file(file_name(path)) || path.extension().is_some_and(|end| end == "tpl")
+    let is_manifest_or_values = is_yaml(path) && !is_application_file(file_name(path));
+    is_manifest_or_values || path.extension().is_some_and(|end| end == "tpl")
 }
 
 fn root_of(file: &Path, files: &Files) -> PathBuf {
@@ -195,6 +205,7 @@ fn may_hide_client(render: &Render, files: &Files) -> bool {
     if unit.inputs(&root_of(&unit.manifest, files), &**file_system).is_err() {
         return true;
     }
+
     let mut charts =
         inputs.iter().filter(|path| path.ends_with("Chart.yaml")).filter_map(|path| path.parent());
     if charts.any(|chart| !absent_dependencies(chart, &**file_system).is_empty()) {
@@ -203,6 +214,7 @@ fn may_hide_client(render: &Render, files: &Files) -> bool {
     if inputs.iter().any(|path| path.extension().is_some_and(|extension| extension == "tgz")) {
         return true;
     }
+
     render.texts().filter(|(path, _)| is_searched(file_name(path))).any(|(path, text)| {
         has_client_settings(&text)
             || !search(&Source::new(file_name(path), text.into_bytes()), "", SearchScope::Whole, &[])
@@ -211,8 +223,8 @@ fn may_hide_client(render: &Render, files: &Files) -> bool {
 }
 
 /// Returns a note for each cause of failed renders.
-fn failure_notes(all: &[Arc<Render>], files: &Files) -> Vec<String> {
-    let groups = group_by_key(all.iter().filter_map(|render| {
+fn failure_notes(renders: &[Arc<Render>], files: &Files) -> Vec<String> {
+    let groups = group_by_key(renders.iter().filter_map(|render| {
         let unit = &render.unit;
         let cause = render.output.as_ref().err()?.as_str();
         let values = unit.values.last().map(|path| format!(" with {}", files.name(path))).unwrap_or_default();
@@ -220,18 +232,23 @@ fn failure_notes(all: &[Arc<Render>], files: &Files) -> Vec<String> {
             cause.strip_suffix(')').and_then(|rest| rest.rsplit_once(" (")).map_or(cause, |(start, _)| start);
         Some((without_place, (files.name(&unit.manifest) + &values, cause)))
     }));
+
     let mut notes = Vec::new();
     for (common, failed) in groups.iter().take(MAX_LISTED_FAILURES) {
         let mut names: Vec<_> =
             failed.iter().take(MAX_LISTED_FAILURES).map(|(name, _)| name.clone()).collect();
-        names.extend((failed.len() > names.len()).then(|| format!("{} more", failed.len() - names.len())));
-        let cause = if failed.iter().all(|(_, own)| *own == failed[0].1) { failed[0].1 } else { *common };
+        if failed.len() > names.len() {
+            names.push(format!("{} more", failed.len() - names.len()));
+        }
+        let (_, first_cause) = failed[0];
+        let cause = if failed.iter().all(|(_, cause)| *cause == first_cause) { first_cause } else { *common };
         notes.push(escaped(&format!("{} cannot be rendered: {cause}", join_and(&names))).into());
     }
+
     let others: usize = groups.iter().skip(MAX_LISTED_FAILURES).map(|(_, failed)| failed.len()).sum();
-    notes.extend(
-        (others > 0).then(|| format!("{} failed; use -v for details", pluralize(others, "more render"))),
-    );
+    if others > 0 {
+        notes.push(format!("{} failed; use -v for details", pluralize(others, "more render")));
+    }
     notes
 }
 
@@ -247,6 +264,7 @@ fn render_all(units: Units, renderer: &Arc<Renderer>, files: &Files) -> Result<V
         };
         Render { unit, inputs, output, renderer: Arc::clone(renderer), file_system: Arc::clone(file_system) }
     });
+
     let runnable = renders.iter().filter(|render| render.output.is_ok());
     let jobs: Vec<_> = runnable.map(|Render { unit, inputs, .. }| RenderJob { unit, inputs }).collect();
     let outputs = renderer
@@ -255,13 +273,14 @@ fn render_all(units: Units, renderer: &Arc<Renderer>, files: &Files) -> Result<V
     for (render, output) in renders.iter_mut().filter(|render| render.output.is_ok()).zip(outputs) {
         render.output = output;
     }
+
     Ok(renders.into_iter().map(Arc::new).collect())
 }
 
 /// Returns the charts that fail to render with their default values, but render with all their other values files.
 /// Each failed render is returned with a note for the user.
-fn charts_that_need_values(all: &[Arc<Render>], files: &Files) -> Vec<(Arc<Render>, String)> {
-    let charts = all.chunk_by(|a, b| a.unit.manifest == b.unit.manifest).filter(|chart| chart.len() > 1);
+fn charts_that_need_values(renders: &[Arc<Render>], files: &Files) -> Vec<(Arc<Render>, String)> {
+    let charts = renders.chunk_by(|a, b| a.unit.manifest == b.unit.manifest).filter(|chart| chart.len() > 1);
     let notes = charts.filter_map(|chart| {
         let mut failed = chart.iter().filter_map(|render| Some((render, render.output.as_ref().err()?)));
         let (render, cause) = failed.next()?;
@@ -279,6 +298,9 @@ fn charts_that_need_values(all: &[Arc<Render>], files: &Files) -> Vec<(Arc<Rende
 fn replaced_inputs(Render { unit, inputs, output, .. }: &Render, files: &Files) -> Vec<PathBuf> {
     let Ok(output) = output else { return Vec::new() };
     let is_chart = |directory: &Path| inputs.contains(&directory.join("Chart.yaml"));
+    let is_templates =
+        |directory: &Path| directory.ends_with("templates") && directory.parent().is_some_and(is_chart);
+
     let lines = std::cell::LazyCell::new(|| output.lines().map(str::trim).collect::<HashSet<_>>());
     let is_copied = |path: &Path| {
         files.scan(path).is_ok_and(|source| {
@@ -288,17 +310,22 @@ fn replaced_inputs(Render { unit, inputs, output, .. }: &Render, files: &Files) 
             literal.clone().next().is_some() && literal.all(|line| lines.contains(line))
         })
     };
+
     let is_replaced = |path: &&PathBuf| {
         let name = file_name(path);
         let is_in_module = is_source_code(name)
-            || is_application_file(name) && path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES));
-        let is_template = |above: &Path| above.ends_with("templates") && above.parent().is_some_and(is_chart);
-        !is_in_module
-            && (unit.tool == Tool::Kustomize
-                || unit.values.contains(path)
-                || matches!(name, "Chart.yaml" | "values.yaml") && path.parent().is_some_and(is_chart)
-                || path.ancestors().any(is_template)
-                || is_candidate(name) && is_copied(path))
+            || (is_application_file(name) && path.ancestors().any(|above| above.ends_with(MAIN_RESOURCES)));
+        if is_in_module {
+            return false;
+        }
+
+        let is_chart_file =
+            || matches!(name, "Chart.yaml" | "values.yaml") && path.parent().is_some_and(is_chart);
+        unit.tool == Tool::Kustomize
+            || unit.values.contains(path)
+            || is_chart_file()
+            || path.ancestors().any(is_templates)
+            || (is_candidate(name) && is_copied(path))
     };
     inputs.iter().filter(is_replaced).cloned().collect()
 }

@@ -85,11 +85,13 @@ impl RenderedFile {
     /// Assigns a client to this file's environment, and removes this file's path from the client's identity.
     pub(crate) fn adopt(&self, identity: &mut ClientIdentity, part: &Document, project: &Project) {
         let name = &self.environment.name;
-        let profile =
-            part.profile(None).filter(|_| part.client().is_none_or(|own| own.environment.is_none()));
-        identity.environments =
-            vec![profile.map_or_else(|| name.clone(), |own| format!("{name} (profile {own})"))];
+        let has_workload = part.client().is_some_and(|client| client.environment.is_some());
+        identity.environments = vec![match part.profile(None) {
+            Some(profile) if !has_workload => format!("{name} (profile {profile})"),
+            _ => name.clone(),
+        }];
         identity.rendered = Some(Arc::clone(&self.environment));
+
         let runs_module = identity.container.is_some();
         identity.container = Some(self.container_id(identity.container.as_ref()));
         let common_name = self.resource.as_ref().map_or("manifest", |(_, name)| name);
@@ -98,15 +100,18 @@ impl RenderedFile {
         if runs_module {
             return;
         }
+
+        // Name the service after the project's files or the resource, instead of the rendered file.
         let relative = |path: &Path| {
             let mut roots = [&project.top, &project.here].into_iter().filter(|root| root.parent().is_some());
             let below = slash_path(roots.find_map(|root| path.strip_prefix(root).ok()).unwrap_or(path));
             if below.is_empty() { ".".into() } else { below }
         };
+
         let mut paths = self.origin.iter().chain([&self.base, &self.render.unit.manifest]);
-        if let Some(declared) = paths.find_map(|path| project.service_name(path)).filter(|name| {
-            !project.renames_required_service(self.manifest(), name, || Some(common_name.into()))
-        }) {
+        if let Some(declared) = paths.find_map(|path| project.service_name(path))
+            && !project.renames_required_service(self.manifest(), declared, || Some(common_name.into()))
+        {
             identity.service = declared.into();
             identity.location = String::new();
             identity.is_service_named = true;
@@ -192,10 +197,12 @@ impl Renders {
         if [Variant::Unrendered, Variant::UnreadTemplate].map(help).contains(&Some(text)) {
             return "fix the render that failed, or exclude its chart or overlay".to_owned();
         }
+
         let mut text = text.replace(Gap::RENDER_HINT, "it was not rendered").replace(" without --render", "");
         if let Some(worker) = document.worker().and_then(|worker| self.file(worker)) {
             text = text.replace(BY_WORKER, &worker.title());
         }
+
         if text.contains(MARKER) {
             let paths = self.files.values().map(|file| (file.source.name(), Some(file)));
             let mut names: Vec<_> =
@@ -207,6 +214,7 @@ impl Renders {
                 text = replace_numbered(&text, &format!("{name}:"), &title).replace(name, &title);
             }
         }
+
         let has_text = self.file(document).is_some_and(|file| file.render.output.is_ok());
         if has_text { replace_numbered(&text, "line ", "a rendered line") } else { text }
     }

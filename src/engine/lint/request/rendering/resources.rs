@@ -34,11 +34,14 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
     let values: Vec<_> = unit.values.iter().map(|path| relative(path).replace('/', "›")).collect();
     let directory = unit.directory().join(format!("{}{MARKER}{:?}", values.concat(), unit.tool));
     let text = render.output.as_deref().unwrap_or_default();
+
     let describe = |(index, range): (usize, Range<usize>)| {
         let offset = range.start;
         let text = &text[range];
         let source =
             Source::new(files.name(&directory.join(format!("{index:05}{MARKER}.yaml"))), text.into());
+
+        // Trace the resource to the template or base that declares it.
         let mut resource = first_resource(text);
         let deployed_name = resource.as_ref().map(|(_, name)| name.clone()).unwrap_or_default();
         let (origin, name) = match (unit.tool, &resource) {
@@ -46,11 +49,18 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             (Tool::Kustomize, Some((kind, name))) => declaration(kind, name, render, files).unzip(),
             (Tool::Kustomize, None) => (None, None),
         };
-        if let Some(((_, own), name)) = resource.as_mut().zip(name) {
-            *own = name;
+        if let Some((_, resource_name)) = &mut resource
+            && let Some(name) = name
+        {
+            *resource_name = name;
         }
-        let base = origin.as_deref().filter(|_| unit.tool == Tool::Kustomize);
-        let base = base.and_then(|origin| kustomization_of(origin, render)).unwrap_or(&unit.manifest).clone();
+
+        let kustomization = match (unit.tool, &origin) {
+            (Tool::Kustomize, Some(origin)) => kustomization_of(origin, render),
+            _ => None,
+        };
+        let base = kustomization.unwrap_or(&unit.manifest).clone();
+
         let environment = Arc::new(NamedEnvironment {
             id: files.name(&directory),
             name: unit.environment.clone(),
@@ -63,9 +73,9 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             has_failed: render.output.is_err(),
             added_later_by: None,
         });
-        let render = Arc::clone(render);
+
         RenderedFile {
-            render,
+            render: Arc::clone(render),
             source,
             offset,
             origin,
@@ -76,10 +86,12 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             environment,
         }
     };
-    let mut all: Vec<_> = documents(text).into_iter().enumerate().map(describe).collect();
-    let workloads = all.iter().filter(|file| file.source.contains_any(&["containers:"]));
+    let mut manifests: Vec<_> = documents(text).into_iter().enumerate().map(describe).collect();
+
+    // Record the bases that only add other workloads to the same overlay.
+    let workloads = manifests.iter().filter(|file| file.source.contains_any(&["containers:"]));
     let bases = sorted_unique(workloads.map(|file| file.base.clone()));
-    for file in &mut all {
+    for file in &mut manifests {
         // A base that includes this resource may patch it.
         let may_include = |base: &PathBuf| files.scan(base).is_ok_and(|source| source.contains_any(&["../"]));
         let others = bases
@@ -91,7 +103,7 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             .map(Path::to_owned)
             .collect();
     }
-    all
+    manifests
 }
 
 /// Returns the range of each YAML document. Consecutive documents of one template stay together.
@@ -148,22 +160,25 @@ fn without_stage(name: &str, render: &Render) -> Option<String> {
 fn declaration(kind: &str, name: &str, render: &Render, files: &Files) -> Option<(PathBuf, String)> {
     /// The kind and the name of each resource that a file declares or generates.
     struct Declared(Vec<(String, String)>);
+
     let declared = |root: &Node<'_>| {
         let name_of = |node: &Node<'_>| Some(node.get("name")?.text()?.to_owned());
         let kind = root.get("kind").and_then(Node::text).map(str::to_owned);
-        let mut found = Vec::from_iter(kind.zip(root.get("metadata").and_then(name_of)));
+        let mut resources = Vec::from_iter(kind.zip(root.get("metadata").and_then(name_of)));
         for (key, kind) in [("configMapGenerator", "ConfigMap"), ("secretGenerator", "Secret")] {
             let names = root.get(key).into_iter().flat_map(Node::items).filter_map(name_of);
-            found.extend(names.map(|name| (kind.to_owned(), name)));
+            resources.extend(names.map(|name| (kind.to_owned(), name)));
         }
-        found
+        resources
     };
+
     let candidates = render.inputs.iter().filter(|path| is_yaml(path)).filter_map(|path| {
         let read =
             || yaml::inspect(&files.scan(path).ok()?, |roots, _| roots.iter().flat_map(declared).collect());
-        let all = files.cached(path, || Declared(read().unwrap_or_default()));
-        let matching = all.0.iter().filter(|(own_kind, own)| own_kind == kind && name.contains(own));
-        Some((path.clone(), matching.map(|(_, own)| own).max_by_key(|own| own.len())?.clone()))
+        let Declared(resources) = &*files.cached(path, || Declared(read().unwrap_or_default()));
+        let of_kind = resources.iter().filter(|(declared_kind, _)| declared_kind == kind);
+        let matching = of_kind.map(|(_, base_name)| base_name).filter(|base_name| name.contains(*base_name));
+        Some((path.clone(), matching.max_by_key(|base_name| base_name.len())?.clone()))
     });
     candidates.max_by_key(|(_, name)| name.len())
 }
