@@ -47,7 +47,7 @@ impl DisjointEdits {
     }
 
     fn contains(&self, (span, bytes): &Replacement) -> bool {
-        self.0.get(&span.start).is_some_and(|(end, known)| *end == span.end && known == bytes)
+        self.0.get(&span.start).is_some_and(|(end, stored)| *end == span.end && stored == bytes)
     }
 
     /// Whether `span` conflicts with a stored replacement. Only its two neighbours need to be checked.
@@ -79,16 +79,18 @@ pub(crate) fn apply_and_list<'a, 'f>(
     level: FixLevel,
     source: impl Fn(FileId) -> &'a Source,
 ) -> (Round, Vec<&'f Finding>) {
-    let mut round = Round::default();
-    let mut fixed = Vec::new();
-    let mut accepted: BTreeMap<FileId, DisjointEdits> = BTreeMap::new();
     let mut offered: Vec<(&Finding, &Fix)> = findings
         .iter()
         .filter_map(|finding| Some((finding, finding.fix.as_ref().filter(|fix| level.includes(fix))?)))
         .collect();
     offered.sort_by_key(|(finding, _)| std::cmp::Reverse(finding.severity));
+
+    let mut round = Round::default();
+    let mut fixed = Vec::new();
+    let mut accepted: BTreeMap<FileId, DisjointEdits> = BTreeMap::new();
     for (finding, fix) in offered {
         let Some(edits) = encode_edits(&fix.edits, &source) else { continue };
+
         // Two findings can share an edit, which is applied once for both.
         let is_new = |(file, edit): &&(FileId, Replacement)| {
             !accepted.get(file).is_some_and(|others| others.contains(edit))
@@ -101,12 +103,14 @@ pub(crate) fn apply_and_list<'a, 'f>(
             round.deferred += 1;
             continue;
         }
+
         for (file, edit) in new {
             accepted.entry(file).or_default().add(edit);
         }
         round.applied.push(finding.rule);
         fixed.push(finding);
     }
+
     for (file, edits) in accepted {
         let edits: Vec<Replacement> = edits.into_replacements().collect();
         round.changed.push((file, splice(source(file).bytes(), &edits)));
@@ -150,9 +154,12 @@ fn encode_edits<'a>(
             encoded.entry(edit.file).or_default().add((edit.span, bytes));
         }
     }
-    let all =
-        encoded.into_iter().flat_map(|(file, edits)| edits.into_replacements().map(move |edit| (file, edit)));
-    Some(all.collect()).filter(|all: &Vec<_>| !all.is_empty())
+
+    let replacements: Vec<_> = encoded
+        .into_iter()
+        .flat_map(|(file, edits)| edits.into_replacements().map(move |edit| (file, edit)))
+        .collect();
+    (!replacements.is_empty()).then_some(replacements)
 }
 
 /// Converts the text of an edit to the encoding and line endings of its file.
@@ -188,7 +195,7 @@ fn line_ending_near(bytes: &[u8], at: usize) -> &'static str {
     let end = bytes[at..]
         .iter()
         .position(is_end)
-        .map(|found| at + found)
+        .map(|distance| at + distance)
         .or_else(|| bytes[..at].iter().rposition(is_end));
     match end {
         Some(end) if bytes[end] == b'\r' && bytes.get(end + 1) == Some(&b'\n') => "\r\n",

@@ -65,11 +65,13 @@ pub(crate) fn try_fix_until_stable(
     let mut findings = Cow::Borrowed(findings);
     let mut current = Arc::clone(document);
     let mut applied = Vec::new();
+
     let mut round = apply(&findings, level, |_| document.source());
     for _ in 0..MAX_ROUNDS {
         let Some((file, bytes)) = round.changed.pop() else { break };
         let next = reader::read(Source::new(document.source().name(), bytes));
         verify_fixes(&current, &next, file, &findings, level)?;
+
         current = Arc::new(next);
         applied.append(&mut round.applied);
         findings = lint(&current).into();
@@ -78,6 +80,8 @@ pub(crate) fn try_fix_until_stable(
     if round.changed.is_empty() {
         return Ok(FixedDocument { document: current, applied, circular: Vec::new() });
     }
+
+    // Fixes are left after the last round, so they are assumed to undo each other.
     round.applied.sort_unstable();
     round.applied.dedup();
     Ok(FixedDocument { document: Arc::clone(document), applied: Vec::new(), circular: round.applied })

@@ -48,7 +48,9 @@ pub(crate) fn verify_fixes(
     for finding in findings {
         if let Some(fix) = finding.fix.as_ref().filter(|fix| level.includes(fix)) {
             edits.extend(fix.edits.iter().filter(|edit| edit.file == file));
-            reported.extend(finding.span.filter(|_| finding.file == file));
+            if finding.file == file {
+                reported.extend(finding.span);
+            }
         }
     }
     verify(before, after, &edits, &reported)

@@ -116,15 +116,19 @@ fn new_temp_file(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
 /// in place: a device, a pipe, a mounted file, or a file in a read-only directory.
 pub(crate) fn write_report(path: &Path, bytes: &[u8]) -> io::Result<()> {
     use io::ErrorKind::{PermissionDenied, ReadOnlyFilesystem, ResourceBusy};
-    // These are links to open files, which a shell may have redirected to a regular file.
-    let is_stream =
-        ["/dev/fd", "/dev/stderr", "/dev/stdout", "/proc"].iter().any(|name| path.starts_with(name));
+
     if cfg!(windows) && path.as_os_str().eq_ignore_ascii_case("NUL") {
         return Ok(());
     }
-    if is_stream || path.symlink_metadata().is_ok() && !path.is_file() {
+
+    // These are links to open files, which a shell may have redirected to a regular file.
+    let is_stream =
+        ["/dev/fd", "/dev/stderr", "/dev/stdout", "/proc"].iter().any(|name| path.starts_with(name));
+    let is_special_file = || path.symlink_metadata().is_ok() && !path.is_file();
+    if is_stream || is_special_file() {
         return fs::write(path, bytes);
     }
+
     // `write_new` would keep the modification time of an unchanged report, which build tools compare.
     match fs::read(path).map_or_else(|_| write_new(path, bytes), |old| write_over(path, &old, bytes)) {
         Ok(()) => Ok(()),

@@ -29,7 +29,8 @@ impl<'a> ClientNames<'a> {
 
         let mut by_file = HashMap::<_, HashSet<_>>::new();
         for part in parts() {
-            let Some((client, name)) = part.client().zip(name_in_settings(part)) else { continue };
+            let Some(client) = part.client() else { continue };
+            let Some(name) = name_in_settings(part) else { continue };
             for source in client.sources().chain([part.source()]) {
                 by_file.entry(source.name()).or_default().insert(name);
             }
@@ -56,10 +57,12 @@ impl NamesInUse<'_> {
 
 /// Returns the name of the function that creates a client, if the client is defined in source code.
 pub(super) fn creating_function(part: &Document) -> Option<&str> {
-    part.client().filter(|_| Host::of(part) == Some(Host::Code))?.name.as_deref()
+    let client = part.client()?;
+    if Host::of(part) == Some(Host::Code) { client.name.as_deref() } else { None }
 }
 
 /// Returns the name that settings give a client. It is the same in every container that runs the client.
 pub(super) fn name_in_settings(part: &Document) -> Option<&str> {
-    part.client().filter(|_| Host::of(part) != Some(Host::Code))?.name_in_every_container()
+    let client = part.client()?;
+    if Host::of(part) == Some(Host::Code) { None } else { client.name_in_every_container() }
 }

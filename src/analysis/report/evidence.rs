@@ -78,7 +78,12 @@ impl FindingFacts {
     }
 
     fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
-        self.shortfalls.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).cloned()
+        let shortfalls = self.shortfalls.lock().ok()?;
+        // Building a key copies the finding's message.
+        if shortfalls.is_empty() {
+            return None;
+        }
+        shortfalls.get(&FindingKey::of(finding)).cloned()
     }
 
     /// Returns the guarantees and settings that the finding of a requirement is about.
@@ -91,8 +96,8 @@ impl FindingFacts {
             || !self.public.is_empty()
             || !self.advice().is_empty()
             || self.partly_checked.is_some()
-            || self.shortfalls.lock().is_ok_and(|all| !all.is_empty())
-            || self.thresholds.lock().is_ok_and(|all| !all.is_empty())
+            || self.shortfalls.lock().is_ok_and(|shortfalls| !shortfalls.is_empty())
+            || self.thresholds.lock().is_ok_and(|thresholds| !thresholds.is_empty())
         {
             *document = Arc::new(document.copy().with_backing(Arc::new(self)));
         }
@@ -133,7 +138,11 @@ impl Report {
     /// Returns the threshold of a finding whose clients, rather than its file, decide whether it fails the run.
     pub(crate) fn threshold_of_clients(&self, finding: &Finding) -> Option<Threshold> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
-        table.thresholds.lock().ok().filter(|all| !all.is_empty())?.get(&FindingKey::of(finding)).copied()
+        let thresholds = table.thresholds.lock().ok()?;
+        if thresholds.is_empty() {
+            return None;
+        }
+        thresholds.get(&FindingKey::of(finding)).copied()
     }
 
     /// Returns the parts of a finding's help.

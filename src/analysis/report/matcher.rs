@@ -32,18 +32,18 @@ impl SecretMatcher {
 
     /// Returns the ranges of `text` that match a pattern, in order. Overlapping matches are merged.
     pub(super) fn find_matches(&self, text: &[u8]) -> Vec<Range<usize>> {
-        let mut found: Vec<Range<usize>> = Vec::new();
+        let mut matches: Vec<Range<usize>> = Vec::new();
         let has_prefix =
             |start: &usize| text[*start..].first_chunk().is_some_and(|prefix| self.prefixes.contains(prefix));
         let end = if self.prefixes.is_empty() { 0 } else { text.len() };
         for start in (0..end).filter(has_prefix) {
             let Some(length) = self.longest_prefix_len(&text[start..]) else { continue };
-            match found.last_mut() {
+            match matches.last_mut() {
                 Some(last) if start < last.end => last.end = last.end.max(start + length),
-                _ => found.push(start..start + length),
+                _ => matches.push(start..start + length),
             }
         }
-        found
+        matches
     }
 
     /// Returns the length of the longest pattern that is a prefix of `text`.

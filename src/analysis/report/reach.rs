@@ -77,26 +77,37 @@ impl Reach {
             reach
                 .profiles
                 .extend(document.profile(None).iter().flat_map(|list| list.split(',')).map(Into::into));
+
             let Some(client) = document.client() else { continue };
             reach.profiles.extend(client.profiles.active.iter().cloned());
             reach.except_profiles.extend(client.profiles.known.iter().cloned());
-            if let Some(own) = &client.declared {
-                let name = own.full_name();
-                reach.declared.extend(own.instances());
-                let mut all = own.environments.iter().take(1).flat_map(|first| &first.alternatives);
-                let has_production = all.clone().any(|name| !Stage::preferring_production(name).is_early());
-                if has_production
-                    && all.all(|environment| {
+            if let Some(declared) = &client.declared {
+                let name = declared.full_name();
+                reach.declared.extend(declared.instances());
+
+                let mut environments =
+                    declared.environments.iter().take(1).flat_map(|first| &first.alternatives);
+                let has_production = environments
+                    .clone()
+                    .any(|environment| !Stage::preferring_production(environment).is_early());
+                let is_everywhere = has_production
+                    && environments.all(|environment| {
                         reach.declared.contains(&DeclaredInstance::new(&name, environment))
-                    })
-                {
+                    });
+                if is_everywhere {
                     reach.declared_everywhere.insert(name);
                 }
             }
             reach.functions.extend(creating_function(document).map(Into::into));
         }
-        reach.except_profiles.retain(|name| !needs_profile && !reach.profiles.contains(name));
-        reach.profiles.retain(|_| needs_profile);
+
+        // A scope lists either the profiles that it is limited to, or those that it excepts.
+        if needs_profile {
+            reach.except_profiles.clear();
+        } else {
+            reach.except_profiles.retain(|name| !reach.profiles.contains(name));
+            reach.profiles.clear();
+        }
         reach
     }
 
@@ -108,7 +119,11 @@ impl Reach {
 
     /// Limits the scope to rendered environments, if there are any, and to the values of `keys` in `client`.
     pub(crate) fn in_environments(mut self, names: Vec<String>, keys: &[String], client: &Document) -> Self {
-        let entries = keys.iter().filter(|_| !names.is_empty()).filter_map(|key| client.last_by_raw_key(key));
+        if names.is_empty() {
+            return self;
+        }
+
+        let entries = keys.iter().filter_map(|key| client.last_by_raw_key(key));
         // A chart may generate another secret each time.
         let public = entries.filter(|entry| is_public_setting(entry.key, entry.value));
         self.rendered_values.extend(public.map(|entry| short_digest(entry.key, entry.value)));
@@ -191,17 +206,20 @@ impl Reach {
             (true, false) => self.except_profiles.is_disjoint(&current.profiles),
             (false, needs_none) => !needs_none && current.profiles.is_subset(&self.profiles),
         };
+
         let covers_functions = !self.functions.is_disjoint(&current.functions)
             || !self.functions.iter().any(|name| in_use.has_function(name));
         let covers_clients = !self.clients.is_disjoint(&current.clients)
             || !self.clients.iter().any(|name| in_use.has_client(name));
+
         let covers_environments = self.environments.is_empty()
-            || current.environments.is_subset(&self.environments)
-                && current.rendered_values.is_subset(&self.rendered_values);
+            || (current.environments.is_subset(&self.environments)
+                && current.rendered_values.is_subset(&self.rendered_values));
         let covers_declared = current
             .declared
             .difference(&self.declared)
             .all(|new| new.client().is_some_and(|client| self.declared_everywhere.contains(client)));
+
         covers_environments
             && (self.declared.is_empty() || covers_declared)
             && covers_profiles

@@ -98,7 +98,7 @@ impl Secrets {
     /// text.
     pub fn hidden_within(&self, source: &Source, span: Span) -> Vec<Span> {
         let bytes = &source.bytes()[span.start..span.end];
-        let found = match source.encoding() {
+        let matches = match source.encoding() {
             Encoding::Utf8 => self.matcher.find_matches(bytes),
             Encoding::Latin1 => {
                 let text = source.text(span);
@@ -110,21 +110,24 @@ impl Secrets {
                     .collect()
             }
         };
-        let found = found.into_iter().map(|part| Span::new(span.start + part.start, span.start + part.end));
-        let mut hidden: Vec<Span> = self.within(span).chain(found).collect();
+
+        let copies =
+            matches.into_iter().map(|part| Span::new(span.start + part.start, span.start + part.end));
+        let mut hidden: Vec<Span> = self.within(span).chain(copies).collect();
         Span::merge_overlapping(&mut hidden);
         hidden
     }
 
     /// Replaces every secret of the file in `message` with `[hidden]`.
     pub fn scrub<'a>(&self, message: &'a str) -> Cow<'a, str> {
-        let found = self.matcher.find_matches(message.as_bytes());
-        if found.is_empty() {
+        let matches = self.matcher.find_matches(message.as_bytes());
+        if matches.is_empty() {
             return Cow::Borrowed(message);
         }
+
         let mut scrubbed = String::new();
         let mut from = 0;
-        for part in found {
+        for part in matches {
             scrubbed.push_str(&message[from..part.start]);
             scrubbed.push_str(HIDDEN);
             from = part.end;
@@ -145,24 +148,31 @@ impl Secrets {
         if !is_code && document.syntax() == Syntax::Properties {
             self.scan_stray_lines(document);
         }
+
         let mut referenced = HashSet::new();
         for entry in all_entries(document) {
             self.scan_joined_lines(entry);
             self.scan_tagged_value(entry);
             if is_key_material(entry) {
                 self.add(entry.span(), entry.key);
-            } else if let Some(at) = Some(entry)
-                .filter(|entry| key_may_contain_value(*entry))
-                .and_then(|entry| secret_in_key(entry.key))
+            } else if key_may_contain_value(entry)
+                && let Some(at) = secret_in_key(entry.key)
             {
                 self.add(entry.key_part(at..entry.key.len()), &entry.key[at..]);
             }
-            for part in secret_parts(entry.key, entry.value).into_iter().filter(|_| entry.value != UNKNOWN) {
+
+            if entry.value == UNKNOWN {
+                continue;
+            }
+            for part in secret_parts(entry.key, entry.value) {
                 let text = &entry.value[part.clone()];
-                let whole = part == (0..entry.value.len());
-                referenced.extend(placeholder_names(entry).filter(|_| whole));
-                let span = if whole { entry.value_span } else { entry.value_part(part) };
+                let is_whole_value = part == (0..entry.value.len());
+                if is_whole_value {
+                    referenced.extend(placeholder_names(entry));
+                }
+                let span = if is_whole_value { entry.value_span } else { entry.value_part(part) };
                 self.add(span, text);
+
                 // The secret may also appear elsewhere in its raw source form.
                 let raw = entry.document().text(span);
                 let is_expression = is_code && !raw.starts_with(['"', '\'']);
@@ -171,6 +181,8 @@ impl Secrets {
                 }
             }
         }
+
+        // A value that a secret refers to with a placeholder is a secret too.
         for entry in document.entries().filter(|entry| referenced.contains(entry.raw_key())) {
             self.add(entry.value_span, entry.value);
         }
@@ -191,7 +203,7 @@ impl Secrets {
             let is_setting_without_sign = || {
                 has_setting_name(entry)
                     && looks_like_name(entry.key.as_bytes())
-                    && (entry.key.contains('[') || !is_unfinished && entry.key.contains('.'))
+                    && (entry.key.contains('[') || (!is_unfinished && entry.key.contains('.')))
             };
             if follows_secret && !is_plain_setting(entry) && !is_known() && !is_setting_without_sign() {
                 self.add(entry.span(), entry.key);
@@ -200,11 +212,12 @@ impl Secrets {
                 // The lines after a JAAS entry are its options, which messages need to mention.
                 let is_jaas = entry.key.contains("jaas") || entry.value.contains("LoginModule");
                 let is_secret =
-                    is_secret_key(entry.key) || is_known() && !is_public_setting(entry.key, entry.value);
+                    is_secret_key(entry.key) || (is_known() && !is_public_setting(entry.key, entry.value));
                 // The rest of an empty secret or an unterminated PEM block may be anywhere below it.
                 is_unfinished |=
                     is_secret && (entry.value.is_empty() || entry.value.starts_with("-----BEGIN"));
-                follows_secret = !is_jaas && (is_secret || is_unfinished) || is_key_material(entry);
+                let secret_may_continue = !is_jaas && (is_secret || is_unfinished);
+                follows_secret = secret_may_continue || is_key_material(entry);
             }
         }
     }
@@ -273,18 +286,18 @@ impl Secrets {
 
     fn add_text(&mut self, text: &str) {
         let text = text.trim();
-        if text.len() >= MIN_PATTERN_LEN && !is_common_word(text) && text.parse::<bool>().is_err() {
-            self.matcher.add(text);
-            // Rules may quote part of a secret, such as an option's value or the password after a user name.
-            let parts = text
-                .split(|char: char| char.is_whitespace() || matches!(char, ';' | ','))
-                .filter_map(|option| {
-                    let (_, value) = option.split_once(['=', ':'])?;
-                    Some(value.trim_matches(['"', '\'']))
-                });
-            let long =
-                |part: &&str| part.len() > MIN_PATTERN_LEN && *part != "false" && !is_common_word(part);
-            parts.filter(long).for_each(|part| self.matcher.add(part));
+        if text.len() < MIN_PATTERN_LEN || is_common_word(text) || text.parse::<bool>().is_ok() {
+            return;
+        }
+        self.matcher.add(text);
+
+        // Rules may quote part of a secret, such as an option's value or the password after a user name.
+        for option in text.split(|char: char| char.is_whitespace() || matches!(char, ';' | ',')) {
+            let Some((_, value)) = option.split_once(['=', ':']) else { continue };
+            let value = value.trim_matches(['"', '\'']);
+            if value.len() > MIN_PATTERN_LEN && value != "false" && !is_common_word(value) {
+                self.matcher.add(value);
+            }
         }
     }
 }
@@ -310,16 +323,15 @@ pub(super) fn placeholder_names(entry: Entry<'_>) -> impl Iterator<Item = &str> 
 /// parses as a key.
 pub(super) fn has_setting_name(entry: Entry<'_>) -> bool {
     let has_value = entry.separator != Separator::None && !entry.value.trim_matches('=').is_empty();
-    KeyId::named(entry.key).is_some()
-        || has_value
-        || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes())
+    let is_compound_name = || entry.key.contains(['.', '[']) && looks_like_name(entry.key.as_bytes());
+    KeyId::named(entry.key).is_some() || has_value || is_compound_name()
 }
 
 /// Whether an entry is a setting even if it follows a secret.
 fn is_plain_setting(entry: Entry<'_>) -> bool {
     let is_assignment = matches!(entry.separator, Separator::Equals | Separator::Colon);
     KeyId::named(entry.key).is_some()
-        || is_assignment && has_setting_name(entry) && looks_like_name(entry.key.as_bytes())
+        || (is_assignment && has_setting_name(entry) && looks_like_name(entry.key.as_bytes()))
 }
 
 /// Whether a key may have a value joined to it: the entry has no value, or the key has characters that are
@@ -340,10 +352,16 @@ fn file_offset(source: &Source, span: Span, text: &str, at: usize) -> usize {
 
 /// Whether a key is really a token or a line of Base64, split from its value by a missing backslash.
 fn is_key_material(Entry { key, value, .. }: Entry<'_>) -> bool {
+    let is_base64 =
+        key.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'='));
+    if !is_base64 {
+        return false;
+    }
+
     let has = |class: fn(&u8) -> bool| key.as_bytes().iter().any(class);
-    key.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/' | b'='))
-        && (key.len() >= 40 && has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase)
-            || value.trim_matches('=').is_empty() && !looks_like_name(key.as_bytes()))
+    let is_long_mixed_case = key.len() >= 40 && has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase);
+    let is_bare_token = || value.trim_matches('=').is_empty() && !looks_like_name(key.as_bytes());
+    is_long_mixed_case || is_bare_token()
 }
 
 #[cfg(test)]

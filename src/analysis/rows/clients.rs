@@ -189,12 +189,12 @@ impl ListedClient {
 
     /// Whether source code that was not followed may give the client a guarantee.
     pub(crate) fn is_left_to_code(&self, guarantee: DeliveryGuarantee) -> bool {
-        self.lines.left_to_code.contains(&guarantee) || self.role.is_none() && is_source_code(&self.path)
+        self.lines.left_to_code.contains(&guarantee) || (self.role.is_none() && is_source_code(&self.path))
     }
 
     /// Whether a base revision has this row only to compare a new environment with.
     pub(crate) fn is_anticipated(&self) -> bool {
-        self.declared.as_ref().is_some_and(|own| own.added_later_by().is_some())
+        self.declared.as_ref().is_some_and(|declared| declared.added_later_by().is_some())
     }
 
     /// Whether each of the row's environments is a stage before production.
@@ -231,12 +231,13 @@ impl ListedClient {
     /// Formats the place of the cause of a failed start. Without such a line, it is the call that creates the client, or
     /// else its file.
     pub(crate) fn failure_location(&self) -> String {
-        match &self.failing_line {
-            // A line of rendered output is in no file that the user can open.
-            Some(at) if self.identity.rendered.is_none() => format!("{}:{}", at.source.name(), at.line()),
-            _ if self.call.is_some() => self.location(),
-            _ => self.path.clone(),
+        // A line of rendered output is in no file that the user can open.
+        if let Some(at) = &self.failing_line
+            && self.identity.rendered.is_none()
+        {
+            return format!("{}:{}", at.source.name(), at.line());
         }
+        if self.call.is_some() { self.location() } else { self.path.clone() }
     }
 
     /// Names the client's service, the client and its profile, as far as it has them.
@@ -247,20 +248,25 @@ impl ListedClient {
 
     /// Returns the title, followed by the environments of a declared client.
     pub(crate) fn title_with_environments(&self) -> Option<String> {
-        let declared =
-            describe_declared_environments(&self.environments).filter(|_| self.identity.is_declared);
-        self.title().into_iter().chain(declared).reduce(join_names)
+        if !self.identity.is_declared {
+            return self.title();
+        }
+        let environments = describe_declared_environments(&self.environments);
+        self.title().into_iter().chain(environments).reduce(join_names)
     }
 
     /// Returns `fails to start`, followed by the releases unless it applies to all. `None` if the client may start.
     pub(crate) fn describe_failure(&self) -> Option<String> {
-        let scope = match self.failing_on {
-            releases if releases.is_empty() => return None,
-            releases if releases != self.releases => {
-                format!(" on {}", crate::base::text::format_releases(releases, self.releases))
-            }
-            _ if self.is_release_assumed => " on the assumed release".into(),
-            _ => String::new(),
+        if self.failing_on.is_empty() {
+            return None;
+        }
+
+        let scope = if self.failing_on != self.releases {
+            format!(" on {}", crate::base::text::format_releases(self.failing_on, self.releases))
+        } else if self.is_release_assumed {
+            " on the assumed release".into()
+        } else {
+            String::new()
         };
         Some(format!("fails to start{scope}"))
     }

@@ -40,11 +40,11 @@ fn merge<'a>(
     let (_, max_count) = clients.size_hint();
     let mut merged: Vec<Cow<'a, ListedClient>> = Vec::with_capacity(max_count.unwrap_or(0));
     for client in clients {
-        let is_match = |known: &ListedClient| is_same_construction(known, &client) && is_same(known, &client);
+        let is_match = |row: &ListedClient| is_same_construction(row, &client) && is_same(row, &client);
         let in_file =
-            merged.iter_mut().rev().take_while(|known| client.call.is_some() && known.path == client.path);
-        match in_file.filter(|known| is_match(known)).last() {
-            Some(known) => absorb(known.to_mut(), client.into_owned(), scope),
+            merged.iter_mut().rev().take_while(|row| client.call.is_some() && row.path == client.path);
+        match in_file.filter(|row| is_match(row)).last() {
+            Some(row) => absorb(row.to_mut(), client.into_owned(), scope),
             None => merged.push(client),
         }
     }
@@ -85,17 +85,21 @@ fn absorb(client: &mut ListedClient, mut other: ListedClient, scope: &str) {
     if matches!(other.evidence, EvidenceLevel::Inferred(_)) {
         client.evidence = other.evidence;
     }
+
     // The order of the callers must not decide the name.
     if other.identity.name < client.identity.name {
         std::mem::swap(&mut client.name, &mut other.name);
         std::mem::swap(&mut client.call, &mut other.call);
         client.identity = other.identity;
     }
+
     if let (Some(call), Some(mut other)) = (&mut client.call, other.call) {
         other.settings.retain(|setting| !call.settings.contains(setting));
         call.settings.append(&mut other.settings);
     }
     other.outside_sources.retain(|reason| !client.outside_sources.contains(reason));
     client.outside_sources.append(&mut other.outside_sources);
-    client.guarantees.iter_mut().zip(other.guarantees).for_each(|(cell, new)| cell.merge(new, scope));
+    for (cell, other_cell) in client.guarantees.iter_mut().zip(other.guarantees) {
+        cell.merge(other_cell, scope);
+    }
 }

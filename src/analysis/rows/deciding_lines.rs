@@ -69,84 +69,25 @@ impl DecidingLines {
     pub(super) fn of(client: &ResolvedClient<'_>, written: Option<&ResolvedClient<'_>>) -> Self {
         let effective = &client.effective;
         let layered = client.document.client();
-        let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys);
-        let prefix = section_prefix(client.document, effective);
-        let is_plain = client.inner.is_none() && layered.is_none_or(|own| own.call.is_none());
-        let remedies = DeliveryGuarantee::for_role(effective.role)
-            .map(|own| &own.keys()[0])
-            .filter(|_| is_plain)
-            .filter_map(|key| {
-                Some((
-                    key.name(),
-                    assignment(
-                        client.document,
-                        None,
-                        &format!("{prefix}{}", key.name()),
-                        strong_value(*key)?,
-                    ),
-                ))
-            });
-        let own = keys
-            .chain(&[key::AUTO_OFFSET_RESET, key::BOOTSTRAP_SERVERS, key::TRANSACTION_TIMEOUT_MS])
-            .filter_map(|key| {
-                let entry = client.entry(*key)?;
-                let line =
-                    SettingLine::new(key.name(), entry, effective.value(*key) != Some(&Value::Unknown))?;
-                let value = strong_value(*key).filter(|_| !effective.version.family().is_go());
-                let remedy = value.map(|value| assignment(client.document, Some(entry), key.name(), value));
-                Some(SettingLine { remedy, ..line })
-            });
-        let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
-        let switch = switch.and_then(|entry| {
-            let mode = ["exactly_once_v2", "exactly_once_beta", "exactly_once"]
-                .into_iter()
-                .find(|mode| entry.value.starts_with(mode));
-            let remedy = mode.map(|mode| assignment(client.document, Some(entry), STREAMS_SWITCH, mode));
-            Some(SettingLine { remedy, ..SettingLine::new(STREAMS_SWITCH, entry, mode.is_some())? })
-        });
-        let caveats = layered
-            .into_iter()
-            .flat_map(|own| &own.caveats)
-            .filter(|caveat| {
-                caveat.releases.contains(effective.version)
-                    && (caveat.effect != CaveatEffect::MayProvide
-                        || caveat.guarantee == DeliveryGuarantee::Transactional)
-            })
-            .filter_map(|caveat| {
-                Some(WeakLine {
-                    guarantee: caveat.guarantee,
-                    reason: caveat.reason.clone(),
-                    at: caveat.at.clone()?,
-                    is_override: false,
-                })
-            });
-        let overrides = layered.into_iter().flat_map(|own| &own.overrides).flat_map(|line| {
-            line.removes.iter().filter_map(|&guarantee| {
-                let reason = format!("this line sets {}", line.setting.as_ref()?);
-                Some(WeakLine { guarantee, reason, at: line.at.clone(), is_override: true })
-            })
-        });
+        let is_left_as_written = |guarantee: &DeliveryGuarantee| match written {
+            Some(written) => is_left_to_code(*guarantee, written),
+            None => is_left_to_code(*guarantee, client),
+        };
         let prefixes = id_entries(client).filter_map(|entry| Some(split_own_name(entry.raw_key())?.0));
+        let layers = layered.into_iter().flat_map(|layered| &layered.layers);
+
         Self {
-            settings: own.chain(switch).collect(),
-            weak: caveats.chain(overrides).collect(),
+            settings: setting_lines(client),
+            weak: weak_lines(client),
             prefix: prefixes.max_by_key(|prefix| prefix.len()).unwrap_or_default().into(),
-            left_to_code: DeliveryGuarantee::for_role(effective.role)
-                .filter(|own| {
-                    written.map_or_else(
-                        || is_left_to_code(*own, client),
-                        |written| is_left_to_code(*own, written),
-                    )
-                })
-                .collect(),
+            left_to_code: DeliveryGuarantee::for_role(effective.role).filter(is_left_as_written).collect(),
             may_not_be_created: effective.caveats.iter().any(|caveat| {
                 caveat.effect == CaveatEffect::Decides && caveat.at.is_none() && caveat.remedy.is_some()
             }),
-            remedies: remedies.collect(),
+            remedies: remedies_without_code(client),
             conflicts: conflicts_with_idempotence(client),
             mode: written.map_or_else(|| DeliveryMode::of(client), DeliveryMode::of),
-            open_layers: layered
-                .map_or(0, |own| own.layers.iter().filter(|layer| layer.open.is_some()).count()),
+            open_layers: layers.filter(|layer| layer.open.is_some()).count(),
             has_code: layered.is_some_and(LayeredClient::has_code),
         }
     }
@@ -154,6 +95,78 @@ impl DecidingLines {
     pub(crate) fn setting(&self, key: &str) -> Option<&SettingLine> {
         self.settings.iter().filter(|line| line.key == key).min_by_key(|line| line.is_known)
     }
+}
+
+/// Returns [`DecidingLines::settings`].
+fn setting_lines(client: &ResolvedClient<'_>) -> Vec<SettingLine> {
+    let effective = &client.effective;
+    let is_go = effective.version.family().is_go();
+    let keys = DeliveryGuarantee::for_role(effective.role).flat_map(DeliveryGuarantee::keys).chain(&[
+        key::AUTO_OFFSET_RESET,
+        key::BOOTSTRAP_SERVERS,
+        key::TRANSACTION_TIMEOUT_MS,
+    ]);
+    let lines = keys.filter_map(|key| {
+        let entry = client.entry(*key)?;
+        let line = SettingLine::new(key.name(), entry, effective.value(*key) != Some(&Value::Unknown))?;
+        let value = if is_go { None } else { strong_value(*key) };
+        let remedy = value.map(|value| assignment(client.document, Some(entry), key.name(), value));
+        Some(SettingLine { remedy, ..line })
+    });
+
+    let switch = client.inner.and_then(|_| client.document.last(STREAMS_SWITCH));
+    let switch = switch.and_then(|entry| {
+        let mode = ["exactly_once_v2", "exactly_once_beta", "exactly_once"]
+            .into_iter()
+            .find(|mode| entry.value.starts_with(mode));
+        let remedy = mode.map(|mode| assignment(client.document, Some(entry), STREAMS_SWITCH, mode));
+        Some(SettingLine { remedy, ..SettingLine::new(STREAMS_SWITCH, entry, mode.is_some())? })
+    });
+    lines.chain(switch).collect()
+}
+
+/// Returns [`DecidingLines::weak`].
+fn weak_lines(client: &ResolvedClient<'_>) -> Vec<WeakLine> {
+    let Some(layered) = client.document.client() else { return Vec::new() };
+
+    let caveats = layered.caveats.iter().filter(|caveat| {
+        caveat.releases.contains(client.effective.version)
+            && (caveat.effect != CaveatEffect::MayProvide
+                || caveat.guarantee == DeliveryGuarantee::Transactional)
+    });
+    let caveats = caveats.filter_map(|caveat| {
+        Some(WeakLine {
+            guarantee: caveat.guarantee,
+            reason: caveat.reason.clone(),
+            at: caveat.at.clone()?,
+            is_override: false,
+        })
+    });
+
+    let overrides = layered.overrides.iter().flat_map(|line| {
+        line.removes.iter().filter_map(|&guarantee| {
+            let reason = format!("this line sets {}", line.setting.as_ref()?);
+            Some(WeakLine { guarantee, reason, at: line.at.clone(), is_override: true })
+        })
+    });
+    caveats.chain(overrides).collect()
+}
+
+/// Returns [`DecidingLines::remedies`].
+fn remedies_without_code(client: &ResolvedClient<'_>) -> Vec<(&'static str, String)> {
+    let document = client.document;
+    let is_built_in_code = document.client().is_some_and(|layered| layered.call.is_some());
+    if client.inner.is_some() || is_built_in_code {
+        return Vec::new();
+    }
+
+    let prefix = section_prefix(document, &client.effective);
+    let remedies = DeliveryGuarantee::for_role(client.effective.role).filter_map(|guarantee| {
+        let key = guarantee.keys()[0];
+        let name = format!("{prefix}{}", key.name());
+        Some((key.name(), assignment(document, None, &name, strong_value(key)?)))
+    });
+    remedies.collect()
 }
 
 /// Returns [`DecidingLines::conflicts`]. Go's clients have fields instead of keys, so their remedies name no line.
@@ -219,7 +232,8 @@ fn quote(key: &str, entry: Entry<'_>) -> String {
 fn strong_value(key: KeyId) -> Option<&'static str> {
     let mut remedies = DeliveryGuarantee::ALL.into_iter().flat_map(DeliveryGuarantee::remedies);
     // Without idempotence, only one request in flight keeps the order.
-    let remedy = remedies.find(|(own, _)| *own == key && key != key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
+    let remedy = remedies
+        .find(|(remedy_key, _)| *remedy_key == key && key != key::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION);
     remedy.map(|(_, value)| *value)
 }
 

@@ -34,7 +34,7 @@ pub(crate) struct Answers {
 impl Answers {
     /// Returns the written answer, if it is the only known one.
     pub(crate) fn only_written(self) -> Option<bool> {
-        self.written.filter(|_| self.proved.is_none())
+        if self.proved.is_none() { self.written } else { None }
     }
 }
 
@@ -50,9 +50,9 @@ impl ListedGuarantee {
         cell.written = written.map(|written| Self::of(guarantee, written).into());
         if cell.as_written().answer.holds.is_none() {
             cell.own = Self::own(guarantee, config, client).map(Box::new);
-            let known = config.resolve_known_settings(client.inner, client.effective.version).pop();
-            cell.visible =
-                known.map(|known| Self::of(guarantee, &known)).filter(Self::is_written_no).map(Box::new);
+            let known_part = config.resolve_known_settings(client.inner, client.effective.version).pop();
+            let visible = known_part.map(|known_part| Self::of(guarantee, &known_part));
+            cell.visible = visible.filter(Self::is_written_no).map(Box::new);
         }
         cell
     }
@@ -85,7 +85,10 @@ impl ListedGuarantee {
 
     /// Returns the cell with the written answer. It differs from this one only if the proved answer is unknown.
     pub(crate) fn as_written(&self) -> &Self {
-        self.written.as_deref().filter(|_| self.answer.holds.is_none()).unwrap_or(self)
+        match &self.written {
+            Some(written) if self.answer.holds.is_none() => written,
+            _ => self,
+        }
     }
 
     /// Returns the written answer as it would be without overrides, so that those cannot hide a change.
@@ -105,7 +108,9 @@ impl ListedGuarantee {
     /// Calls `change` with this cell and with those of its other answers.
     pub(crate) fn for_each_answer(&mut self, change: &mut impl FnMut(&mut Self)) {
         change(self);
-        self.written.iter_mut().chain(&mut self.own).chain(&mut self.visible).for_each(|other| change(other));
+        for other in self.written.iter_mut().chain(&mut self.own).chain(&mut self.visible) {
+            change(other);
+        }
     }
 
     /// Keeps only what is also true of `other`. If an answer differs, `scope` is appended to its reason.
@@ -117,10 +122,12 @@ impl ListedGuarantee {
             Box::new(cell)
         };
         let written = (self.written.is_some() || other.written.is_some()).then(|| merged(Self::as_written));
-        let own = (self.own.is_some() || other.own.is_some()).then(|| merged(Self::without_overrides));
+        let without_overrides =
+            (self.own.is_some() || other.own.is_some()).then(|| merged(Self::without_overrides));
+
         self.merge_answer(other, scope);
         self.written = written;
-        self.own = own;
+        self.own = without_overrides;
         self.visible = weak.map(Box::new);
     }
 
@@ -159,10 +166,15 @@ impl ListedGuarantee {
             self.answer.holds = None;
             self.answer.set_reason(format!("it differs on {}", release.format_with_library()));
         }
-        if let Some((cell, written)) = self.written.as_mut().zip(written) {
+
+        if let Some(cell) = &mut self.written
+            && let Some(written) = written
+        {
             cell.add_release(config, written, None);
         }
-        if let Some((cell, other)) = self.own.as_mut().zip(Self::own(self.guarantee, config, client)) {
+        if let Some(cell) = &mut self.own
+            && let Some(other) = Self::own(self.guarantee, config, client)
+        {
             cell.merge_answer(other, "on some releases");
         }
     }

@@ -53,7 +53,9 @@ impl ListedClient {
             sum = sum.wrapping_add(hash);
             let is_common =
                 entry.span().is_empty() || COMMON_KEYS.iter().any(|part| entry.key.contains(part));
-            self.distinctive_settings.extend((!is_common).then_some(hash));
+            if !is_common {
+                self.distinctive_settings.push(hash);
+            }
         }
         self.settings_hash = Some(sum);
 
@@ -74,15 +76,17 @@ impl ListedClient {
         self.releases = self.releases.union(VersionSet::one(version));
         self.failing_on = self.failing_on.union(release_if_failing(client));
         self.failing_line = self.failing_line.take().or_else(|| failing_line(client));
-        self.guarantees.iter_mut().for_each(|listed| listed.add_release(config, client, written));
+        for cell in &mut self.guarantees {
+            cell.add_release(config, client, written);
+        }
     }
 }
 
 /// Returns whether a client's settings make it transactional, and its timeout.
 fn transaction_facts(ResolvedClient { effective, .. }: &ResolvedClient<'_>) -> (bool, Option<i64>) {
-    let has_id = effective.guarantees.transactional == Some(true)
-        || effective.withdrawn.contains(&DeliveryGuarantee::Transactional)
-            && effective.value(key::TRANSACTIONAL_ID) != Some(&Value::Null);
+    let has_withdrawn_id = effective.withdrawn.contains(&DeliveryGuarantee::Transactional)
+        && effective.value(key::TRANSACTIONAL_ID) != Some(&Value::Null);
+    let has_id = effective.guarantees.transactional == Some(true) || has_withdrawn_id;
     (has_id, effective.certain_value(key::TRANSACTION_TIMEOUT_MS).and_then(Value::as_number))
 }
 
@@ -139,14 +143,14 @@ impl<'a> ResolvablePart<'a> {
     pub(super) fn key(&self, client: Option<&ResolvedClient<'_>>) -> ClientKey {
         let path = self.path.to_owned();
         let part = self.index;
-        match client.filter(|_| !self.has_unknown_role()) {
-            Some(client) => ClientKey::Read {
+        match client {
+            Some(client) if !self.has_unknown_role() => ClientKey::Read {
                 path,
                 part,
                 role: client.effective.role,
                 inner: client.inner.map(|inner| inner.qualified_name()),
             },
-            None => ClientKey::Undecided { path, part },
+            _ => ClientKey::Undecided { path, part },
         }
     }
 
@@ -193,46 +197,56 @@ impl<'a> ResolvablePart<'a> {
             );
             return vec![ListedClient { keys: vec![self.key(None)], ..client }];
         }
+
         let mut listed: Vec<ListedClient> = Vec::new();
         self.for_each_client(|config, client| {
             let role = client.effective.role;
             let version = client.effective.version;
             let as_written = config.as_written();
             let written = as_written.as_ref().and_then(|config| config.resolve_client(client.inner, version));
-            let mut new = ListedClient::new(document, self.client_span(role), evidence);
-            new.inner = client.inner.map(|inner| inner.qualified_name());
-            new.name = new.name.into_iter().chain(new.inner.clone()).reduce(join_names);
-            if let Some(known) =
-                listed.iter_mut().find(|known| (known.role, &known.name) == (Some(role), &new.name))
-            {
-                return known.add_release(config, client, written.as_ref());
+
+            let mut row = ListedClient::new(document, self.client_span(role), evidence);
+            row.inner = client.inner.map(|inner| inner.qualified_name());
+            row.name = row.name.into_iter().chain(row.inner.clone()).reduce(join_names);
+
+            // A client has one row for all of its releases.
+            let is_same_client = |other: &ListedClient| other.role == Some(role) && other.name == row.name;
+            if let Some(existing) = listed.iter_mut().find(|other| is_same_client(other)) {
+                return existing.add_release(config, client, written.as_ref());
             }
-            new.guarantees = DeliveryGuarantee::for_role(role)
+
+            row.guarantees = DeliveryGuarantee::for_role(role)
                 .map(|guarantee| ListedGuarantee::new(guarantee, config, client, written.as_ref()))
                 .collect();
-            new.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
+            row.outside_sources = sorted_unique(config.outside_sources().map(str::to_owned));
+            row.keys.push(self.key(Some(client)));
+            row.placeholder_defaults = placeholder_defaults(document);
+            row.declared = document.client().and_then(|client| client.declared.clone());
+            row.project_facts = ProjectFacts::of(document);
+            if detail == RowDetail::Full {
+                row.add_full_detail(client, written.as_ref());
+            }
+
+            row.role = Some(role);
+            row.releases = VersionSet::one(version);
+            row.failing_on = release_if_failing(client);
+            row.failing_line = failing_line(client);
             let group =
                 client.effective.setting(key::GROUP_ID).filter(|group| matches!(group.value, Value::Text(_)));
-            new.keys.push(self.key(Some(client)));
-            new.placeholder_defaults = placeholder_defaults(document);
-            new.declared = document.client().and_then(|client| client.declared.clone());
-            new.project_facts = ProjectFacts::of(document);
-            if detail == RowDetail::Full {
-                new.add_full_detail(client, written.as_ref());
-            }
-            new.failing_on = release_if_failing(client);
-            new.failing_line = failing_line(client);
+            row.group = group.map(Setting::display_value);
+
             let reset = |client: &ResolvedClient<'_>| {
                 client.effective.setting(key::AUTO_OFFSET_RESET).map(Setting::display_value)
             };
-            new.offset_reset = written.as_ref().map_or_else(|| reset(client), reset);
-            new.group = group.map(Setting::display_value);
-            (new.needs_window, new.transaction_timeout) =
+            row.offset_reset = written.as_ref().map_or_else(|| reset(client), reset);
+            (row.needs_window, row.transaction_timeout) =
                 written.as_ref().map_or_else(|| transaction_facts(client), transaction_facts);
-            new.role = Some(role);
-            new.releases = VersionSet::one(client.effective.version);
-            listed.extend(Some(new).filter(|new| !new.guarantees.is_empty()));
+
+            if !row.guarantees.is_empty() {
+                listed.push(row);
+            }
         });
+
         if listed.is_empty() && self.input.is_scala {
             let reason = "it is for the Scala clients".into();
             listed.push(ListedClient::unresolved(document, self.client_span(Role::Admin), reason, evidence));
@@ -243,7 +257,7 @@ impl<'a> ResolvablePart<'a> {
 
 fn placeholder_defaults(document: &Document) -> Vec<PlaceholderDefault> {
     let defaults = document.entries().filter_map(|entry| {
-        let provenance = entry.setting()?.provenance.as_ref().filter(|own| own.uses_default)?;
+        let provenance = entry.setting()?.provenance.as_ref().filter(|provenance| provenance.uses_default)?;
         let (source, span) = document.locate(entry.span());
         (document.last(entry.key)?.index == entry.index).then(|| PlaceholderDefault {
             key: entry.key.into(),

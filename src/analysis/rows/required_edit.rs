@@ -11,12 +11,15 @@ use crate::{
 pub(super) fn assignment(document: &Document, entry: Option<Entry<'_>>, name: &str, value: &str) -> String {
     let name = entry.map_or_else(|| document.name_of(name), |entry| entry.raw_key().to_owned());
     let name = display_key(&name);
-    let is_python = matches!(document.family(), Family::KafkaPython | Family::Aiokafka);
+    if !matches!(document.family(), Family::KafkaPython | Family::Aiokafka) {
+        return format!("{name}={value}");
+    }
+
     match value {
-        "true" if is_python => format!("{name}=True"),
-        "false" if is_python => format!("{name}=False"),
-        _ if is_python && value.parse::<i64>().is_err() => format!("{name}={value:?}"),
-        _ => format!("{name}={value}"),
+        "true" => format!("{name}=True"),
+        "false" => format!("{name}=False"),
+        number if number.parse::<i64>().is_ok() => format!("{name}={number}"),
+        text => format!("{name}={text:?}"),
     }
 }
 
@@ -51,9 +54,10 @@ pub(super) fn go_setting(family: Family, key: KeyId, value: &str) -> Option<Stri
         }
         _ => {
             // Other keys are derived, and have no field.
-            let own = key.counterpart(family).filter(|own| own.name().starts_with(char::is_uppercase))?;
-            let unit = if own.has_trait(Trait::Duration) { " * time.Millisecond" } else { "" };
-            return Some(format!("{} to {value}{unit}", own.name()));
+            let field =
+                key.counterpart(family).filter(|field| field.name().starts_with(char::is_uppercase))?;
+            let unit = if field.has_trait(Trait::Duration) { " * time.Millisecond" } else { "" };
+            return Some(format!("{} to {value}{unit}", field.name()));
         }
     };
     go_guarantee(family, guarantee).map(String::from)

@@ -47,17 +47,21 @@ pub(crate) fn report_uncommitted_reads(
         let Some(client) = config.resolve_client(client.inner, client.effective.version) else { return };
         by_release.extend(finding_on_release(part.input.id, config, &client, writer, &mut corrections));
     });
+
     let mut finding = by_release.into_iter().reduce(|newer, older| add_older_release(newer, &older))?;
     let mut advice = AdviceTable::default();
     if reader.has_guarantee(ReadCommitted).is_none() {
         advice.add(Clause::Note("settings that were not read may override this".into()), &mut finding);
     }
     let mut violation = policy::apply_to_pipeline_reader(finding, advice, &corrections, &part.input, options);
+
     // Baselines know the setting of a plain or declared file by the key that the client receives.
     let document = part.input.document;
-    for key in violation.finding.keys.iter_mut().filter(|_| !document.is_whole_file()) {
-        if let Some(entry) = document.last(key).filter(|entry| !entry.span().is_empty()) {
-            *key = entry.raw_key().into();
+    if !document.is_whole_file() {
+        for key in &mut violation.finding.keys {
+            if let Some(entry) = document.last(key).filter(|entry| !entry.span().is_empty()) {
+                *key = entry.raw_key().into();
+            }
         }
     }
     Some(Violation { client: part.index, ..violation })
@@ -75,6 +79,7 @@ fn finding_on_release(
     let document = client.document;
     let entry = status.entry.map(|index| document.entry(index)).filter(|entry| !entry.span().is_empty());
     let name = entry.map_or(status.key.name(), |entry| entry.key);
+
     let mut details = Details::new([(Argument::Owner, writer.into())]);
     let mut setting = String::new();
     if let Some(value) = status.value {
@@ -84,6 +89,7 @@ fn finding_on_release(
             condition = ", with auto-commit off";
             corrections.extend(Correction::suggests_manual_commits());
         }
+
         details.variant = Some(Variant::Pipeline);
         details.arguments.push((Argument::Key, status.key.name().into()));
         details.arguments.push((Argument::Value, value));
@@ -94,6 +100,7 @@ fn finding_on_release(
         details.variant = Some(Variant::Unsupported);
         details.arguments.push((Argument::Fault, status.because));
     }
+
     let inner =
         client.inner.map(|inner| InnerClient { of: inner.of.into(), role: Role::Consumer, is_late: false });
     let mut finding = Finding {
@@ -108,6 +115,7 @@ fn finding_on_release(
             &details,
         )
     };
+
     if let Some(fix) = &mut finding.fix {
         fix.title = format!("set {setting}").into();
     }

@@ -28,13 +28,13 @@ pub(super) fn describe_type(kind: Type, validator: Validator) -> String {
         }
         _ => {}
     }
-    match (kind, kind.bounds()) {
-        (Type::Long, _) if !matches!(validator, Validator::Range { .. } | Validator::RangeOr { .. }) => {
-            "an integer".into()
-        }
-        (Type::Boolean, _) => "true or false".into(),
-        (Type::Double, _) => "a number".into(),
-        (_, Some((lower, upper))) => {
+
+    let has_range = matches!(validator, Validator::Range { .. } | Validator::RangeOr { .. });
+    match (kind, kind.bounds(), validator) {
+        (Type::Long, ..) if !has_range => "an integer".into(),
+        (Type::Boolean, ..) => "true or false".into(),
+        (Type::Double, ..) => "a number".into(),
+        (_, Some((lower, upper)), _) => {
             let (min, max) = match validator {
                 Validator::Range { min, max } => (min, max),
                 Validator::RangeOr { min, max, or } => {
@@ -46,12 +46,10 @@ pub(super) fn describe_type(kind: Type, validator: Validator) -> String {
             let upper = if max.is_finite() { format!("{max}") } else { upper.to_string() };
             format!("an integer from {lower} to {upper}")
         }
-        (Type::List, _) if matches!(validator, Validator::List { .. }) => {
-            "a comma-separated list without empty elements".into()
-        }
-        (Type::List, _) => "a comma-separated list".into(),
-        (Type::Class, _) => "a fully qualified class name".into(),
-        _ if validator == Validator::NonEmpty => "a non-empty string".into(),
+        (Type::List, _, Validator::List { .. }) => "a comma-separated list without empty elements".into(),
+        (Type::List, ..) => "a comma-separated list".into(),
+        (Type::Class, ..) => "a fully qualified class name".into(),
+        (.., Validator::NonEmpty) => "a non-empty string".into(),
         _ => "a string".into(),
     }
 }
@@ -105,6 +103,7 @@ pub(super) fn suggest_value(definition: &Definition, text: &str, version: Versio
     {
         return Some((*replacement).into());
     }
+
     if let Some((choices, _)) = key_choices(definition, version) {
         return closest_choice(choices.iter().copied().filter(|choice| !choice.contains(':')), text);
     }
@@ -114,6 +113,7 @@ pub(super) fn suggest_value(definition: &Definition, text: &str, version: Versio
     if class_name::expects_class_names(definition) {
         return class_name::suggest_class(text, version);
     }
+
     match definition.kind {
         Type::Short | Type::Int | Type::Long => {
             let fits = |amount: &i64| {

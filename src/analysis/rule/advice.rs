@@ -99,8 +99,11 @@ impl Advice {
     /// Adds the cautions of another finding about the same line.
     pub(crate) fn add_cautions_of(&mut self, other: Self, has_fix: bool) {
         for clause in other.clauses {
-            let applies =
-                matches!(clause, Clause::Caution(_)) || matches!(clause, Clause::NoFix(_)) && !has_fix;
+            let applies = match clause {
+                Clause::Caution(_) => true,
+                Clause::NoFix(_) => !has_fix,
+                Clause::Note(_) | Clause::Step(_) => false,
+            };
             if applies && !self.clauses.contains(&clause) {
                 self.clauses.push(clause);
             }
@@ -125,7 +128,9 @@ impl Advice {
     pub(crate) fn write_to(&self, finding: &mut Finding) {
         finding.help = self.help().map(Into::into);
 
-        if let Some((fix, edit)) = finding.fix.as_mut().zip(self.edit.clone()) {
+        if let Some(fix) = &mut finding.fix
+            && let Some(edit) = self.edit.clone()
+        {
             fix.title =
                 self.steps_after_edit().fold(edit, |title, step| format!("{title}; then {step}")).into();
         }

@@ -2,6 +2,9 @@
 
 use crate::kafka::KeyId;
 
+/// The maximum number of digits after the decimal point.
+const MAX_DECIMALS: usize = 9;
+
 /// Parses an amount such as `30MB`, `5 min`, `1_000`, `10.0` or `5000L` into the unit of `key`. Returns
 /// `None` if the unit does not suit the key, or if the result is not an integer.
 pub(super) fn parse(key: KeyId, text: &str) -> Option<i64> {
@@ -11,13 +14,21 @@ pub(super) fn parse(key: KeyId, text: &str) -> Option<i64> {
         .unwrap_or(text.len());
     let (number, unit) = text.split_at(end);
     let factor = unit_factor(key, &unit.to_lowercase())?;
+
     let number = if has_digit_grouping(number) { number.replace(',', "") } else { number.to_owned() };
     let (whole, fraction) = number.split_once('.').unwrap_or((&number, ""));
-    let digits = i128::try_from(fraction.len()).ok().filter(|_| fraction.len() <= 9)?;
-    let scale = (0..digits).fold(1_i128, |scale, _| scale * 10);
+    if fraction.len() > MAX_DECIMALS {
+        return None;
+    }
+
+    // The decimal point is left out and divided back in, so that the arithmetic is exact.
+    let scale = (0..fraction.len()).fold(1_i128, |scale, _| scale * 10);
     let scaled: i128 = format!("{whole}{fraction}").parse().ok()?;
     let product = scaled.checked_mul(i128::from(factor))?;
-    (product % scale == 0).then(|| i64::try_from(product / scale).ok()).flatten()
+    if product % scale != 0 {
+        return None;
+    }
+    i64::try_from(product / scale).ok()
 }
 
 /// Whether the commas in `number` are thousands separators, as in `1,000,000`.
@@ -31,10 +42,12 @@ fn unit_factor(key: KeyId, unit: &str) -> Option<i64> {
     if matches!(unit, "" | "l") {
         return Some(1);
     }
+
     // Template engines print numbers in scientific notation if they treat them as floats.
     if let Some(power) = unit.strip_prefix('e').and_then(|power| power.parse().ok()) {
         return 10_i64.checked_pow(power);
     }
+
     let factor = match key.name().rsplit('.').next()? {
         "ms" => match unit {
             "ms" | "msec" | "millis" | "milliseconds" => 1,

@@ -22,20 +22,27 @@ pub(super) fn merge_texts<'a>(
             None => variants.push((clients, text)),
         }
     }
+
     let (_, first) = *variants.first()?;
     if variants.len() == 1 && !any_missing {
         return Some(first.to_owned());
     }
+
     // The problem and its consequence can change in different releases, so each is merged separately.
     let clauses: Option<Vec<_>> =
         variants.iter().map(|(releases, text)| Some((*releases, text.rsplit_once("): ")?))).collect();
-    if let Some(clauses) = clauses.filter(|_| !any_missing && first.matches("): ").count() == 1) {
+    if let Some(clauses) = clauses
+        && !any_missing
+        && first.matches("): ").count() == 1
+    {
         let (problems, effects): (Vec<_>, Vec<_>) = clauses
             .into_iter()
             .map(|(releases, (problem, effect))| ((releases, Some(problem)), (releases, Some(effect))))
             .unzip();
         return Some(format!("{}): {}", merge_texts(problems)?, merge_texts(effects)?));
     }
+
+    // Measure the common prefix, in whole words.
     let mut before = variants
         .iter()
         .fold(first.len(), |length, (_, other)| length.min(common_prefix_len(first.chars(), other.chars())));
@@ -44,20 +51,25 @@ pub(super) fn merge_texts<'a>(
     while first[..before].ends_with(", ") {
         before = first[..before - 2].rfind(is_word_separator).map_or(0, |at| at + 1);
     }
+
+    // Measure the common suffix of the rest in the same way.
     let rest = |text: &'a str| &text[before..];
-    let last = rest(first);
-    let mut after = variants.iter().fold(last.len(), |length, (_, other)| {
+    let first_rest = rest(first);
+    let mut after = variants.iter().fold(first_rest.len(), |length, (_, other)| {
         let other = rest(other);
-        length.min(common_prefix_len(last.chars().rev(), other.chars().rev())).min(other.len())
+        length.min(common_prefix_len(first_rest.chars().rev(), other.chars().rev())).min(other.len())
     });
-    let tail = &last[last.len() - after..];
+    let tail = &first_rest[first_rest.len() - after..];
     after = tail.find(is_word_separator).map_or(0, |at| tail.len() - at);
-    while let Some(list) = strip_list_separator(&last[last.len() - after..]) {
+    while let Some(list) = strip_list_separator(&first_rest[first_rest.len() - after..]) {
         after = list.find(is_word_separator).map_or(0, |at| list.len() - at);
     }
+
+    // The whole texts are labelled if one of them would have no part of its own to label.
     if variants.len() == 1 || variants.iter().any(|(_, text)| rest(text).len() == after) {
         (before, after) = (0, 0);
     }
+
     let middles: Vec<&str> = variants.iter().map(|(_, text)| &text[before..text.len() - after]).collect();
     let separator = if middles.iter().any(|middle| middle.contains([',', ';'])) { "; " } else { ", " };
     let named = variants.iter().zip(&middles).map(|((releases, _), middle)| {
@@ -79,8 +91,8 @@ fn strip_list_separator(text: &str) -> Option<&str> {
 }
 
 /// Returns the length in bytes of the common prefix of two character sequences.
-fn common_prefix_len(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
-    one.zip(other).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum()
+fn common_prefix_len(left: impl Iterator<Item = char>, right: impl Iterator<Item = char>) -> usize {
+    left.zip(right).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum()
 }
 
 /// Whether a character separates words. Every separator is one byte long.

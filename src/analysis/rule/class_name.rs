@@ -84,12 +84,12 @@ fn kind_of(name: &str, version: Version) -> Option<ClassKind> {
 pub(super) fn similar_class(name: &str, version: Version) -> Option<&'static str> {
     let built_in =
         Class::all().iter().filter(|class| class.releases.contains(version)).map(|class| class.name);
-    let known: Vec<&str> = built_in.chain(VendorClass::ALL.iter().map(|class| class.name)).collect();
-    if known.contains(&name) {
+    let known_classes: Vec<&str> = built_in.chain(VendorClass::ALL.iter().map(|class| class.name)).collect();
+    if known_classes.contains(&name) {
         return None;
     }
-    nearest::closest_word(known.iter().copied(), name)
-        .or_else(|| known.iter().copied().find(|class| differs_only_in_package(class, name)))
+    nearest::closest_word(known_classes.iter().copied(), name)
+        .or_else(|| known_classes.iter().copied().find(|class| differs_only_in_package(class, name)))
 }
 
 /// Whether two classes have the same simple name and the same vendor prefix, such as `org.apache.kafka`.
@@ -134,12 +134,14 @@ pub(super) struct ClassHistory {
 /// Explains why `version` lacks the class `name`, and whether one name works on all `checked` releases.
 /// Returns `None` if the class's history is unknown.
 pub(super) fn class_history(name: &str, version: Version, checked: VersionSet) -> Option<ClassHistory> {
-    let known = releases_with_class(name);
-    let first = known.iter().next()?;
-    let available =
+    let name_releases = releases_with_class(name);
+    let first = name_releases.iter().next()?;
+
+    // A class has moved if this release has its simple name in another package.
+    let mut available =
         Class::all().iter().filter(|class| class.releases.contains(version) && class.name != name);
-    let Some(other) = available.into_iter().find(|class| simple_name(class.name) == simple_name(name)) else {
-        let is_partitioner = name.ends_with("Partitioner") && known.newest() < Some(version);
+    let Some(other) = available.find(|class| simple_name(class.name) == simple_name(name)) else {
+        let is_partitioner = name.ends_with("Partitioner") && name_releases.newest() < Some(version);
         let variant = if is_partitioner { Variant::OldPartitioner } else { Variant::Later };
         return (is_partitioner || first > version).then(|| ClassHistory {
             variant,
@@ -147,10 +149,12 @@ pub(super) fn class_history(name: &str, version: Version, checked: VersionSet) -
             release: first,
         });
     };
+
     let other_releases = releases_with_class(other.name);
     let is_newer = other_releases.iter().next() > Some(first);
     let release = if is_newer { other_releases.iter().next()? } else { first };
-    let portable = [(name, known), (other.name, other_releases)]
+
+    let portable = [(name, name_releases), (other.name, other_releases)]
         .into_iter()
         .find(|(_, releases)| checked.difference(*releases).is_empty());
     let (variant, replacement) = match (portable, is_newer) {

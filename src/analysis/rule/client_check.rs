@@ -74,15 +74,17 @@ fn check_branches(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation>
         for mut violation in run_rules(&branch, options) {
             let finding = &mut violation.finding;
             let is_at_entry = finding.span.is_some_and(|span| span.start == entry.key_span.start);
-            if is_at_entry
-                && PolicyFlag::SingleCause.applies_to(finding)
-                && finding.outcome != Outcome::RefusesToStart
+            if !is_at_entry
+                || !PolicyFlag::SingleCause.applies_to(finding)
+                || finding.outcome == Outcome::RefusesToStart
             {
-                finding.fix = None;
-                violation.advise(Clause::Note("the template decides whether this line applies".into()));
-                violation.evidence = violation.evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer));
-                violations.push(violation);
+                continue;
             }
+
+            finding.fix = None;
+            violation.advise(Clause::Note("the template decides whether this line applies".into()));
+            violation.evidence = violation.evidence.max(EvidenceLevel::Inferred(Inference::OpenLayer));
+            violations.push(violation);
         }
     }
     violations

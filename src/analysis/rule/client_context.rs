@@ -54,21 +54,25 @@ impl<'a> ClientContext<'a> {
         {
             return Some(false);
         }
+
+        // The remaining tests need a known value.
         if test.equals.is_none() && test.one_of.is_empty() && test.bound().is_none() {
             return Some(true);
         }
         let value = self.value(key)?;
+
         let mut holds = true;
         if let Some(literal) = test.equals {
             holds &= equals_literal(&value, literal)?;
         }
         if !test.one_of.is_empty() {
-            let mut any = false;
+            let mut is_listed = false;
             for literal in test.one_of {
-                any |= equals_literal(&value, *literal)?;
+                is_listed |= equals_literal(&value, *literal)?;
             }
-            holds &= any;
+            holds &= is_listed;
         }
+
         if let Some(min) = test.at_least {
             holds &= value.as_number()? >= self.evaluate_quantity(min)?;
         }

@@ -70,8 +70,10 @@ impl Corrections {
 
     fn add(&mut self, location: RuleLocation, corrections: Vec<Correction>) {
         for correction in corrections {
-            let known = self.0.entry(location).or_default();
-            known.extend((!known.contains(&correction)).then_some(correction));
+            let recorded = self.0.entry(location).or_default();
+            if !recorded.contains(&correction) {
+                recorded.push(correction);
+            }
         }
     }
 
@@ -120,29 +122,35 @@ impl Collector {
         if self.keeps_former_errors && was_error(rule, grade, clients) {
             grade.severity = Severity::Error;
         }
+
         let location = (rule.id, site.file, site.span);
         let latest = self.last_index.get(&location).copied();
         if let Some(index) = latest.and_then(|last| self.find_equal(last, grade, &site)) {
-            let before = self.findings[index].clients;
-            add_keys_and_releases(&mut self.findings[index], site.keys, clients);
-            if !has_constant_texts(rule) {
-                let finding = &mut self.findings[index];
-                let messages = self
-                    .messages
-                    .entry(index)
-                    .or_insert_with(|| vec![(before, Rendered::take_from(finding, &self.advice))]);
-                let mut texts = texts();
-                self.corrections.add(location, std::mem::take(&mut texts.corrections));
-                match messages.iter_mut().find(|(_, other)| *other == texts) {
-                    Some((releases, _)) => *releases = releases.union(clients),
-                    None => messages.push((clients, texts)),
-                }
+            let finding = &mut self.findings[index];
+            let earlier_releases = finding.clients;
+            add_keys_and_releases(finding, site.keys, clients);
+            if has_constant_texts(rule) {
+                return;
+            }
+
+            // The texts may differ by release, so each is kept until `finish` merges them.
+            let messages = self
+                .messages
+                .entry(index)
+                .or_insert_with(|| vec![(earlier_releases, Rendered::take_from(finding, &self.advice))]);
+            let mut texts = texts();
+            self.corrections.add(location, std::mem::take(&mut texts.corrections));
+            match messages.iter_mut().find(|(_, other)| *other == texts) {
+                Some((releases, _)) => *releases = releases.union(clients),
+                None => messages.push((clients, texts)),
             }
             return;
         }
+
         self.last_index.insert(location, self.findings.len());
         // The stored index is one-based.
         self.previous.push(latest.and_then(|index| NonZeroU32::new(u32::try_from(index + 1).ok()?)));
+
         let Rendered { message, label, advice, related, fix, corrections } = texts();
         self.corrections.add(location, corrections);
         let mut finding = Finding {
@@ -161,6 +169,7 @@ impl Collector {
             related,
             fix,
         };
+
         self.advice.set(advice, &mut finding);
         self.findings.push(finding);
     }
@@ -207,6 +216,7 @@ impl Collector {
         if self.findings.iter().all(|finding| finding.roles == self.findings[0].roles) {
             return;
         }
+
         let mut shared: Vec<Finding> = Vec::with_capacity(self.findings.len());
         let mut by_location: HashMap<RuleLocation, Vec<usize>> = HashMap::default();
         for finding in self.findings.drain(..) {
@@ -219,17 +229,13 @@ impl Collector {
                         || other.clients.intersection(releases_with_roles(&finding.roles))
                             == finding.clients.intersection(releases_with_roles(&other.roles)))
             };
+
             let candidates = by_location.entry((finding.rule, finding.file, finding.span)).or_default();
             if let Some(index) = candidates.iter().copied().find(|index| is_equal(&shared[*index])) {
                 let other = &mut shared[index];
-                other.roles.extend(
-                    finding
-                        .roles
-                        .iter()
-                        .filter(|role| !other.roles.contains(role))
-                        .copied()
-                        .collect::<Vec<_>>(),
-                );
+                let new_roles: Vec<_> =
+                    finding.roles.iter().filter(|role| !other.roles.contains(role)).copied().collect();
+                other.roles.extend(new_roles);
                 add_keys_and_releases(other, finding.keys, finding.clients);
             } else {
                 candidates.push(shared.len());
@@ -245,30 +251,39 @@ impl Collector {
         if self.findings.iter().all(|finding| finding.inner.is_empty()) {
             return;
         }
+
         let mut merged: Vec<Finding> = Vec::with_capacity(self.findings.len());
         let mut locations: HashMap<_, Vec<usize>> = HashMap::default();
         for mut finding in self.findings.drain(..) {
-            if !finding.inner.is_empty() {
-                let location = (finding.rule, finding.file, finding.span, finding.keys.first().cloned());
-                let earlier = locations.entry(location).or_default();
-                for index in earlier.iter() {
-                    let first = &mut merged[*index];
-                    if first.message == finding.message {
-                        first.clients = first.clients.union(finding.clients);
-                        first.severity = first.severity.max(finding.severity);
-                        first.outcome = first.outcome.min(finding.outcome);
-                        let new: Vec<_> =
-                            finding.inner.iter().filter(|one| !first.inner.contains(one)).cloned().collect();
-                        first.inner.extend(new);
-                    }
-                    finding.clients = finding.clients.difference(first.clients);
-                }
-                if finding.clients.is_empty() {
-                    continue;
-                }
-                earlier.push(merged.len());
+            if finding.inner.is_empty() {
+                merged.push(finding);
+                continue;
             }
-            merged.push(finding);
+
+            let location = (finding.rule, finding.file, finding.span, finding.keys.first().cloned());
+            let earlier = locations.entry(location).or_default();
+            for index in earlier.iter() {
+                let first = &mut merged[*index];
+                if first.message == finding.message {
+                    first.clients = first.clients.union(finding.clients);
+                    first.severity = first.severity.max(finding.severity);
+                    first.outcome = first.outcome.min(finding.outcome);
+                    let new_clients: Vec<_> = finding
+                        .inner
+                        .iter()
+                        .filter(|client| !first.inner.contains(client))
+                        .cloned()
+                        .collect();
+                    first.inner.extend(new_clients);
+                }
+                finding.clients = finding.clients.difference(first.clients);
+            }
+
+            // The finding remains for the releases that no earlier one covers.
+            if !finding.clients.is_empty() {
+                earlier.push(merged.len());
+                merged.push(finding);
+            }
         }
         self.findings = merged;
     }
@@ -279,20 +294,21 @@ impl Collector {
         if self.findings.iter().all(|finding| yields(finding).is_empty()) {
             return;
         }
-        let mut messages: HashMap<RuleLocation, VersionSet> = HashMap::default();
+
+        let mut reported: HashMap<RuleLocation, VersionSet> = HashMap::default();
         for Finding { rule, file, span, clients, .. } in &self.findings {
-            let releases = messages.entry((rule, *file, *span)).or_insert(VersionSet::NONE);
+            let releases = reported.entry((rule, *file, *span)).or_insert(VersionSet::NONE);
             *releases = releases.union(*clients);
         }
+
         for finding in &mut self.findings {
             let marked = finding.related.iter().map(|related| (related.file, Some(related.span)));
             let locations = marked.chain([(finding.file, finding.span)]).collect::<Vec<_>>();
-            for (better, (file, span)) in yields(finding)
-                .iter()
-                .flat_map(|better| locations.iter().map(move |location| (better, *location)))
-            {
-                if let Some(clients) = messages.get(&(better, file, span)) {
-                    finding.clients = finding.clients.difference(*clients);
+            for better in yields(finding) {
+                for (file, span) in &locations {
+                    if let Some(clients) = reported.get(&(better, *file, *span)) {
+                        finding.clients = finding.clients.difference(*clients);
+                    }
                 }
             }
         }
@@ -307,39 +323,47 @@ impl Collector {
         if causes.is_empty() {
             return;
         }
-        // Indexed by the first key and the start of the entry.
+
+        // The failures are indexed by their file, their first key and the start of their entry.
         let mut refusals = Vec::new();
         for (index, finding) in self.findings.iter().enumerate() {
-            let fails = finding.outcome == Outcome::RefusesToStart
-                || finding.outcome == Outcome::FailsLater && finding.severity > Severity::Info;
-            if let Some(span) = finding.span.filter(|_| fails) {
+            let fails_later = finding.outcome == Outcome::FailsLater && finding.severity > Severity::Info;
+            let fails = finding.outcome == Outcome::RefusesToStart || fails_later;
+            if fails && let Some(span) = finding.span {
                 refusals.push(((finding.file, finding.keys.first().cloned(), span.start), index));
             }
         }
         let refusals = group_by_key(refusals);
+
         for mut cause in causes {
-            let mut explained = VersionSet::NONE;
+            // Only the last entry of the same key that starts at or before the cause can enclose it.
             let location = cause.span.unwrap_or_default();
             let at = (cause.file, cause.keys.first().cloned(), location.start);
             let before = refusals[..refusals.partition_point(|(entry, _)| *entry <= at)].last();
             let enclosing = before
-                .filter(|(entry, _)| (entry.0, &entry.1) == (at.0, &at.1))
-                .map_or(&[][..], |(_, found)| found);
+                .filter(|((file, key, _), _)| *file == cause.file && key.as_ref() == cause.keys.first())
+                .map_or(&[][..], |(_, indices)| indices);
+
+            let mut explained = VersionSet::NONE;
             for index in enclosing {
                 let refusal = &mut self.findings[*index];
                 if refusal.span.is_none_or(|span| span.end < location.end) {
                     continue;
                 }
                 explained = explained.union(refusal.clients);
+
                 let mut advice = self.advice.get(&cause);
                 let remedy = advice.remedy.map(|remedy| format!("{}; {remedy}", cause.message));
                 advice.remedy = remedy.or_else(|| Some(cause.message.clone()));
                 self.advice.set(advice, refusal);
+
                 self.corrections.inherit(refusal, &cause);
                 refusal.fix = refusal.fix.take().or_else(|| cause.fix.clone());
                 refusal.related.append(&mut cause.related.clone());
                 add_keys_and_releases(refusal, cause.keys.clone(), VersionSet::NONE);
             }
+
+            // The cause remains a finding on the releases where it explains no failure.
             cause.clients = cause.clients.difference(explained);
             if !cause.clients.is_empty() {
                 self.findings.push(cause);
@@ -366,25 +390,29 @@ fn merge_messages(finding: &mut Finding, mut messages: Vec<(VersionSet, Rendered
         finding.fix = fix;
         return;
     }
+
     let text = |field: fn(&Rendered) -> Option<&str>| {
         by_release::merge_texts(messages.iter().map(|(releases, texts)| (*releases, field(texts))))
     };
     finding.message = text(|texts| Some(&texts.message)).unwrap_or_default();
     finding.label = text(|texts| texts.label.as_deref()).map(Cow::Owned);
+
     // At this stage, the only clause is the note about a framework's settings.
     let notes: Vec<_> = messages
         .iter()
         .map(|(releases, texts)| (*releases, texts.advice.clauses.first().map(Clause::text)))
         .collect();
     let note = by_release::merge_texts(notes.iter().map(|(releases, note)| (*releases, note.as_deref())));
+
     let mut advice = messages[0].1.advice.clone();
     advice.remedy = text(|texts| texts.advice.remedy.as_deref());
     // Like a fix, an opt-out must be right on every release.
     advice
         .opt_out
-        .take_if(|own| messages.iter().any(|(_, texts)| texts.advice.opt_out.as_ref() != Some(own)));
+        .take_if(|opt_out| messages.iter().any(|(_, texts)| texts.advice.opt_out.as_ref() != Some(opt_out)));
     advice.clauses = Vec::from_iter(note.map(Clause::Note));
     table.set(advice, finding);
+
     let mut texts = messages.into_iter().map(|(_, texts)| texts);
     let Some(first) = texts.next() else { return };
     // A fix must be right on every release.
@@ -432,7 +460,7 @@ fn releases_with_roles(roles: &[Role]) -> VersionSet {
 fn add_keys_and_releases(finding: &mut Finding, keys: Vec<String>, clients: VersionSet) {
     finding.clients = finding.clients.union(clients);
     if finding.keys != keys {
-        let mut known: HashSet<String> = finding.keys.iter().cloned().collect();
-        finding.keys.extend(keys.into_iter().filter(|key| known.insert(key.clone())));
+        let mut seen: HashSet<String> = finding.keys.iter().cloned().collect();
+        finding.keys.extend(keys.into_iter().filter(|key| seen.insert(key.clone())));
     }
 }

@@ -31,8 +31,12 @@ impl CommentCheck<'_> {
         if !self.options.is_enabled(rule) {
             return None;
         }
+
         let Rendered { message, label, advice, related, fix, .. } = Rendered::of(rule, details, None);
         let severity = self.options.severities.iter().rfind(|(other, _)| other.id == rule.id);
+        let non_java_part = self.file.parts().find(|part| part.document.family() != Family::Java);
+        let clients = non_java_part.map_or(self.clients, |part| part.releases(self.clients, self.options));
+
         Some(Finding {
             rule: rule.id,
             severity: severity.map_or(rule.severity, |(_, severity)| *severity),
@@ -42,11 +46,7 @@ impl CommentCheck<'_> {
             keys: Vec::new(),
             roles: self.file.classification.roles(),
             inner: Vec::new(),
-            clients: self
-                .file
-                .parts()
-                .find(|part| part.document.family() != Family::Java)
-                .map_or(self.clients, |part| part.releases(self.clients, self.options)),
+            clients,
             message,
             label,
             help: advice.help().map(Into::into),

@@ -42,7 +42,8 @@ pub(super) fn display_value(key: &str, value: &str) -> String {
 pub(in crate::analysis) fn display_key(value: &str) -> String {
     let mut text = String::new();
     for (count, char) in value.chars().enumerate() {
-        if count == MAX_CHARS || count >= SOFT_MAX_CHARS && !is_name_char(char) {
+        let is_late_word_boundary = count >= SOFT_MAX_CHARS && !is_name_char(char);
+        if count == MAX_CHARS || is_late_word_boundary {
             text.push('…');
             break;
         }

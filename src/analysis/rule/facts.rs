@@ -64,15 +64,14 @@ impl BrokerFacts {
         for document in brokers {
             facts.version =
                 document.release().and_then(|declared| declared.releases.newest()).or(facts.version);
-            for settings in settings_per_broker(document) {
-                for (name, fact) in settings {
-                    if facts.settings.get(&name).is_some_and(|known| known.value != fact.value) {
-                        differing.insert(name.clone());
-                    }
-                    facts.settings.insert(name, fact);
+            for (name, fact) in settings_per_broker(document).into_iter().flatten() {
+                if facts.settings.get(&name).is_some_and(|earlier| earlier.value != fact.value) {
+                    differing.insert(name.clone());
                 }
+                facts.settings.insert(name, fact);
             }
         }
+
         facts.settings.retain(|name, _| !differing.contains(name));
         facts
     }
@@ -85,9 +84,14 @@ impl BrokerFacts {
             ("topic.creation.default.max.message.bytes", "message.max.bytes"),
             ("topic.creation.default.min.insync.replicas", "min.insync.replicas"),
         ];
+
         let overrides = TOPIC_OVERRIDES.iter().filter_map(|(key, name)| Some((connector.last(key)?, *name)));
         let settings: Vec<(Entry<'_>, &str)> = overrides.collect();
-        let mut facts = Some(self.clone()).filter(|_| !settings.is_empty())?;
+        if settings.is_empty() {
+            return None;
+        }
+
+        let mut facts = self.clone();
         for (entry, name) in settings {
             let origin = format!("{}:{}", connector.source().name(), entry.line);
             facts.settings.insert(name.to_owned(), Fact { value: entry.value.to_owned(), origin });
@@ -123,16 +127,17 @@ impl BrokerFacts {
 /// Returns the settings of each broker in a file. There is one broker, unless `kafka-configs.sh` headings
 /// separate several.
 fn settings_per_broker(document: &Document) -> Vec<BTreeMap<String, Fact>> {
-    let mut all = vec![transaction_log_defaults(document).unwrap_or_default()];
+    let mut brokers = vec![transaction_log_defaults(document).unwrap_or_default()];
     for entry in document.entries() {
         if is_heading(entry) {
-            all.push(BTreeMap::new());
-        } else if let (Some(value), Some(settings)) = (strip_describe_suffix(entry.value), all.last_mut()) {
+            brokers.push(BTreeMap::new());
+        } else if let (Some(value), Some(settings)) = (strip_describe_suffix(entry.value), brokers.last_mut())
+        {
             let origin = format!("{}:{}", document.source().name(), entry.line);
             settings.insert(entry.key.to_owned(), Fact { value: value.to_owned(), origin });
         }
     }
-    all
+    brokers
 }
 
 /// Returns the default transaction log replication factor and the broker count, if the broker's container is

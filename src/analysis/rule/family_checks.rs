@@ -103,14 +103,15 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
     for setting in &effective.settings {
         let Some(entry) = setting.entry().map(|index| file.document.entry(index)) else { continue };
         let definition = setting.definition;
+        let is_max_poll_records_of_consumer =
+            definition.key == property::MAX_POLL_RECORDS && effective.role == Role::Consumer;
+
         if only_client.is_some_and(|client| !definition.is_used_by(client)) {
             check
                 .report_at(FileRule::KeyOfOtherClient, entry)
                 .arg(Argument::Owner, definition.client.name())
                 .corrects(Correction::moves(entry.key, Some(entry.value)));
-        } else if definition.has_trait(Trait::Ignored)
-            || definition.key == property::MAX_POLL_RECORDS && effective.role == Role::Consumer
-        {
+        } else if definition.has_trait(Trait::Ignored) || is_max_poll_records_of_consumer {
             // The keywords that kafka-python ignores are deprecated, and have no successor.
             let is_leftover = effective.version.family() == Family::KafkaPython;
             check.report_at(FileRule::SettingWithoutEffect, entry).grade_if(
@@ -139,6 +140,7 @@ pub(super) fn check_duplicates(check: &mut FileContext<'_>) {
         // Several `debug` entries add up.
         let key = KeyId::named_in(file.document.family(), entry.key).filter(|key| *key != property::DEBUG);
         let Some(earlier) = key.and_then(|key| seen.insert(key, entry)) else { continue };
+
         let is_same = entry.value.trim() == earlier.value.trim();
         let report = if entry.key == earlier.key {
             check.report_at(FileRule::DuplicateKey, entry).fix(earlier.removal_edit())
@@ -147,6 +149,7 @@ pub(super) fn check_duplicates(check: &mut FileContext<'_>) {
         } else {
             continue;
         };
+
         report
             .related(&[earlier])
             .grade_if(is_same, Severity::Info, Outcome::Hygiene)

@@ -23,9 +23,10 @@ use crate::{
 
 /// Returns the rule that reports a problem, or `None` if it is a mistake only in some environments.
 pub(super) fn rule_for(problem: &ResolverProblem<'_>, version: Version) -> Option<&'static Rule> {
+    if problem.impact == Impact::MAY_FAIL && problem.cause != Cause::StringForNumber {
+        return None;
+    }
     match problem.cause {
-        Cause::StringForNumber => Rule::for_problem_kind(problem.cause.name()),
-        _ if problem.impact == Impact::MAY_FAIL => None,
         Cause::Shared(reason) if reason != Reason::Missing => {
             Rule::for_reason(reason).find(|rule| rule.releases().contains(version))
         }
@@ -82,26 +83,33 @@ fn problem_details(
     let effective = cx.own.effective;
     let name = |key: KeyId| cx.key_name(KeyRef::Own(key)).unwrap_or_default().to_owned();
     let value = |key: KeyId| {
-        effective.setting(key).map(|one| display_value(key.name(), &one.display_value())).unwrap_or_default()
+        effective
+            .setting(key)
+            .map(|setting| display_value(key.name(), &setting.display_value()))
+            .unwrap_or_default()
     };
     let assignment = |key: &KeyId| {
         let origin = if effective.is_set(*key) { "" } else { " (by default)" };
         format!("{}={}{origin}", name(*key), value(*key))
     };
+
     let mut others: Vec<String> = problem.with.iter().map(assignment).collect();
     let mut required = vec![name(definition.key)];
     if problem.cause == Cause::SaslNeedsCredentials {
         others.pop();
         required.extend(problem.with.last().copied().map(name));
     }
-    let suggestion = entry
-        .filter(|_| !effective.version.family().is_go())
-        .and_then(|entry| suggest_value(problem, definition, entry.value, effective.version));
+
+    let suggestion = if effective.version.family().is_go() {
+        None
+    } else {
+        entry.and_then(|entry| suggest_value(problem, definition, entry.value, effective.version))
+    };
     // An edit keeps the quotes of a Python string, so it can neither remove them nor write `None`.
     let is_editable =
         |entry: &Entry<'_>| !entry.value.starts_with('"') && suggestion.as_deref() != Some("None");
-    let change =
-        entry.filter(is_editable).zip(suggestion.as_ref()).and_then(|(entry, value)| entry.with_value(value));
+    let change = entry.filter(is_editable).and_then(|entry| entry.with_value(suggestion.as_ref()?));
+
     let key = definition.key.name();
     let correction = match problem.cause {
         // The help offers both values, so only a string that says "true" shows which one the user will choose.
@@ -136,17 +144,23 @@ fn problem_details(
 
 /// Describes the values that the client accepts, for the message about `problem`.
 fn describe_expected(problem: &ResolverProblem<'_>, definition: &Definition) -> String {
-    match (problem.cause, definition.kind, definition.validator) {
-        (Cause::MessageTimeoutNotAboveLinger | Cause::IdleNotAboveRequest, ..) => "greater than".into(),
-        (Cause::ReceiveMaxBelowFetchMax, ..) => "at least 512 more than".into(),
-        (
-            Cause::MaxPollBelowSession | Cause::FetchMaxBelowMessageMax | Cause::ReconnectMaxBelowBackoff,
-            ..,
-        ) => "at least".into(),
-        _ if !problem.accepted.is_empty() => join_or(problem.accepted),
-        _ if definition.key == property::REQUEST_REQUIRED_ACKS => "0, 1, -1 or all".into(),
-        _ if definition.key == property::SASL_MECHANISMS => "exactly one mechanism".into(),
-        _ if definition.key == property::BROKER_VERSION_FALLBACK => "0.8.0 or later".into(),
+    // For a conflict between two settings, the text is the relation that they must have.
+    match problem.cause {
+        Cause::MessageTimeoutNotAboveLinger | Cause::IdleNotAboveRequest => return "greater than".into(),
+        Cause::ReceiveMaxBelowFetchMax => return "at least 512 more than".into(),
+        Cause::MaxPollBelowSession | Cause::FetchMaxBelowMessageMax | Cause::ReconnectMaxBelowBackoff => {
+            return "at least".into();
+        }
+        _ => {}
+    }
+    if !problem.accepted.is_empty() {
+        return join_or(problem.accepted);
+    }
+
+    match (definition.key, definition.kind, definition.validator) {
+        (property::REQUEST_REQUIRED_ACKS, ..) => "0, 1, -1 or all".into(),
+        (property::SASL_MECHANISMS, ..) => "exactly one mechanism".into(),
+        (property::BROKER_VERSION_FALLBACK, ..) => "0.8.0 or later".into(),
         (_, Type::Double, Validator::Range { min, max }) => format!("a number from {min} to {max}"),
         (_, Type::Int, Validator::Any) => "a number".into(),
         (_, kind, validator) => accepted::describe_type(kind, validator),
@@ -172,8 +186,11 @@ fn suggest_value(
             "none".into()
         }
         (Cause::Shared(Reason::NotInEnum) | Cause::InvalidWhenUsed, ..) if !problem.accepted.is_empty() => {
+            if bare.contains(',') {
+                return None;
+            }
             // The Java client names assignors by class.
-            let word = bare.rsplit('.').next().filter(|_| !bare.contains(','))?.trim_end_matches("Assignor");
+            let word = bare.rsplit('.').next()?.trim_end_matches("Assignor");
             nearest::closest_word(problem.accepted.iter().copied(), word)?.into()
         }
         (Cause::Shared(Reason::NotInEnum | Reason::NotBoolean), ..) => {

@@ -6,7 +6,7 @@ use super::{
     collector::{Collector, FindingSite, Grade},
     definition::{Argument, FileRule, Rule, Variant},
     input::RuleInput,
-    message::{Details, Rendered, display_key, render},
+    message::{Details, Rendered, display_key, render, shared_builder_methods},
     options::Options,
     spelling,
 };
@@ -106,21 +106,7 @@ impl FindingBuilder<'_, '_> {
         self
     }
 
-    pub(super) fn grade_if(self, condition: bool, severity: Severity, outcome: Outcome) -> Self {
-        if condition { self.grade(severity, outcome) } else { self }
-    }
-
-    /// Selects a variant of the rule's messages.
-    pub(super) fn variant(mut self, variant: Variant) -> Self {
-        self.details.variant = Some(variant);
-        self
-    }
-
-    /// Sets an argument of the rule's message templates. The caller must redact secrets.
-    pub(super) fn arg(mut self, argument: Argument, text: impl Display) -> Self {
-        self.details.arguments.push((argument, text.to_string()));
-        self
-    }
+    shared_builder_methods!();
 
     /// Records settings that take effect if the user follows the help.
     pub(super) fn corrects(mut self, corrections: impl IntoIterator<Item = Correction>) -> Self {
@@ -197,9 +183,9 @@ impl<'a> FileContext<'a> {
 
     /// Runs a check on a subset of the releases.
     pub(super) fn with_releases(&mut self, clients: VersionSet, check: impl FnOnce(&mut Self)) {
-        let all = std::mem::replace(&mut self.clients, clients);
+        let outer_clients = std::mem::replace(&mut self.clients, clients);
         check(self);
-        self.clients = all;
+        self.clients = outer_clients;
     }
 
     /// Reports a finding, if the rule applies to this file.
@@ -213,6 +199,7 @@ impl<'a> FileContext<'a> {
         let FindingLocation { entry, span, keys, grade, related } = location;
         let grade = grade.unwrap_or(Grade::of(rule));
         debug_assert!(grade.severity <= rule.severest, "{} says {:?}", rule.id, grade.severity);
+
         let file = self.file;
         let site =
             FindingSite { file: file.id, span, keys, roles: self.affected_roles(rule, span), inner: None };
@@ -223,11 +210,13 @@ impl<'a> FileContext<'a> {
                 details.arguments.push((Argument::Value, file.display_value(entry).to_owned()));
             }
             let mut rendered = Rendered::of(rule, &details, None);
+
             let renames = [FileRule::MisspeltKey, FileRule::KeyInOtherStyle].map(|rule| Rule::of(rule).id);
-            let misspelled = entry.filter(|_| renames.contains(&rule.id));
+            let misspelled = if renames.contains(&rule.id) { entry } else { None };
             spelling::respell_for_file(&mut rendered, file, misspelled);
-            let to_related = |entry: usize| {
-                let entry = file.document.entry(entry);
+
+            let to_related = |index: usize| {
+                let entry = file.document.entry(index);
                 let setting = || format!("{}={}", display_key(entry.key), file.display_value(entry));
                 let message = rule
                     .definition()
@@ -248,6 +237,7 @@ impl<'a> FileContext<'a> {
         if let [view] = views.as_slice() {
             return vec![view.role];
         }
+
         let entry = span.and_then(|span| {
             let entry = self.file.document.entry_at(span.start)?;
             (span.end <= entry.span().end).then_some(entry)
@@ -255,8 +245,9 @@ impl<'a> FileContext<'a> {
         let receives_entry =
             |view: &&ClientSettings<'_>| entry.is_some_and(|entry| view.key_for_entry(entry.index).is_some());
         let receiving: Vec<Role> = views.iter().filter(receives_entry).map(|view| view.role).collect();
-        let all = views.iter().map(|view| view.role);
-        let candidates: Vec<Role> = if receiving.is_empty() { all.collect() } else { receiving };
+        let every_role = views.iter().map(|view| view.role);
+        let candidates: Vec<Role> = if receiving.is_empty() { every_role.collect() } else { receiving };
+
         let (checked, others): (Vec<Role>, Vec<Role>) =
             candidates.into_iter().partition(|role| rule.roles.contains(role));
         if checked.is_empty() { others } else { checked }
@@ -276,6 +267,7 @@ impl<'a> FileContext<'a> {
                 | key::TRANSACTIONAL_ID
                 | key::TRANSACTION_TIMEOUT_MS
         ) || key.name().starts_with("sasl.");
+
         let absent = !self.file.sets_key(key);
         let outcome = if absent && self.file.requires_key(key) {
             Outcome::RefusesToStart
@@ -284,6 +276,7 @@ impl<'a> FileContext<'a> {
         } else {
             Outcome::Ignored
         };
+
         let severity = if is_critical && absent { Severity::Error } else { Severity::Warning };
         Grade { severity, outcome }
     }

@@ -25,13 +25,14 @@ pub(super) fn build_fix(
 ) -> Option<Fix> {
     let recipe = rule.fix?;
     let client = at.and_then(|key| cx.setting(key)).map_or(cx.own, |(client, _)| client);
-    let mut edits = Vec::new();
-    let mut steps = Vec::new();
-    let edit = |change| Edit::of(client.file.id, change);
     // A framework would overwrite the new value.
     if recipe.set.iter().any(|(key, _)| client.effective.is_set_by_framework(*key)) {
         return None;
     }
+
+    let mut edits = Vec::new();
+    let mut steps = Vec::new();
+    let edit = |change| Edit::of(client.file.id, change);
     for (key, value) in recipe.set {
         let value = match value {
             FixValue::Text(text) => (*text).to_owned(),
@@ -40,18 +41,21 @@ pub(super) fn build_fix(
         steps.push(format!("set {key:?}={value}"));
         edits.push(edit(set_value_change(client, *key, &value, at)?));
     }
+
     for key in recipe.remove {
         if let Some(entry) = explicit_entry(client, *key) {
             steps.push(format!("remove {}", entry.key));
             edits.push(edit(entry.removal_edit()?));
         }
     }
+
     for (from, to) in recipe.rename {
         let entry = explicit_entry(client, *from)?;
         let renamed = format!("{}{to:?}", entry.key.strip_suffix(from.name())?);
         steps.push(format!("rename {} to {renamed}", entry.key));
         edits.push(edit(entry.with_key(&renamed)?));
     }
+
     if edits.is_empty() {
         return None;
     }
@@ -86,10 +90,15 @@ pub(super) fn set_value_change(
     if let Some(entry) = explicit_entry(client, key) {
         return entry.with_value(value);
     }
+
     let anchor = at.and_then(KeyRef::key).and_then(|key| Some((explicit_entry(client, key)?, key)));
     let family = client.effective.version.family();
-    let prefixed = anchor.filter(|_| family == Family::Java);
-    let prefix = prefixed.map_or("", |(entry, key)| entry.key.strip_suffix(key.name()).unwrap_or_default());
+    let prefix = match anchor {
+        Some((entry, anchor_key)) if family == Family::Java => {
+            entry.key.strip_suffix(anchor_key.name()).unwrap_or_default()
+        }
+        _ => "",
+    };
     let key = key.counterpart(family)?;
     let key = format!("{prefix}{key:?}");
     client.file.document.with_entry(anchor.map(|(entry, _)| entry), NewEntry::new(&key, value))

@@ -24,7 +24,9 @@ pub fn check_together(files: &[(File<'_>, VersionSet)], options: &Options) -> Ve
         violation.into_finding(ClientPart { part: document, file: document })
     });
     findings
-        .filter(|one| seen.insert((one.rule, one.file, one.span, one.message.clone(), one.clients)))
+        .filter(|finding| {
+            seen.insert((finding.rule, finding.file, finding.span, finding.message.clone(), finding.clients))
+        })
         .collect()
 }
 
@@ -42,35 +44,41 @@ pub(crate) fn check_application(members: &[CheckTarget<'_>], options: &Options) 
 /// Checks the members of a group against each other. [`Violation::client`] is an index into the parts of all
 /// members, in order.
 pub(crate) fn check_group(members: &[CheckTarget<'_>], options: &Options) -> Vec<Violation> {
-    let parts = members
-        .iter()
-        .flat_map(|member| member.parts().map(|part| (part, !member.file.document.parts().is_empty())));
-    let inputs = parts.enumerate().filter_map(|(index, (part, is_one_of_several))| {
-        let input = RuleInput::of(&part, options)?;
+    let mut inputs = Vec::new();
+    let mut part_indices = Vec::new();
+    let parts = members.iter().flat_map(|member| member.parts().map(move |part| (member, part)));
+    for (part_index, (member, part)) in parts.enumerate() {
+        let Some(input) = RuleInput::of(&part, options) else { continue };
         // The other clients of a file may be unrelated to the group.
-        (!is_one_of_several || input.role == Role::Connector).then_some((index, input))
-    });
-    let (indices, inputs): (Vec<usize>, Vec<RuleInput<'_>>) = inputs.unzip();
-    let with_role = |role| inputs.iter().enumerate().filter(move |(_, input)| input.role == role);
-    let mut violations = Vec::new();
-    if let [(_, worker)] = with_role(Role::ConnectWorker).collect::<Vec<_>>()[..] {
-        for (client, connector) in with_role(Role::Connector) {
-            let found = check_connector(connector, worker, options).into_iter();
-            violations.extend(found.map(|violation| Violation { client, ..violation }));
+        let is_whole_file = member.file.document.parts().is_empty();
+        if is_whole_file || input.role == Role::Connector {
+            inputs.push(input);
+            part_indices.push(part_index);
         }
     }
-    for (count, (client, file)) in with_role(Role::Streams).enumerate() {
-        // One earlier application with the same id is enough.
-        let earlier = with_role(Role::Streams).take(count);
-        let found = earlier
-            .map(|(_, other)| native::run_pair_rules(file, other, file.releases, options))
-            .find(|found| !found.findings.is_empty());
-        let found = policy::apply_to_deployment(found.unwrap_or_default(), file, options).into_iter();
-        violations.extend(found.map(|violation| Violation { client, ..violation }));
-    }
+
+    let mut violations = check_connectors(&inputs, options);
+    violations.extend(check_streams_applications(&inputs, options));
     violations.extend(pairs::check_clients(&inputs, options));
+
+    // So far, `client` is an index into `inputs`, which lacks the parts that were skipped.
     for violation in &mut violations {
-        violation.client = indices[violation.client];
+        violation.client = part_indices[violation.client];
+    }
+    violations
+}
+
+/// Checks each connector against the worker, if there is exactly one worker.
+fn check_connectors(inputs: &[RuleInput<'_>], options: &Options) -> Vec<Violation> {
+    let workers: Vec<_> = inputs.iter().filter(|input| input.role == Role::ConnectWorker).collect();
+    let [worker] = workers[..] else { return Vec::new() };
+
+    let mut violations = Vec::new();
+    let connectors = inputs.iter().enumerate().filter(|(_, input)| input.role == Role::Connector);
+    for (client, connector) in connectors {
+        for violation in check_connector(connector, worker, options) {
+            violations.push(Violation { client, ..violation });
+        }
     }
     violations
 }
@@ -78,7 +86,26 @@ pub(crate) fn check_group(members: &[CheckTarget<'_>], options: &Options) -> Vec
 fn check_connector(connector: &RuleInput<'_>, worker: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
     let shared = connector.releases.intersection(worker.releases);
     let clients = if shared.is_empty() { connector.releases } else { shared };
-    let mut found = native::run_pair_rules(connector, worker, clients, options);
-    found.findings.extend(check_with_worker(connector, worker, clients, options));
-    policy::apply_to_deployment(found, connector, options)
+    let mut collected = native::run_pair_rules(connector, worker, clients, options);
+    collected.findings.extend(check_with_worker(connector, worker, clients, options));
+    policy::apply_to_deployment(collected, connector, options)
+}
+
+/// Checks each Streams application against those before it.
+fn check_streams_applications(inputs: &[RuleInput<'_>], options: &Options) -> Vec<Violation> {
+    let mut violations = Vec::new();
+    let applications = inputs.iter().enumerate().filter(|(_, input)| input.role == Role::Streams);
+    for (client, application) in applications {
+        // One earlier application with the same id is enough.
+        let earlier = inputs[..client].iter().filter(|input| input.role == Role::Streams);
+        let first_conflict = earlier
+            .map(|other| native::run_pair_rules(application, other, application.releases, options))
+            .find(|collected| !collected.findings.is_empty())
+            .unwrap_or_default();
+
+        for violation in policy::apply_to_deployment(first_conflict, application, options) {
+            violations.push(Violation { client, ..violation });
+        }
+    }
+    violations
 }

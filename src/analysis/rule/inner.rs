@@ -27,9 +27,10 @@ pub(super) fn check_inner_clients(
     options: &Options,
     findings: &mut Collector,
 ) {
-    let topic_overrides = Some(file).filter(|file| file.role == Role::Connector).map(|file| file.document);
-    let topic_overrides = topic_overrides.and_then(|document| options.facts.with_topic_overrides(document));
+    let topic_overrides =
+        if file.role == Role::Connector { options.facts.with_topic_overrides(file.document) } else { None };
     let facts = topic_overrides.as_ref().unwrap_or(&options.facts);
+
     for framework in &file.frameworks {
         for version in clients.iter().rev() {
             let Some(resolved) = framework.instantiate(version, options.complete) else { continue };
@@ -48,9 +49,12 @@ pub(super) fn check_with_worker(
     clients: VersionSet,
     options: &Options,
 ) -> Vec<Finding> {
-    let (Some(own), Some(worker_config)) = (connector.frameworks.first(), worker.frameworks.first()) else {
+    let (Some(connector_config), Some(worker_config)) =
+        (connector.frameworks.first(), worker.frameworks.first())
+    else {
         return Vec::new();
     };
+
     // An override that the worker rejects never reaches a client, and has its own rule.
     let policy = worker.document.last("connector.client.config.override.policy");
     let clients = match policy.map(|policy| java_trim(policy.value)) {
@@ -58,32 +62,37 @@ pub(super) fn check_with_worker(
         None => clients.intersection(releases!("3.0.0"..)),
         Some(_) => return Vec::new(),
     };
-    if own.client_entries().next().is_none() {
+    if connector_config.client_entries().next().is_none() {
         return Vec::new();
     }
-    let joined = own.on_worker(worker_config);
+
+    let joined = connector_config.on_worker(worker_config);
     let mut findings = Collector::new(connector.keeps_former_errors);
-    let mut known = Collector::new(connector.keeps_former_errors);
     for version in clients.iter().rev() {
-        let (Some(alone), Some(resolved)) =
-            (own.instantiate(version, options.complete), joined.instantiate(version, options.complete))
-        else {
+        let (Some(alone), Some(resolved)) = (
+            connector_config.instantiate(version, options.complete),
+            joined.instantiate(version, options.complete),
+        ) else {
             continue;
         };
+
         let is_created =
-            |client: &&FrameworkClient<'_>| alone.clients.iter().any(|own| own.name == client.name);
+            |client: &&FrameworkClient<'_>| alone.clients.iter().any(|created| created.name == client.name);
         for client in resolved.clients.iter().filter(is_created) {
             check_inner_client(connector, &resolved, client, &options.facts, options, &mut findings);
         }
     }
-    check_inner_clients(connector, clients, options, &mut known);
     let mut findings = findings.finish().findings;
-    let known = known.finish().findings;
+
+    let mut without_worker = Collector::new(connector.keeps_former_errors);
+    check_inner_clients(connector, clients, options, &mut without_worker);
+    let without_worker = without_worker.finish().findings;
+
     // For anything less than a failure, the worker's setting may be the cause.
     findings
         .retain(|finding| finding.severity == Severity::Error && finding.outcome == Outcome::RefusesToStart);
     findings.retain(|finding| {
-        !known.iter().any(|other| (other.rule, other.span) == (finding.rule, finding.span))
+        !without_worker.iter().any(|other| (other.rule, other.span) == (finding.rule, finding.span))
     });
     findings
 }
@@ -97,11 +106,9 @@ fn check_inner_client(
     findings: &mut Collector,
 ) {
     let mut triggered = RuleSet::NONE;
-    client
-        .settings
-        .iter()
-        .filter_map(|setting| KeyId::named(setting.key))
-        .for_each(|key| triggered.add_triggered(key));
+    for key in client.settings.iter().filter_map(|setting| KeyId::named(setting.key)) {
+        triggered.add_triggered(key);
+    }
     // Streams leaves idempotence to the producer's default. Later releases of Connect turn it off on purpose.
     if file.role == Role::Streams && file.edition >= Edition::V2027_1 {
         triggered.add(RuleSet::from_iter(rule(rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED)));
@@ -119,6 +126,7 @@ fn check_inner_client(
         inner: Some(client),
         facts,
     };
+
     let rules = triggered.and(options.rules);
     // The task's own producer receives the same settings, and reads those that this one ignores.
     let reads_less = client.name == "dead-letter-producer"
@@ -133,15 +141,16 @@ fn check_inner_client(
             evaluate(rule, &cx, findings);
         }
     }
+
     // A value that the framework rejects never reaches the client, so it causes nothing else.
     let arrives = |key: &KeyId| client.refusals.iter().all(|refusal| refusal.key != Some(*key));
     let is_complete = !client.is_late || !allows_connector_overrides(file);
     // Start-up failures of the framework itself have separate rules.
     let refusals =
         reportable_refusals(&effective.refusals).filter(|refusal| !resolved.refusals.contains(refusal));
-    for one in refusals.filter(|refusal| refusal.with.iter().all(arrives)) {
-        if one.certain || is_complete {
-            report_refusal(one, &cx, options, findings);
+    for refusal in refusals.filter(|refusal| refusal.with.iter().all(arrives)) {
+        if refusal.certain || is_complete {
+            report_refusal(refusal, &cx, options, findings);
         }
     }
 }

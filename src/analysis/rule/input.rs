@@ -85,6 +85,7 @@ impl<'a> RuleInput<'a> {
             (Some(role), _) => role,
             (None, _) => Role::Shared,
         };
+
         let mut keys: Vec<Option<KeyId>> =
             document.entries().map(|entry| unprefixed_key(entry.key)).collect();
         let mut received = [false; KEY_COUNT];
@@ -92,25 +93,29 @@ impl<'a> RuleInput<'a> {
             let key = KeyId::named_in(document.family(), setting.key);
             let Some(key) = key.and_then(|key| key.counterpart(Family::Java)) else { continue };
             received[key.index()] = true;
-            if let Some(known) = setting.by.entry().and_then(|entry| keys.get_mut(entry)) {
-                known.get_or_insert(key);
+            if let Some(key_of_entry) = setting.by.entry().and_then(|entry| keys.get_mut(entry)) {
+                key_of_entry.get_or_insert(key);
             }
         }
+
         let frameworks: Vec<_> = views.iter().flat_map(ClientSettings::frameworks).collect();
         for (entry, key) in frameworks.iter().flat_map(framework::FrameworkConfig::client_entries) {
             keys[entry].get_or_insert(key);
         }
-        let completeness = match file.classification.kind {
-            _ if options.for_client(document).complete => Completeness::Complete,
+
+        let completeness = if options.for_client(document).complete {
+            Completeness::Complete
+        } else if document.has_external_settings()
+            || document.client_kind().is_some_and(ClientKind::is_application_client)
+        {
             // Beans and environment variables complete a framework's files.
-            _ if document.has_external_settings()
-                || document.client_kind().is_some_and(ClientKind::is_application_client) =>
-            {
-                Completeness::Snippet
-            }
-            kind if kind.is_client() => Completeness::of(document, &keys),
-            _ => Completeness::Fragment,
+            Completeness::Snippet
+        } else if file.classification.kind.is_client() {
+            Completeness::of(document, &keys)
+        } else {
+            Completeness::Fragment
         };
+
         Some(Self {
             id: file.id,
             document,

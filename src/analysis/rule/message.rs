@@ -44,9 +44,32 @@ impl Details {
 
     /// Returns the value of a template argument, or `None` if the rule's code did not supply it.
     pub(super) fn argument(&self, argument: Argument) -> Option<&str> {
-        self.arguments.iter().find(|(known, _)| *known == argument).map(|(_, text)| text.as_str())
+        self.arguments.iter().find(|(supplied, _)| *supplied == argument).map(|(_, text)| text.as_str())
     }
 }
+
+/// Defines the methods that `ClientProblem` and `FindingBuilder` share. Each has a `details` field and a `grade`
+/// method.
+macro_rules! shared_builder_methods {
+    () => {
+        pub(super) fn grade_if(self, condition: bool, severity: Severity, outcome: Outcome) -> Self {
+            if condition { self.grade(severity, outcome) } else { self }
+        }
+
+        /// Selects a variant of the rule's messages.
+        pub(super) fn variant(mut self, variant: Variant) -> Self {
+            self.details.variant = Some(variant);
+            self
+        }
+
+        /// Sets an argument of the rule's message templates. The caller must redact secrets.
+        pub(super) fn arg(mut self, argument: Argument, text: impl Display) -> Self {
+            self.details.arguments.push((argument, text.to_string()));
+            self
+        }
+    };
+}
+pub(super) use shared_builder_methods;
 
 /// The rendered message, label and help of a finding, with its related locations and its fix.
 #[derive(Clone, PartialEq, Eq, Default)]
@@ -64,7 +87,7 @@ impl Rendered {
     pub(super) fn of(rule: &Rule, details: &Details, cx: Option<&ClientContext<'_>>) -> Self {
         let texts = &rule.definition().texts;
         let family = cx.map_or(Family::Java, |cx| cx.own.effective.version.family());
-        let help = sentence_for_family(rule.definition().other_help, family).or(texts.help);
+
         let message = sentence_for_family(rule.definition().other_message, family)
             .unwrap_or(texts.message)
             .for_variant(details.variant);
@@ -73,20 +96,25 @@ impl Rendered {
         if let Some(exception) = details.argument(Argument::Exception).filter(|name| !name.is_empty()) {
             message = format!("{message} ({exception})");
         }
+
+        let help = sentence_for_family(rule.definition().other_help, family).or(texts.help);
         let help =
             render_optional(help, details, cx).or_else(|| render_optional(texts.help_otherwise, details, cx));
-        let edits = details.edits.clone();
-        let fix = rule.fix.filter(|_| !edits.is_empty());
+        let fix = match rule.fix {
+            Some(recipe) if !details.edits.is_empty() => Some(Fix {
+                safe: recipe.safe,
+                title: render_optional(texts.fix_title, details, cx).unwrap_or_default(),
+                edits: details.edits.clone(),
+            }),
+            _ => None,
+        };
+
         Self {
             message,
             label: render_optional(texts.label, details, cx),
             advice: Advice::from_rule(rule.id, help.as_deref()),
             related: Vec::new(),
-            fix: fix.map(|fix| Fix {
-                safe: fix.safe,
-                title: render_optional(texts.fix_title, details, cx).unwrap_or_default(),
-                edits,
-            }),
+            fix,
             corrections: details.corrections.clone(),
         }
     }
@@ -95,7 +123,11 @@ impl Rendered {
 /// Selects the wording for a non-Java client family. The variants of `sentence` are tried in order: the
 /// family's name, `go`, then `default`.
 fn sentence_for_family(sentence: Option<MessageTemplate>, family: Family) -> Option<MessageTemplate> {
-    let sentence = sentence.filter(|_| family != Family::Java)?;
+    if family == Family::Java {
+        return None;
+    }
+    let sentence = sentence?;
+
     let names = [Some(family.name()), family.is_go().then_some("go"), Some("default")];
     let mut variants = names.into_iter().flatten().filter_map(Variant::named);
     variants.find_map(|variant| sentence.for_variant(Some(variant))).map(MessageTemplate::One)
@@ -125,6 +157,7 @@ pub(super) fn render(
     if let [MessagePiece::Text(text)] = *template {
         return text.into();
     }
+
     let mut text = String::new();
     for piece in template {
         match *piece {
@@ -145,6 +178,7 @@ pub(super) fn render(
             }
         }
     }
+
     // A run can keep thousands of findings.
     text.shrink_to_fit();
     text.into()

@@ -51,16 +51,17 @@ fn keys_with_similar_words(name: &str) -> Vec<KeyId> {
         }
         buckets
     });
+
     let dots = name.matches('.').count();
     if dots == 0 {
         return Vec::new();
     }
     let buckets =
         outer_words(name).into_iter().filter_map(|(is_last, word)| INDEX.get(&(dots, is_last, stem(word))));
-    let mut found: Vec<KeyId> =
+    let mut similar: Vec<KeyId> =
         buckets.flatten().copied().filter(|key| has_similar_words(name, key.name())).collect();
-    found.sort_unstable();
-    found
+    similar.sort_unstable();
+    similar
 }
 
 /// Returns the first and the last word of a dotted name, each with a flag that is true for the last.
@@ -107,6 +108,7 @@ fn stem(word: &str) -> &str {
         ("sec", "second"),
         ("transactions", "transaction"),
     ];
+
     if let Some((_, form)) = FORMS.iter().find(|(variant, _)| *variant == word) {
         return form;
     }
@@ -116,9 +118,13 @@ fn stem(word: &str) -> &str {
 
 /// Returns the entry of `names` that is closest to `name`, with the same edit limits as for keys.
 pub(super) fn closest_name<'a>(names: impl Iterator<Item = &'a str>, name: &str) -> Option<&'a str> {
+    if is_quoted(name) {
+        return None;
+    }
+
     let max_edits = if name.len() < 12 { 1 } else { 2 };
     let names = names.filter(|other| other.len() >= 8 && !(max_edits == 1 && is_substitution(name, other)));
-    spelling::closest(name, names, max_edits).filter(|_| !is_quoted(name))
+    spelling::closest(name, names, max_edits)
 }
 
 /// Whether a name starts with a quote. Quotes are reported separately, not as a typo.

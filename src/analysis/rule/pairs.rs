@@ -27,11 +27,11 @@ pub(super) fn check_shared_file(
     input: &RuleInput<'_>,
     options: &Options,
     clients: VersionSet,
-    found: &mut Collector,
+    findings: &mut Collector,
 ) {
     if input.views.len() > 1 && !input.is_undecided {
         for rule in pair_rules(options) {
-            check_pair(rule, (input, clients), (input, clients), options, found);
+            check_pair(rule, (input, clients), (input, clients), options, findings);
         }
     }
 }
@@ -40,19 +40,28 @@ pub(super) fn check_shared_file(
 /// that triggers it.
 pub(super) fn check_clients(inputs: &[RuleInput<'_>], options: &Options) -> Vec<Violation> {
     let mut violations = Vec::new();
-    for rule in pair_rules(options) {
-        let partners: Vec<_> = inputs.iter().filter(|other| may_trigger(rule.0, other)).collect();
+    for pair_rule @ (rule, _) in pair_rules(options) {
+        let partners: Vec<_> = inputs.iter().filter(|other| may_trigger(rule, other)).collect();
         for (client, subject) in inputs.iter().enumerate().filter(|(_, subject)| !subject.is_undecided) {
-            let mut others = partners.iter().filter(|other| {
+            let others = partners.iter().filter(|other| {
                 !std::ptr::eq(subject, **other) && !are_on_different_clusters(subject, other)
             });
-            let first = others.find_map(|other| {
-                let mut found = Collector::default();
-                check_pair(rule, (subject, subject.releases), (other, other.releases), options, &mut found);
-                Some(policy::apply_to_pair(found.finish(), subject, other, options))
-                    .filter(|found| !found.is_empty())
-            });
-            violations.extend(first.into_iter().flatten().map(|violation| Violation { client, ..violation }));
+
+            for other in others {
+                let mut findings = Collector::default();
+                check_pair(
+                    pair_rule,
+                    (subject, subject.releases),
+                    (other, other.releases),
+                    options,
+                    &mut findings,
+                );
+                let of_pair = policy::apply_to_pair(findings.finish(), subject, other, options);
+                if !of_pair.is_empty() {
+                    violations.extend(of_pair.into_iter().map(|violation| Violation { client, ..violation }));
+                    break;
+                }
+            }
         }
     }
     violations
@@ -97,7 +106,7 @@ fn check_pair(
     (subject, clients): PairSide<'_, '_>,
     (other, other_clients): PairSide<'_, '_>,
     options: &Options,
-    found: &mut Collector,
+    findings: &mut Collector,
 ) {
     let Some(other_view) = other.views.iter().find(|view| view.role == other_role) else { return };
     for view in subject.views.iter().filter(|view| rule.roles.contains(&view.role)) {
@@ -109,13 +118,14 @@ fn check_pair(
                 other_view.resolve_known_settings(version, other.completeness == Completeness::Complete)
             });
             let (Some(ours), Some(theirs)) = (&ours, &theirs) else { continue };
+
             let cx = ClientContext {
                 own: ClientState { file: subject, effective: ours },
                 other: Some(ClientState { file: other, effective: theirs }),
                 inner: None,
                 facts: &options.facts,
             };
-            evaluate(rule, &cx, found);
+            evaluate(rule, &cx, findings);
         }
     }
 }

@@ -47,6 +47,7 @@ pub(super) fn report_refusal(
     if entry.is_some_and(|(_, entry)| entry.is_malformed) {
         return;
     }
+
     let reason = reported_reason(refusal, cx.own.effective, cx.own.file.document);
     let mut candidates = Rule::for_reason(reason).filter(|rule| options.is_enabled(rule));
     let framework = cx.inner.map(|_| cx.own.file.role);
@@ -56,6 +57,7 @@ pub(super) fn report_refusal(
         return;
     };
     let Some(severity) = refusal_severity(rule, refusal) else { return };
+
     let grade = Grade { severity, outcome: Outcome::RefusesToStart };
     report(
         rule,
@@ -127,13 +129,13 @@ fn covers_refusal(
         test.written.is_none_or(|expected| text.is_some() == expected)
             && (test.text_one_of.is_empty() || text.is_some_and(|text| test.text_one_of.contains(&text)))
     };
+    let is_probable_typo = || !refusal.certain && is_misspelled(refusal, effective.version);
+    let mut roles = std::iter::once(effective.role).chain(framework);
+
     (keys.is_empty() || failing_keys.iter().any(|key| keys.contains(key)))
-        && [Some(effective.role), framework]
-            .into_iter()
-            .flatten()
-            .any(|role| rule.applies_to(role, effective.version))
+        && roles.any(|role| rule.applies_to(role, effective.version))
         && rule.when.iter().all(|(key, test)| passes(key, test))
-        && (!rule.only_misspelt || !refusal.certain && is_misspelled(refusal, effective.version))
+        && (!rule.only_misspelt || is_probable_typo())
 }
 
 /// Whether the rejected part of the value looks like a misspelling of a known class that the key accepts.
@@ -168,6 +170,8 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
     let Some(subject) = refusal.key.or(refusal.with.first().copied()) else { return Details::default() };
     let version = cx.own.effective.version;
     let text = value_text(subject, cx);
+
+    // Describe the rejected value and the settings that conflict with it.
     let value = display_value(subject.name(), &text);
     let part = match refusal.part.as_deref() {
         Some(part) => display_part(subject.name(), part),
@@ -183,6 +187,7 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         Some(format!("{name}={}", display_value(key.name(), &self::value_text(*key, cx))))
     };
     let settings: Vec<String> = refusal.with.iter().filter_map(format_setting).collect();
+
     let mut details = Details::new([
         (Argument::Key, cx.key_name(KeyRef::Own(subject)).unwrap_or_default().to_owned()),
         (Argument::Value, value),
@@ -190,15 +195,15 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         (Argument::Settings, join_and(&settings)),
         (Argument::OtherKey, refusal.with.first().map(|key| key.name().to_owned()).unwrap_or_default()),
     ]);
+
+    // Say what the key accepts, and suggest a value.
     if let Some(Setting { definition, .. }) = cx.own.effective.setting(subject) {
-        let suggestion =
-            accepted::suggest_value(definition, refusal.part.as_deref().unwrap_or(&text), version);
         let suggestion = match refusal.reason {
             Reason::WrongClass | Reason::ClassCast => {
                 class_name::serde_counterpart(java_trim(&text), version).map(str::to_owned)
             }
             Reason::JaasMissing => security::expected_login_module(cx.own.effective).map(str::to_owned),
-            _ => suggestion,
+            _ => accepted::suggest_value(definition, refusal.part.as_deref().unwrap_or(&text), version),
         };
         let suggestion = suggestion.and_then(|name| class_name::of_kind_for(subject, name, version));
         // For these reasons, the help asks for another value of the key itself.
@@ -208,16 +213,17 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         details.arguments.push((Argument::Accepted, accepted::describe_key(definition, version)));
         details.arguments.push((Argument::Meant, suggestion.unwrap_or_default()));
     }
-    let class_name = java_trim(refusal.part.as_deref().unwrap_or(&text));
-    let class = || class_name::class_history(class_name, version, cx.own.file.releases);
+
+    // Choose the variant of the message. Some variants have arguments of their own.
+    let class = java_trim(refusal.part.as_deref().unwrap_or(&text));
+    let class_history = || class_name::class_history(class, version, cx.own.file.releases);
+
     details.variant = match refusal.reason {
         Reason::ClassNotFound | Reason::ClassNotFoundLate if refusal.part.as_deref() == Some("") => {
             Some(Variant::NoName)
         }
-        Reason::ClassNotFound | Reason::ClassNotFoundLate if class_name.ends_with(';') => {
-            Some(Variant::Semicolon)
-        }
-        Reason::ClassNotFound | Reason::ClassNotFoundLate => class().map(|history| {
+        Reason::ClassNotFound | Reason::ClassNotFoundLate if class.ends_with(';') => Some(Variant::Semicolon),
+        Reason::ClassNotFound | Reason::ClassNotFoundLate => class_history().map(|history| {
             details.arguments.retain(|(argument, _)| *argument != Argument::Meant);
             details.arguments.push((Argument::Meant, history.replacement));
             details.arguments.push((Argument::Release, history.release.to_string()));
@@ -234,6 +240,7 @@ fn refusal_details(refusal: &Refusal, cx: &ClientContext<'_>) -> Details {
         Reason::Keystore => Some(diagnose_store(refusal, &text, cx)),
         _ => None,
     };
+
     details.edits = replacement_edit(refusal, &text, &details, cx).into_iter().collect();
     idempotence::add_steps_to_start(refusal.reason, &mut details, cx);
     details
@@ -258,7 +265,11 @@ fn replacement_edit(
         ),
         _ => false,
     };
-    let (client, entry) = cx.entry(KeyRef::Own(refusal.key?)).filter(|_| is_fixable)?;
+    if !is_fixable {
+        return None;
+    }
+
+    let (client, entry) = cx.entry(KeyRef::Own(refusal.key?))?;
     let suggestion = details.argument(Argument::Meant).filter(|suggestion| !suggestion.is_empty())?;
     let value = match refusal.part.as_deref() {
         Some(part) => replace_elements(part, suggestion, text)?,
@@ -279,15 +290,15 @@ fn replace_elements(parts: &str, suggestion: &str, text: &str) -> Option<String>
 
 /// Formats part of a value for a message. The class name of a known login module is not redacted.
 fn display_part(key: &str, part: &str) -> String {
+    if part.is_empty() {
+        return "an empty name (after an extra comma)".into();
+    }
+
     let is_class = ["org.apache.kafka.", "com.sun.security.", "software.amazon.msk."]
         .iter()
         .any(|package| part.starts_with(package))
         && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'_' | b'$'));
-    match part {
-        "" => "an empty name (after an extra comma)".into(),
-        _ if is_class => part.to_owned(),
-        _ => display_value(key, part),
-    }
+    if is_class { part.to_owned() } else { display_value(key, part) }
 }
 
 /// Returns a key's value as written in the file, falling back to its effective value.
@@ -343,6 +354,7 @@ fn diagnose_jaas(text: &str) -> Variant {
 fn diagnose_store(refusal: &Refusal, text: &str, cx: &ClientContext<'_>) -> Variant {
     let with = refusal.with.first().copied();
     let is_set = with.is_some_and(|key| cx.own.effective.is_set(key));
+
     match refusal.key {
         Some(key::SSL_KEYSTORE_PASSWORD | key::SSL_TRUSTSTORE_PASSWORD) if is_set => Variant::StoreIsPem,
         Some(key::SSL_KEY_PASSWORD) if is_set => Variant::NeedsKeyPassword,

@@ -8,7 +8,7 @@ use super::{
     collector::{Collector, FindingSite, Grade},
     definition::{Argument, KeyRef, Rule, Variant},
     fixes,
-    message::{Details, Rendered, display_value, render},
+    message::{Details, Rendered, display_value, render, shared_builder_methods},
     spelling,
 };
 use crate::{
@@ -42,21 +42,7 @@ impl ClientProblem {
         Self { grade: Some(Grade { severity, outcome }), ..self }
     }
 
-    pub(super) fn grade_if(self, condition: bool, severity: Severity, outcome: Outcome) -> Self {
-        if condition { self.grade(severity, outcome) } else { self }
-    }
-
-    /// Selects a variant of the rule's messages.
-    pub(super) fn variant(mut self, variant: Variant) -> Self {
-        self.details.variant = Some(variant);
-        self
-    }
-
-    /// Sets an argument of the rule's message templates. The caller must redact secrets.
-    pub(super) fn arg(mut self, argument: Argument, text: impl Display) -> Self {
-        self.details.arguments.push((argument, text.to_string()));
-        self
-    }
+    shared_builder_methods!();
 }
 
 /// Adds a finding for a client.
@@ -81,6 +67,7 @@ pub(super) fn report(
         }
         keys.to_mut()[..=at].rotate_right(1);
     }
+
     let first = keys.first().copied();
     let primary = first.and_then(|key| cx.entry(key));
     let mut names: Vec<String> = Vec::with_capacity(keys.len());
@@ -89,10 +76,12 @@ pub(super) fn report(
             names.push(name);
         }
     }
+
     let file = first.and_then(|key| cx.setting(key)).map_or(cx.own.file.id, |(client, _)| client.file.id);
     let span = primary.map(|(_, entry)| entry.span());
     let roles = vec![if cx.inner.is_some() { cx.own.file.role } else { cx.own.effective.role }];
     let site = FindingSite { file, span, keys: names, roles, inner: cx.inner.map(inner_client) };
+
     findings.add(rule, grade, site, VersionSet::one(cx.own.effective.version), || {
         let details = details();
         let mut rendered = Rendered::of(rule, &details, Some(cx));
@@ -102,6 +91,7 @@ pub(super) fn report(
             .chain(&details.cause)
             .filter_map(|key| related_location(rule, cx, *key, span, &details))
             .collect();
+
         let is_local =
             |key: &KeyRef| matches!(key, KeyRef::Own(_) | KeyRef::Written(_)) && cx.entry(*key).is_some();
         let anchor = keys.iter().copied().find(is_local).or(first);
@@ -122,8 +112,11 @@ fn inner_client(inner: &FrameworkClient<'_>) -> InnerClient {
 fn key_name_in_file(key: KeyRef, first: Option<KeyRef>, cx: &ClientContext<'_>) -> Option<String> {
     let name = cx.key_name(key)?;
     let is_set = cx.entry(key).is_some();
-    let prefix = first.filter(|_| cx.inner.is_some() && !is_set && key.key().is_some());
-    let prefix = prefix.and_then(|first| cx.key_name(first)?.strip_suffix(first.key()?.name()));
+    if cx.inner.is_none() || is_set || key.key().is_none() {
+        return Some(name.to_owned());
+    }
+
+    let prefix = first.and_then(|first| cx.key_name(first)?.strip_suffix(first.key()?.name()));
     Some(format!("{}{name}", prefix.unwrap_or_default()))
 }
 
@@ -141,6 +134,7 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
         (Role::ConnectWorker | Role::Connector, _) => "Connect",
         _ => "the framework",
     };
+
     let describe = |key: &KeyRef, by_worker: bool| {
         let (_, setting) = cx.setting(*key)?;
         let Some(SetBy::Framework { of: None, because }) = setting.by else { return None };
@@ -151,14 +145,13 @@ fn describe_framework_settings(keys: &[KeyRef], cx: &ClientContext<'_>) -> Optio
             _ => format!("{name}={}", setting.display_value()),
         })
     };
-    let settings_from =
-        |by_worker| keys.iter().filter_map(|key| describe(key, by_worker)).collect::<Vec<String>>();
-    let from_framework = settings_from(false);
-    let from_worker = settings_from(true);
-    let from_framework = (!from_framework.is_empty())
-        .then(|| format!("{framework} itself sets {}", join_and(&from_framework)));
-    let from_worker =
-        (!from_worker.is_empty()).then(|| format!("{BY_WORKER} sets {}", join_and(&from_worker)));
+
+    let list = |by_worker: bool| {
+        let settings: Vec<String> = keys.iter().filter_map(|key| describe(key, by_worker)).collect();
+        (!settings.is_empty()).then(|| join_and(&settings))
+    };
+    let from_framework = list(false).map(|settings| format!("{framework} itself sets {settings}"));
+    let from_worker = list(true).map(|settings| format!("{BY_WORKER} sets {settings}"));
     from_framework.into_iter().chain(from_worker).reduce(|first, second| format!("{first}; {second}"))
 }
 

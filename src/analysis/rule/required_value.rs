@@ -50,9 +50,8 @@ impl ValueConstraint {
             (Family::Sarama, key::SECURITY_PROTOCOL) => self.check_sarama_protocol(client),
             (Family::Sarama, key::COMPRESSION_TYPE) => {
                 let number = client.certain_value(sarama::PRODUCER_COMPRESSION).and_then(Value::as_number);
-                let codec = (0..)
-                    .zip(["none", "gzip", "snappy", "lz4", "zstd"])
-                    .find(|(own, _)| Some(*own) == number);
+                let codec =
+                    (0..).zip(["none", "gzip", "snappy", "lz4", "zstd"]).find(|(id, _)| Some(*id) == number);
                 (sarama::PRODUCER_COMPRESSION, codec.map(|(_, name)| allows(name)))
             }
             _ => (key, client.certain_value(key).map(|value| allows(&value.to_string()))),
@@ -61,22 +60,26 @@ impl ValueConstraint {
 
     /// Checks the protocol that Sarama's two switches select. An unknown switch matters only if it changes the answer.
     fn check_sarama_protocol(&self, client: &Effective<'_>) -> (KeyId, Option<bool>) {
-        let keys = [sarama::NET_TLS_ENABLE, sarama::NET_SASL_ENABLE];
-        let [tls, sasl] = keys.map(|key| client.certain_value(key).and_then(Value::as_bool));
+        const PROTOCOLS: [(bool, bool, &str); 4] = [
+            (false, false, "PLAINTEXT"),
+            (true, false, "SSL"),
+            (false, true, "SASL_PLAINTEXT"),
+            (true, true, "SASL_SSL"),
+        ];
+
+        let switch = |key| client.certain_value(key).and_then(Value::as_bool);
+        let tls = switch(sarama::NET_TLS_ENABLE);
         let answer = |sasl: Option<bool>| {
-            let all = [
-                (false, false, "PLAINTEXT"),
-                (true, false, "SSL"),
-                (false, true, "SASL_PLAINTEXT"),
-                (true, true, "SASL_SSL"),
-            ];
-            let mut answers = all
+            let mut answers = PROTOCOLS
                 .into_iter()
                 .filter(|(has_tls, has_sasl, _)| tls != Some(!has_tls) && sasl != Some(!has_sasl))
                 .map(|(.., name)| self.contains("security.protocol", name, Family::Sarama));
             answers.next().filter(|first| answers.all(|other| other == *first))
         };
-        (keys[usize::from(tls.is_some() && answer(None).is_none())], answer(sasl))
+
+        let is_decided_by_sasl = tls.is_some() && answer(None).is_none();
+        let deciding_key = if is_decided_by_sasl { sarama::NET_SASL_ENABLE } else { sarama::NET_TLS_ENABLE };
+        (deciding_key, answer(switch(sarama::NET_SASL_ENABLE)))
     }
 
     /// Checks `processing.guarantee` of the Streams application that creates `producer`.
@@ -90,13 +93,17 @@ impl ValueConstraint {
             && config
                 .document
                 .client()
-                .is_none_or(|own| !own.is_open() || own.may_override(PROCESSING_GUARANTEE));
-        let (value, state) = match entry.map(|entry| entry.value.trim()) {
-            _ if is_open => (None, " may be set elsewhere".into()),
-            Some(value) if PROCESSING_MODES.contains(&value) => (Some(value), format!("={value}")),
-            Some(_) => (None, " is invalid or set at run time".into()),
-            None => (Some(PROCESSING_MODES[0]), format!(" defaults to {}", PROCESSING_MODES[0])),
+                .is_none_or(|client| !client.is_open() || client.may_override(PROCESSING_GUARANTEE));
+        let (value, state) = if is_open {
+            (None, " may be set elsewhere".into())
+        } else {
+            match entry.map(|entry| entry.value.trim()) {
+                Some(value) if PROCESSING_MODES.contains(&value) => (Some(value), format!("={value}")),
+                Some(_) => (None, " is invalid or set at run time".into()),
+                None => (Some(PROCESSING_MODES[0]), format!(" defaults to {}", PROCESSING_MODES[0])),
+            }
         };
+
         let holds = value.map(|value| self.contains(PROCESSING_GUARANTEE, value, Family::Java));
         let mut status = producer.status_for_key(key::TRANSACTIONAL_ID, holds);
         // Otherwise the reason is a failure to start.
@@ -110,7 +117,10 @@ impl ValueConstraint {
     /// Returns the value that a fix should set: the only allowed value, or the bound that `value` violates.
     pub(in crate::analysis) fn nearest_value(&self, value: Option<i64>) -> Option<String> {
         match self {
-            Self::OneOf(values) => values.first().filter(|_| values.len() == 1).cloned(),
+            Self::OneOf(values) => match values.as_slice() {
+                [only] => Some(only.clone()),
+                _ => None,
+            },
             Self::Range { min, max } => {
                 min.filter(|min| value < Some(*min)).or(*max).map(|to| to.to_string())
             }
@@ -133,10 +143,14 @@ impl fmt::Display for ValueConstraint {
 fn canonical(name: &str, text: &str) -> String {
     let is_case_sensitive =
         matches!(name.rsplit('.').next(), Some("id" | "rack" | "location" | "name" | "url"));
+
     let element = |text: &str| {
+        if is_case_sensitive {
+            return text.trim().to_owned();
+        }
+
         let lowercase = text.trim().to_lowercase();
         let meaning = match (name, lowercase.as_str()) {
-            _ if is_case_sensitive => text.trim(),
             ("acks", "all") => "-1",
             ("auto.offset.reset", "error")
             | ("compression.type", "null")
@@ -153,6 +167,7 @@ fn canonical(name: &str, text: &str) -> String {
         };
         meaning.to_owned()
     };
+
     // A list may be written as the Java client logs it.
     let list = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')).unwrap_or(text);
     list.split(',').map(element).collect::<Vec<_>>().join(",")

@@ -147,7 +147,7 @@ fn special_demands() -> impl Iterator<Item = &'static str> {
 /// Returns the canonical name of a guarantee or a setting.
 pub(crate) fn demand_named(name: &str) -> Option<&'static str> {
     let setting = || KeyId::named_in_any_family(name).next().map(|key| key.java_or_self().name());
-    special_demands().find(|known| *known == name).or_else(setting)
+    special_demands().find(|demand| *demand == name).or_else(setting)
 }
 
 /// Returns the guarantee or setting that is closest to `name`, if one is similar enough.

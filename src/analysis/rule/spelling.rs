@@ -26,12 +26,14 @@ pub(super) fn respell_for_client(rendered: &mut Rendered, cx: &ClientContext<'_>
     if cx.own.effective.version.family() != Family::Java {
         return respell_for_family(rendered, cx);
     }
+
     let prefix = anchor
         .and_then(|key| cx.key_name(key)?.strip_suffix(key.key()?.name()))
         .filter(|prefix| !prefix.is_empty());
     let prefix = prefix
         .or_else(|| cx.inner.is_none().then(|| section_prefix(document, cx.own.effective)))
         .unwrap_or_default();
+
     respell(rendered, |name| match KeyId::named(name).and_then(|key| cx.own.effective.setting(key)) {
         Some(setting) => Some(match setting.by {
             Some(SetBy::Entry(index)) => document.entry(index).raw_key().to_owned(),
@@ -55,6 +57,8 @@ fn respell_for_family(rendered: &mut Rendered, cx: &ClientContext<'_>) {
     respell(rendered, spelling);
     rendered.message =
         rendered.message.split_inclusive(' ').map(|word| respell_word(word, &spelling)).collect();
+
+    // The Python clients take their values as Python literals.
     if matches!(family, Family::KafkaPython | Family::Aiokafka) {
         let texts = rendered.advice.texts_mut().chain(rendered.fix.iter_mut().map(|fix| fix.title.to_mut()));
         for text in texts.chain([&mut rendered.message]) {

@@ -25,7 +25,10 @@ impl<'a> File<'a> {
         let family = self.document.family();
         let requested = requested.of_family(family);
         let uses_declared = if family == Family::Java { options.as_named } else { requested.is_empty() };
-        self.document.release().filter(|_| uses_declared).map_or(requested, |declared| declared.releases)
+        match self.document.release() {
+            Some(declared) if uses_declared => declared.releases,
+            _ => requested,
+        }
     }
 
     /// Returns the parts of the file, or the file itself if it has none.

@@ -32,24 +32,31 @@ pub(super) fn report(
     check: &mut FileContext<'_>,
 ) {
     let family = effective.version.family();
-    let known = lookup(family, entry.key);
-    let releases_for =
-        |client| known.map_or(VersionSet::NONE, |(key, all)| all.intersection(key.releases(client)));
+    let family_key = lookup(family, entry.key);
+    let releases_for = |client| {
+        family_key.map_or(VersionSet::NONE, |(key, with_name)| with_name.intersection(key.releases(client)))
+    };
+
     // In a file shared by both roles, each client receives only the keywords that it accepts.
     let mut clients = check.file.views.iter().filter_map(|view| view.role.client());
     if clients.any(|client| releases_for(client).contains(effective.version)) {
         return;
     }
+
     let releases = effective.role.client().map_or(VersionSet::NONE, releases_for);
     // Later releases of librdkafka accept max.poll.records, but only a share consumer uses it.
-    let takes_effect = known.is_some_and(|(key, _)| key != property::MAX_POLL_RECORDS);
+    let takes_effect = family_key.is_some_and(|(key, _)| key != property::MAX_POLL_RECORDS);
     let upgrade = releases.iter().find(|release| takes_effect && *release > effective.version);
-    let variant = match known {
-        _ if upgrade.is_some() => Variant::LaterRelease,
-        _ if !releases.is_empty() => Variant::OtherRelease,
-        Some(_) => Variant::OtherRole,
-        None => Variant::Default,
+    let variant = if upgrade.is_some() {
+        Variant::LaterRelease
+    } else if !releases.is_empty() {
+        Variant::OtherRelease
+    } else if family_key.is_some() {
+        Variant::OtherRole
+    } else {
+        Variant::Default
     };
+
     check
         .report_at(FileRule::UnknownKeyRejected, entry)
         .variant(variant)

@@ -24,6 +24,7 @@ pub(crate) fn add_with_demands(
     demands_of: DemandsOf<'_>,
 ) -> Vec<Edit> {
     let reason: String = reason.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
+
     // Group by the line that the comment goes above. `None` means the whole file.
     let mut by_line = Vec::new();
     for finding in
@@ -35,22 +36,26 @@ pub(crate) fn add_with_demands(
             continue;
         }
         let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);
+
         let demands = demands_of(finding);
-        let items = demands.iter().map(|demand| format!("{}:{demand}", finding.rule));
-        let items = items.chain(demands.is_empty().then(|| finding.rule.to_owned()));
-        by_line.extend(items.map(|item| (line, (entry, item))));
+        if demands.is_empty() {
+            by_line.push((line, (entry, finding.rule.to_owned())));
+        }
+        for demand in demands {
+            by_line.push((line, (entry, format!("{}:{demand}", finding.rule))));
+        }
     }
-    let changes = group_by_key(by_line).into_iter().filter_map(|(line, found)| {
-        let entry = found[0].0;
-        let rules = sorted_unique(found.iter().map(|(_, rule)| rule.as_str()));
+
+    let changes = group_by_key(by_line).into_iter().filter_map(|(line, suppressions)| {
+        let (entry, _) = suppressions[0];
+        let rules = sorted_unique(suppressions.iter().map(|(_, rule)| rule.as_str()));
         if let (Some(line), None) = (line, entry) {
             return comment_above(document.source(), line, &format_directive("ignore", &rules, &reason));
         }
-        document.with_comment(
-            entry,
-            &format_directive(if entry.is_some() { "ignore" } else { "ignore-file" }, &rules, &reason),
-        )
+        let verb = if entry.is_some() { "ignore" } else { "ignore-file" };
+        document.with_comment(entry, &format_directive(verb, &rules, &reason))
     });
+
     let mut edits: Vec<Edit> = Vec::new();
     for change in changes {
         match edits.first_mut() {
@@ -71,15 +76,17 @@ pub(crate) fn describe_comment(document: &Document, span: Option<Span>, rules: &
         entry @ Some(_) => document.with_comment(entry, &directive("ignore")),
         None => comment_above(source, line, &directive("ignore")),
     });
-    if let Some((change, line)) = above.zip(line)
+    if let Some(change) = above
+        && let Some(line) = line
         && source.line_at(change.span.start) == line
     {
         // Some findings are printed without their line, so the help names it.
         return format!("add `{}` above {}:{line}", change.text.trim(), source.name());
     }
+
     match source.file_name().rsplit('.').next().unwrap_or_default() {
         "json" | "xml" => {
-            let ids = sorted_unique(rules.iter().map(|item| split_demand(item).0));
+            let ids = sorted_unique(rules.iter().map(|rule| split_demand(rule).0));
             format!("ignore {} for this file with an [[override]] in ackward.toml", join_and(&ids))
         }
         _ => {

@@ -62,8 +62,8 @@ pub(super) const LINE_RULES: [&str; 3] =
 
 /// Parses all directives in a document, in source order.
 pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, MalformedDirective>> {
-    let comments = document.comments().enumerate();
     let source = document.source();
+
     // No reader lists the comments of a file that was not parsed.
     if document.entries().next().is_none()
         && document.comments().next().is_none()
@@ -71,19 +71,25 @@ pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, Mal
     {
         let lines = (1..=usize::MAX).map_while(|line| Some(Comment { span: source.line_span(line)?, line }));
         return lines
-            .filter(|one| is_comment_line(source, one.line))
-            .filter_map(|one| parse_directive(document, None, one))
+            .filter(|comment| is_comment_line(source, comment.line))
+            .filter_map(|comment| parse_directive(document, None, comment))
             .collect();
     }
+
+    let comments = document.comments().enumerate();
     comments.filter_map(|(index, comment)| parse_directive(document, Some(index), comment)).collect()
 }
 
 /// Returns the lines below the comments that accept an unread client or an unchecked part.
 pub(crate) fn lines_with_gap_exception(document: &Document) -> std::collections::HashSet<usize> {
     let line = |directive: Directive| {
-        directive.rules.iter().find(|(_, item)| {
-            item != rule_id::GUARANTEE_LOST && LINE_RULES.contains(&split_demand(item).0)
-        })?;
+        let accepts_gap = directive
+            .rules
+            .iter()
+            .any(|(_, rule)| rule != rule_id::GUARANTEE_LOST && LINE_RULES.contains(&split_demand(rule).0));
+        if !accepts_gap {
+            return None;
+        }
         match directive.scope {
             DirectiveScope::Entry(index) => Some(document.entry(index).line),
             DirectiveScope::Line(line) => Some(line),
@@ -95,7 +101,7 @@ pub(crate) fn lines_with_gap_exception(document: &Document) -> std::collections:
 
 /// Returns every valid suppression comment.
 pub(crate) fn all_comments(document: &Document) -> Vec<Span> {
-    parse_directives(document).into_iter().flatten().map(|one| one.span).collect()
+    parse_directives(document).into_iter().flatten().map(|directive| directive.span).collect()
 }
 
 /// Returns the comments that accept a lost guarantee.
@@ -105,8 +111,8 @@ pub(crate) fn loss_comments(document: &Document) -> Vec<Span> {
     }
     let directives = parse_directives(document).into_iter().flatten();
     directives
-        .filter(|one| one.rules.iter().any(|(_, item)| item == rule_id::GUARANTEE_LOST))
-        .map(|one| one.span)
+        .filter(|directive| directive.rules.iter().any(|(_, rule)| rule == rule_id::GUARANTEE_LOST))
+        .map(|directive| directive.span)
         .collect()
 }
 
@@ -124,26 +130,29 @@ fn parse_directive(
     let source = document.source();
     let text = source.text(comment.span);
     let body = directive_body(&text)?;
+
+    // A directive reads `ackward: VERB[RULE, RULE] REASON`.
     let (verb, rest) =
         body.split_at(body.find(|c: char| c == '[' || c.is_whitespace()).unwrap_or(body.len()));
     let malformed = |error: DirectiveError| {
         Some(Err(MalformedDirective { error, word: verb.to_owned(), span: comment.span }))
     };
-    let scope = match verb {
+    let file_scope = match verb {
         "ignore" => None,
         "ignore-file" => Some(DirectiveScope::File),
         "" => return malformed(DirectiveError::MissingVerb),
         _ => return malformed(DirectiveError::UnknownVerb),
     };
+
     let Some(list) = rest.trim_start().strip_prefix('[') else {
         return malformed(DirectiveError::NoRule);
     };
     let Some((list, reason)) = list.split_once(']') else {
         return malformed(DirectiveError::UnclosedList);
     };
-    let list_start = offset_of(&text, list);
+
     let mut rules = Vec::new();
-    let mut at = list_start;
+    let mut at = offset_of(&text, list);
     for part in list.split(',') {
         let name = part.trim();
         if !name.is_empty() {
@@ -155,21 +164,21 @@ fn parse_directive(
     if rules.is_empty() {
         return malformed(DirectiveError::NoRule);
     }
-    let reason = reason.trim_matches(|c: char| c.is_whitespace() || matches!(c, ':' | '-' | '–' | '—'));
-    let line = || {
-        rules.iter().find(|(_, item)| LINE_RULES.contains(&split_demand(item).0))?;
+
+    let line_scope = || {
+        if !rules.iter().any(|(_, rule)| LINE_RULES.contains(&split_demand(rule).0)) {
+            return None;
+        }
         (comment.line..usize::MAX).find(|line| !is_comment_line(source, *line)).map(DirectiveScope::Line)
     };
-    let scope = scope
+    let scope = file_scope
         .or_else(|| document.entry_of(index?).map(DirectiveScope::Entry))
-        .or_else(line)
+        .or_else(line_scope)
         .unwrap_or(DirectiveScope::Dangling);
-    Some(Ok(Directive {
-        scope,
-        rules,
-        reason: (!reason.is_empty()).then(|| reason.to_owned()),
-        span: comment.span,
-    }))
+
+    let reason = reason.trim_matches(|c: char| c.is_whitespace() || matches!(c, ':' | '-' | '–' | '—'));
+    let reason = (!reason.is_empty()).then(|| reason.to_owned());
+    Some(Ok(Directive { scope, rules, reason, span: comment.span }))
 }
 
 /// Looks up the guarantees and settings that the finding of a requirement is about.

@@ -42,22 +42,24 @@ pub(crate) fn apply_with_demands(
     findings: Vec<Finding>,
     demands_of: DemandsOf<'_>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
-    let all = parse_directives(file.document);
-    if all.is_empty() {
+    let directives = parse_directives(file.document);
+    if directives.is_empty() {
         return (findings, Vec::new());
     }
+
     let check = CommentCheck { file, clients, options };
     let mut comment_findings: Vec<Finding> = Vec::new();
     let mut valid: Vec<Directive> = Vec::new();
-    for directive in all {
+    for directive in directives {
         match directive {
             Ok(directive) => {
                 comment_findings.extend(validate_directive(&check, &directive));
                 valid.push(directive);
             }
-            Err(other) => comment_findings.extend(report_malformed(&check, &other)),
+            Err(malformed) => comment_findings.extend(report_malformed(&check, &malformed)),
         }
     }
+
     let document = file.document;
     let index = DirectiveIndex::new(document, file.id, valid, demands_of);
     let mut filter =
@@ -65,12 +67,14 @@ pub(crate) fn apply_with_demands(
     for finding in findings {
         filter.add_finding(finding);
     }
+
+    // A comment can also suppress findings about comments, so those suppressions are checked for use last.
     comment_findings.extend(filter.report_unused(|rule| !is_suppression_rule(rule)));
     for finding in comment_findings {
         filter.add_finding(finding);
     }
-    let rest = filter.report_unused(is_suppression_rule);
-    filter.reported.extend(rest);
+    let unused_comment_suppressions = filter.report_unused(is_suppression_rule);
+    filter.reported.extend(unused_comment_suppressions);
     (filter.reported, filter.suppressed)
 }
 
@@ -98,8 +102,10 @@ pub(crate) fn silence_except(
     findings: Vec<Finding>,
     ignored: &[Span],
 ) -> (Vec<Finding>, Vec<Suppressed>) {
-    let directives =
-        parse_directives(document).into_iter().flatten().filter(|one| !ignored.contains(&one.span));
+    let directives = parse_directives(document)
+        .into_iter()
+        .flatten()
+        .filter(|directive| !ignored.contains(&directive.span));
     split(findings, DirectiveIndex::new(document, file, directives.collect(), &|_| Vec::new()))
 }
 
@@ -140,15 +146,16 @@ impl SuppressionFilter<'_> {
     /// Reports each rule in a directive that could have fired but had no finding to suppress. Only rules
     /// accepted by `include` are considered.
     fn report_unused(&self, include: impl Fn(&str) -> bool) -> Vec<Finding> {
-        let mut found = Vec::new();
+        let mut findings = Vec::new();
         for directive in &self.index.directives {
-            let unused = |index: &usize| {
+            let is_unused = |index: &usize| {
                 let name = &directive.rules[*index].1;
                 !self.index.is_used(directive, name)
                     && include(name)
                     && rule(name).is_some_and(|rule| self.check.could_fire(rule))
             };
-            let unused: Vec<usize> = (0..directive.rules.len()).filter(unused).collect();
+            let unused: Vec<usize> = (0..directive.rules.len()).filter(is_unused).collect();
+
             for &index in &unused {
                 let (span, name) = &directive.rules[index];
                 let (variant, key) = match directive.scope {
@@ -161,6 +168,7 @@ impl SuppressionFilter<'_> {
                 } else {
                     span_with_comma(&directive.rules, index)
                 };
+
                 let key = key.map(|key| (Argument::Key, key.to_owned()));
                 let details = Details {
                     variant: Some(variant),
@@ -168,10 +176,10 @@ impl SuppressionFilter<'_> {
                     edits: vec![replace_span(&self.check, removed, "")],
                     ..Details::default()
                 };
-                found.extend(self.check.report(SuppressionRule::Unused, *span, &details));
+                findings.extend(self.check.report(SuppressionRule::Unused, *span, &details));
             }
         }
-        found
+        findings
     }
 }
 
@@ -188,15 +196,16 @@ fn removal_span(document: &Document, comment: Span) -> Span {
 
 /// Reports unknown rules, unknown demands and a missing reason in a directive.
 fn validate_directive(check: &CommentCheck<'_>, directive: &Directive) -> Vec<Finding> {
-    let mut found = Vec::new();
-    for (span, item) in &directive.rules {
-        let (variant, name, suggestion) = match split_demand(item) {
+    let mut findings = Vec::new();
+    for (span, listed_rule) in &directive.rules {
+        let (variant, name, suggestion) = match split_demand(listed_rule) {
             (id, None) if rule(id).is_none() => (Variant::Default, id, suggest_rule(id).map(str::to_owned)),
             (id, Some(demand)) if demand_named(demand).is_none() => {
                 (Variant::Demand, demand, suggest_demand(demand).map(|similar| format!("{id}:{similar}")))
             }
             _ => continue,
         };
+
         let suggestion = suggestion.as_deref();
         let details = Details {
             variant: Some(variant),
@@ -207,14 +216,15 @@ fn validate_directive(check: &CommentCheck<'_>, directive: &Directive) -> Vec<Fi
             edits: suggestion.map(|suggestion| replace_span(check, *span, suggestion)).into_iter().collect(),
             ..Details::default()
         };
-        found.extend(check.report(SuppressionRule::UnknownRule, *span, &details));
+        findings.extend(check.report(SuppressionRule::UnknownRule, *span, &details));
     }
+
     if directive.reason.is_none() {
         let names: Vec<&str> = directive.rules.iter().map(|(_, name)| name.as_str()).collect();
         let details = Details { arguments: vec![(Argument::Rule, names.join(", "))], ..Details::default() };
-        found.extend(check.report(SuppressionRule::WithoutReason, directive.span, &details));
+        findings.extend(check.report(SuppressionRule::WithoutReason, directive.span, &details));
     }
-    found
+    findings
 }
 
 /// Reports the syntax error in a malformed directive.

@@ -68,22 +68,21 @@ impl<'a> DirectiveIndex<'a> {
 
     /// Returns the index of the first directive that names the finding's rule with exactly this demand.
     fn match_demand(&mut self, finding: &Finding, demand: Option<&'static str>) -> Option<usize> {
+        let document = self.document;
         let related = finding.related.iter().filter(|other| other.file == self.file).map(|other| other.span);
-        let spans = finding.span.into_iter().chain(related).filter(|_| !is_suppression_rule(finding.rule));
-        let lines = spans.map(|span| self.document.source().line_at(span.start));
-        let lines = lines
-            .map(|line| {
-                Some(
-                    self.document
-                        .entry_on(line)
-                        .map_or(line, |entry| self.document.first_joined_line(entry.line)),
-                )
-            })
-            .chain([None]);
+        let lines = finding.span.into_iter().chain(related).map(|span| {
+            let line = document.source().line_at(span.start);
+            document.entry_on(line).map_or(line, |entry| document.first_joined_line(entry.line))
+        });
+
+        // Only `ignore-file`, whose line is `None`, can suppress a finding about a suppression comment.
+        let lines = if is_suppression_rule(finding.rule) { None } else { Some(lines) };
+        let targets = lines.into_iter().flatten().map(Some).chain([None]);
+        let keys = targets.flat_map(|line| current_and_former_ids(finding).map(move |id| (id, demand, line)));
+
         let mut first: Option<usize> = None;
-        for target in lines.flat_map(|line| current_and_former_ids(finding).map(move |id| (id, demand, line)))
-        {
-            if let Some(state) = self.by_rule.get_mut(&target) {
+        for key in keys {
+            if let Some(state) = self.by_rule.get_mut(&key) {
                 state.is_used = true;
                 first = Some(first.map_or(state.first, |first| first.min(state.first)));
             }

@@ -51,21 +51,19 @@ impl Audience {
         traits.extend(
             client.inner.map(|inner| if inner.of.starts_with("streams") { "streams" } else { "connect" }),
         );
+
         let effective = &client.effective;
-        let conditions = [
-            ("consumer", effective.role == Role::Consumer),
-            (
-                "weak-acks",
-                effective.role == Role::Producer
-                    && !matches!(effective.value(key::ACKS).and_then(Value::as_text), Some("all" | "-1")),
-            ),
-            (
-                "few-retries",
-                effective.role == Role::Producer
-                    && effective.value(key::RETRIES).and_then(Value::as_number) < Some(i32::MAX.into()),
-            ),
-        ];
-        traits.extend(conditions.into_iter().filter_map(|(name, holds)| holds.then_some(name)));
+        if effective.role == Role::Consumer {
+            traits.insert("consumer");
+        }
+        if effective.role == Role::Producer {
+            if !matches!(effective.value(key::ACKS).and_then(Value::as_text), Some("all" | "-1")) {
+                traits.insert("weak-acks");
+            }
+            if effective.value(key::RETRIES).and_then(Value::as_number) < Some(i32::MAX.into()) {
+                traits.insert("few-retries");
+            }
+        }
 
         let needs_commits = effective.role == Role::Consumer && client.inner.is_none();
         ClientTraits {

@@ -26,14 +26,18 @@ impl Diagnosis {
         if let Some(key) = &self.key {
             return is_about(key) && (is_linked || stops_client || finding.severity == Severity::Error);
         }
+
         // The user tried to set a relevant setting, and it has no effect.
         let is_ineffective = matches!(finding.outcome, Outcome::Ignored | Outcome::SilentlyDifferent)
             && finding.severity != Severity::Info;
-        is_linked
-            || self.symptom.any_ignored_setting && is_ineffective
-            || self.symptom.any_start_failure && stops_client
-            || (is_ineffective || stops_client && self.symptom.prevents_start())
-                && self.symptom.settings.iter().any(is_about)
+        let is_general_cause = (self.symptom.any_ignored_setting && is_ineffective)
+            || (self.symptom.any_start_failure && stops_client);
+        if is_linked || is_general_cause {
+            return true;
+        }
+
+        let has_matching_outcome = is_ineffective || (stops_client && self.symptom.prevents_start());
+        has_matching_outcome && self.symptom.settings.iter().any(is_about)
     }
 }
 
@@ -47,8 +51,9 @@ pub(crate) fn diagnose(text: &str) -> Vec<Diagnosis> {
     if let Some(symptom) = symptoms().iter().find(is_named) {
         return vec![without_key(symptom)];
     }
-    let found = match_errors(text);
-    if found.is_empty() { match_question(text).into_iter().map(without_key).collect() } else { found }
+
+    let errors = match_errors(text);
+    if errors.is_empty() { match_question(text).into_iter().map(without_key).collect() } else { errors }
 }
 
 /// Finds the symptoms described by a natural-language question, longest matching phrase first. In a tie,
@@ -57,16 +62,21 @@ fn match_question(text: &str) -> Vec<&'static Symptom> {
     let question = Question::new(text);
     let names = if is_prose(text) { spaced_names(text) } else { HashSet::new() };
     let strength = |symptom: &Symptom| {
-        let is_named = symptom.words.iter().any(|word| question.equals_term(word))
-            || !symptom.fallback && symptom.all_names().any(|name| names.contains(&stem(name)));
-        let phrases = symptom.phrases.iter().filter_map(|phrase| question.match_phrase(phrase));
-        let is_excluded = symptom.unless.iter().any(|phrase| question.match_phrase(phrase).is_some());
-        phrases.filter(|_| !is_excluded).chain(is_named.then_some(usize::MAX)).max()
+        let is_whole_question = symptom.words.iter().any(|word| question.equals_term(word));
+        let is_named = || !symptom.fallback && symptom.all_names().any(|name| names.contains(&stem(name)));
+        if is_whole_question || is_named() {
+            return Some(usize::MAX);
+        }
+        if symptom.unless.iter().any(|phrase| question.match_phrase(phrase).is_some()) {
+            return None;
+        }
+        symptom.phrases.iter().filter_map(|phrase| question.match_phrase(phrase)).max()
     };
-    let mut found: Vec<_> =
+
+    let mut matches: Vec<_> =
         symptoms().iter().filter_map(|symptom| Some((strength(symptom)?, symptom))).collect();
-    found.sort_by_key(|(strength, symptom)| (Reverse(*strength), symptom.risk.is_none()));
-    found.into_iter().map(|(_, symptom)| symptom).collect()
+    matches.sort_by_key(|(strength, symptom)| (Reverse(*strength), symptom.risk.is_none()));
+    matches.into_iter().map(|(_, symptom)| symptom).collect()
 }
 
 /// The sort key for symptom matches. Fields are declared in order of priority.
@@ -89,22 +99,25 @@ fn match_errors(text: &str) -> Vec<Diagnosis> {
         text.lines().map(str::trim).filter(|line| !(line.starts_with("at ") && line.contains('('))).collect();
     let joined = lines.join(" ");
     let matcher = Matcher::for_text(&joined);
-    let mut found = Vec::new();
+
+    let mut ranked = Vec::new();
     let mut depth = 0;
     for line in lines {
         depth = if line.starts_with("Caused by") { depth + 1 } else { 0 };
-        found.extend(matcher.best_match(line, depth));
+        ranked.extend(matcher.best_match(line, depth));
     }
     // A pasted message may be wrapped over several lines.
-    if !found.iter().any(|(rank, _)| rank.is_specific && rank.is_message) {
-        found.extend(matcher.best_match(&joined, 0));
+    if !ranked.iter().any(|(rank, _)| rank.is_specific && rank.is_message) {
+        ranked.extend(matcher.best_match(&joined, 0));
     }
-    found.sort_by_key(|(rank, _)| Reverse(*rank));
+
+    // Each symptom is listed once. An error that only wraps others is listed only if it is the best match.
+    ranked.sort_by_key(|(rank, _)| Reverse(*rank));
     let mut seen = HashSet::new();
-    found.retain(|(rank, diagnosis)| {
+    ranked.retain(|(rank, diagnosis)| {
         (rank.is_specific || seen.is_empty()) && seen.insert(&diagnosis.symptom.id)
     });
-    found.into_iter().map(|(_, diagnosis)| diagnosis).collect()
+    ranked.into_iter().map(|(_, diagnosis)| diagnosis).collect()
 }
 
 /// Matches log lines against known errors, trying only the patterns and names that occur somewhere in the
@@ -142,6 +155,7 @@ impl Matcher {
             is_message,
             depth,
         };
+
         let by_message = self.messages.iter().filter_map(|(symptom, pattern)| {
             Some((rank(symptom, true), pattern.length(), *symptom, pattern.find(&normalized)?.key))
         });
@@ -150,6 +164,7 @@ impl Matcher {
             .iter()
             .filter(|(_, name)| names.contains(name))
             .map(|(symptom, name)| (rank(symptom, false), name.len(), *symptom, None));
+
         let (rank, _, symptom, key) =
             by_message.chain(by_name).max_by_key(|(rank, length, _, key)| (*rank, *length, key.is_some()))?;
         Some((rank, Diagnosis { symptom, key: key.map(str::to_owned) }))

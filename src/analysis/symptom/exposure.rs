@@ -94,6 +94,7 @@ impl Subject {
                 assessment.retry_order();
                 assessment.key_order();
             }
+
             (Self::Risk(Risk::Reorder), _) => {
                 assessment.add_note(Exposure::Protected, "a consumer fetches each partition in order");
             }
@@ -102,6 +103,7 @@ impl Subject {
             }
             (Self::Risk(Risk::Lose), _) => assessment.consumer_loss(),
             (Self::Risk(Risk::Duplicate), _) => assessment.consumer_duplicates(),
+
             (Self::Guarantee(guarantee), role) if guarantee.role() == role => {
                 assessment.add_guarantee(guarantee, "");
             }
@@ -127,6 +129,7 @@ impl Assessment<'_, '_> {
             DeliveryGuarantee::AcksAll,
             "without acks=all, a leader failure can lose a record that counts as sent",
         );
+
         self.add_setting(
             kafka_go::ASYNC,
             |value| (value == "true").then_some(Exposure::Exposed),
@@ -137,6 +140,7 @@ impl Assessment<'_, '_> {
             |value| (value == "false").then_some(Exposure::Exposed),
             "if errors are not returned, the application does not learn of a failed send",
         );
+
         if self.client.effective.value(key::RETRIES) == Some(&Value::Number(0)) {
             self.add_setting(
                 key::RETRIES,
@@ -151,9 +155,9 @@ impl Assessment<'_, '_> {
 
     fn producer_duplicates(&mut self) {
         const RISK: &str = "without idempotence, a retry can write a record twice";
-        let known = self.client.effective.guarantees;
+        let guarantees = self.client.effective.guarantees;
         let status = self.client.guarantee_status(DeliveryGuarantee::Idempotent);
-        match (status.holds, known.duplicates_on_retry) {
+        match (status.holds, guarantees.duplicates_on_retry) {
             (Some(false), Some(false)) => {
                 let has_no_retries = self.client.effective.value(key::RETRIES) == Some(&Value::Number(0));
                 let key = if has_no_retries { key::RETRIES } else { key::ACKS };
@@ -162,6 +166,7 @@ impl Assessment<'_, '_> {
             (Some(false), None) => self.add(status, Exposure::Unknown, RISK),
             _ => self.add_guarantee(DeliveryGuarantee::Idempotent, RISK),
         }
+
         if self.is_flink() {
             self.add_note(Exposure::Unknown, FLINK_SINK);
         } else if self.client.inner.is_some() {
@@ -173,8 +178,8 @@ impl Assessment<'_, '_> {
     }
 
     fn retry_order(&mut self) {
-        let known = self.client.effective.guarantees;
-        if (known.ordered, known.duplicates_on_retry) == (Some(false), Some(false)) {
+        let guarantees = self.client.effective.guarantees;
+        if (guarantees.ordered, guarantees.duplicates_on_retry) == (Some(false), Some(false)) {
             let effect = "without acknowledgements, nothing keeps the order across a lost connection";
             self.add(self.client.status_for_key(key::ACKS, Some(false)), Exposure::Unknown, effect);
         } else {
@@ -195,6 +200,7 @@ impl Assessment<'_, '_> {
         } else if family.is_go() || self.is_flink() {
             self.add_note(Exposure::Unknown, &format!("this client's partitioner is not read; {RISK}"));
         }
+
         let classify = |value: &str| match value
             .trim_start_matches("org.apache.kafka.clients.producer.")
             .trim_end_matches("_random")
@@ -204,6 +210,7 @@ impl Assessment<'_, '_> {
             _ => Some(Exposure::Unknown),
         };
         self.add_setting(key::PARTITIONER_CLASS, classify, RISK);
+
         if self.client.effective.value(key::PARTITIONER_CLASS) == Some(&Value::Null) {
             self.add_setting(
                 key::PARTITIONER_IGNORE_KEYS,
@@ -218,6 +225,7 @@ impl Assessment<'_, '_> {
             DeliveryGuarantee::ManualCommit,
             "if an offset is committed before its record is processed, a crash skips the record",
         );
+
         let effective = &self.client.effective;
         if effective.version.family() == Family::KafkaGo {
             let has_group = effective
@@ -229,6 +237,7 @@ impl Assessment<'_, '_> {
                 "with LastOffset, a partition without a committed offset skips existing records",
             );
         }
+
         if effective.setting(key::AUTO_OFFSET_RESET).is_none() {
             self.add_note(Exposure::Unknown, "where a new group starts is not read for this library");
         }
@@ -245,19 +254,20 @@ impl Assessment<'_, '_> {
         let effective = &self.client.effective;
         let commits = self.client.guarantee_status(DeliveryGuarantee::ManualCommit);
         let reads = self.client.guarantee_status(DeliveryGuarantee::ReadCommitted);
+
+        let is_kafka_go = effective.version.family() == Family::KafkaGo;
         let may_commit_first = effective.caveat(DeliveryGuarantee::ManualCommit).is_some()
-            || effective.version.family() == Family::KafkaGo && commits.holds == Some(false);
+            || (is_kafka_go && commits.holds == Some(false));
         let may_commit_in_transaction = commits.holds == Some(true) && reads.holds != Some(false);
         let is_unknown = commits.holds.is_none() || may_commit_first || may_commit_in_transaction;
-        self.add(
-            commits,
-            if is_unknown { Exposure::Unknown } else { Exposure::Exposed },
-            if may_commit_in_transaction {
-                "a crash or rebalance repeats the work since the last commit, unless one transaction holds both"
-            } else {
-                "in any commit mode, a crash or rebalance repeats the records since the last commit"
-            },
-        );
+        let exposure = if is_unknown { Exposure::Unknown } else { Exposure::Exposed };
+        let effect = if may_commit_in_transaction {
+            "a crash or rebalance repeats the work since the last commit, unless one transaction holds both"
+        } else {
+            "in any commit mode, a crash or rebalance repeats the records since the last commit"
+        };
+        self.add(commits, exposure, effect);
+
         if reads.holds == Some(false) {
             self.add(
                 reads,
@@ -299,6 +309,7 @@ impl Assessment<'_, '_> {
         let GuaranteeStatus { key, entry, mut because, holds, basis, .. } = status;
         let document = self.client.document;
         let effective = &self.client.effective;
+
         if let Some(setting) = effective.setting(key).filter(|setting| setting.by.is_some()) {
             let name = key.name();
             let value = setting.display_value();
@@ -311,21 +322,26 @@ impl Assessment<'_, '_> {
                 because = format!("{name}={value}, but {because}");
             }
         }
-        let is_default = effective.setting(key).is_none_or(|setting| setting.by.is_none());
-        let is_guess = is_default && self.row.is_release_assumed && exposure == Exposure::Protected;
-        let exposure = if is_guess { Exposure::Assumed } else { exposure };
-        let span = entry.map(|entry| document.entry(entry).span()).filter(|span| !span.is_empty());
-        let line = span.map(|span| {
-            let (source, span) = document.locate(span);
-            format!("{}:{}", source.name(), source.line_at(span.start))
-        });
-        let protective_default =
-            effective.setting(key).filter(|_| basis == Basis::Default && holds == Some(true));
+
+        let is_protected_by_default = basis == Basis::Default && holds == Some(true);
+        let protective_default = if is_protected_by_default { effective.setting(key) } else { None };
         if let Some(setting) = protective_default {
             because = format!("{}={}, the default", key.name(), setting.display_value());
         }
         let because = because.replace("acks=-1", "acks=all");
         let because = self.secrets.scrub(&because);
+
+        // If the release is only assumed, so is the protection that its default gives.
+        let is_default = effective.setting(key).is_none_or(|setting| setting.by.is_none());
+        let is_guess = is_default && self.row.is_release_assumed && exposure == Exposure::Protected;
+        let exposure = if is_guess { Exposure::Assumed } else { exposure };
+
+        let span = entry.map(|entry| document.entry(entry).span()).filter(|span| !span.is_empty());
+        let line = span.map(|span| {
+            let (source, span) = document.locate(span);
+            format!("{}:{}", source.name(), source.line_at(span.start))
+        });
+
         self.statements.push(Statement {
             subject: self.subject,
             exposure,

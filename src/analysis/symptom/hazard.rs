@@ -45,21 +45,21 @@ impl Hazard {
         let entries =
             documents.flat_map(|file| file.parts().iter().chain([file])).flat_map(Document::entries);
         let mut hazards: Vec<_> = entries.flat_map(|entry| Self::of_entry(&entry)).collect();
+
         for finding in findings {
             let source = report.file(finding.file).document.source();
             let title = rule(finding.rule).map_or("", |rule| rule.title);
-            hazards.extend(risks_of(finding).map(|risk| {
-                Self {
+            let roles =
+                [Role::Producer, Role::Consumer].into_iter().filter(|role| finding.roles.contains(role));
+            for risk in risks_of(finding) {
+                hazards.push(Self {
                     path: source.name().into(),
                     line: finding.span.map(|span| source.line_at(span.start)),
-                    roles: [Role::Producer, Role::Consumer]
-                        .into_iter()
-                        .filter(|role| finding.roles.contains(role))
-                        .collect(),
+                    roles: roles.clone().collect(),
                     risk,
                     text: format!("this service has the finding {} ({title})", finding.rule),
-                }
-            }));
+                });
+            }
         }
         hazards
     }
@@ -67,28 +67,30 @@ impl Hazard {
     fn of_entry(entry: &Entry<'_>) -> Vec<Self> {
         let key = to_dotted(entry.key);
         let value = entry.known_value().unwrap_or_default().trim().to_lowercase();
-        let skipping = SKIPPING
-            .iter()
-            .filter(|(end, harmless, _)| {
-                key.ends_with(end) && !harmless.iter().any(|part| value.contains(part))
-            })
-            .map(|(end, _, role)| {
-                (*role, format!("this {} may skip a record that fails", end.replace('.', " ")))
-            });
+        let loss = |role: Role, text: String| Self {
+            path: entry.source().name().into(),
+            line: Some(entry.line),
+            roles: vec![role],
+            risk: Risk::Lose,
+            text,
+        };
+
+        let mut hazards = Vec::new();
+        for (end, harmless, role) in SKIPPING {
+            if key.ends_with(end) && !harmless.iter().any(|part| value.contains(part)) {
+                let text = format!("this {} may skip a record that fails", end.replace('.', " "));
+                hazards.push(loss(role, text));
+            }
+        }
+
         let is_for_own_topics = key.strip_suffix("replication.factor").is_some_and(|prefix| {
             !["topic.", "log.", "storage.", "default."].iter().any(|other| prefix.ends_with(other))
         });
-        let single = "a topic that is created with replication.factor=1 is lost with its broker's disk";
-        skipping
-            .chain((is_for_own_topics && value == "1").then(|| (Role::Producer, single.into())))
-            .map(|(role, text)| Self {
-                path: entry.source().name().into(),
-                line: Some(entry.line),
-                roles: vec![role],
-                risk: Risk::Lose,
-                text,
-            })
-            .collect()
+        if is_for_own_topics && value == "1" {
+            let text = "a topic that is created with replication.factor=1 is lost with its broker's disk";
+            hazards.push(loss(Role::Producer, text.into()));
+        }
+        hazards
     }
 
     /// Adds an unknown answer to the clients of the services whose files are nearest to the hazard.
@@ -97,12 +99,13 @@ impl Hazard {
             Path::new(&row.path)
                 .iter()
                 .zip(Path::new(&self.path))
-                .take_while(|(one, other)| one == other)
+                .take_while(|(of_client, of_hazard)| of_client == of_hazard)
                 .count()
         };
         let deepest = clients.iter().map(|(row, _)| shared_depth(row)).max();
         let nearest = clients.iter().filter(|(row, _)| Some(shared_depth(row)) == deepest);
         let services: Vec<_> = nearest.map(|(row, _)| row.identity.service.clone()).collect();
+
         for (row, statements) in clients {
             let has_role = row.role.is_some_and(|role| self.roles.is_empty() || self.roles.contains(&role));
             if has_role && services.contains(&row.identity.service) {
@@ -122,13 +125,19 @@ impl Hazard {
 }
 
 /// Returns the risks that a finding bears on, unless each client's own guarantees already account for it.
-fn risks_of(finding: &Finding) -> impl Iterator<Item = Risk> {
+fn risks_of(finding: &Finding) -> Vec<Risk> {
+    if finding.severity == Severity::Info {
+        return Vec::new();
+    }
+
+    let mut risks = Vec::new();
     let is_assessed = finding.keys.iter().any(|key| DeliveryUse::Assessed.may_be_named(&to_dotted(key)));
-    let linked = symptoms()
-        .iter()
-        .filter(move |symptom| !is_assessed && symptom.rules.iter().any(|id| id == finding.rule));
-    linked
-        .filter_map(|symptom| symptom.risk)
-        .chain((finding.outcome == Outcome::FailsLater).then_some(Risk::Lose))
-        .filter(|_| finding.severity != Severity::Info)
+    if !is_assessed {
+        let linked = symptoms().iter().filter(|symptom| symptom.rules.iter().any(|id| id == finding.rule));
+        risks.extend(linked.filter_map(|symptom| symptom.risk));
+    }
+    if finding.outcome == Outcome::FailsLater {
+        risks.push(Risk::Lose);
+    }
+    risks
 }

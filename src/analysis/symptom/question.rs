@@ -65,17 +65,21 @@ impl Question {
             (text + " ").replace(['\'', '’'], "").replace("in order to ", "to ").replace(" re-", " re");
         let text = [". ", "?", "!", ";"].iter().fold(text, |text, end| text.replace(end, " . "));
         let tokens = text.split(|character: char| !character.is_alphanumeric() && !"_.".contains(character));
+
         let mut words: Vec<String> = Vec::new();
         for token in tokens.filter(|token| !token.is_empty() && !contains_word(FILLERS, token)) {
             let is_log_message = words.last().is_some_and(|last| contains_word(LOG_KINDS, last));
             if contains_word(RECORD_PARTS, token) {
                 words.pop_if(|last| last == "RECORD");
             }
-            words.push(match token {
-                _ if contains_word(NEGATIONS, token) => NOT.into(),
-                _ if contains_word(RECORDS, token) && !is_log_message => "RECORD".into(),
-                _ => token.into(),
-            });
+            let word = if contains_word(NEGATIONS, token) {
+                NOT
+            } else if contains_word(RECORDS, token) && !is_log_message {
+                "RECORD"
+            } else {
+                token
+            };
+            words.push(word.into());
         }
         words.pop_if(|last| last == ".");
         Self { words, is_prose }
@@ -148,8 +152,9 @@ fn matches_term(word: &str, term: &str) -> bool {
 /// Whether `text` is a short question or title. It may have tags such as `[Bug]`.
 pub(crate) fn is_prose(text: &str) -> bool {
     let is_tag = |rest: &str| {
-        rest.split_once(']')
-            .is_some_and(|(tag, _)| tag.chars().all(|one| one.is_alphabetic() || " -/".contains(one)))
+        rest.split_once(']').is_some_and(|(tag, _)| {
+            tag.chars().all(|character| character.is_alphabetic() || " -/".contains(character))
+        })
     };
     text.split_whitespace().count() <= MAX_WORDS && !is_log_line(text) && text.split('[').skip(1).all(is_tag)
 }

@@ -168,6 +168,7 @@ impl BaselineRoot {
 pub(in crate::analysis::report) fn baseline_entries(report: &Report, base: &BaselineRoot) -> Vec<Known> {
     let mut secrets = SecretsCache::new(report);
     let mut values = Values::of(report);
+
     let mut to_entry = |finding: &Finding| {
         let secrets = secrets.file(finding.file);
         let keys = values.by_key(finding, |key, value| {
@@ -176,6 +177,7 @@ pub(in crate::analysis::report) fn baseline_entries(report: &Report, base: &Base
                 if is_public { secrets.scrub(&redacted(key, value)).into_owned() } else { HIDDEN.into() };
             if stored == value { stored } else { format!("{stored} {}", short_digest(key, value)) }
         });
+
         Known {
             path: base.relative_path(report.file(finding.file).source().name()),
             reach: report.finding_scope(finding),

@@ -15,16 +15,18 @@ use crate::{
     input::document::{Document, Entry},
 };
 
-/// Returns, for each finding, whether the baseline covers it. `known` lists the findings as baseline entries.
-/// Each match decrements its count in `unused`.
+/// Returns, for each finding, whether the baseline covers it. `current_entries` lists the findings as baseline
+/// entries. Each match decrements its count in `unused`.
 pub(super) fn match_findings(
     unused: &mut BTreeMap<Known, usize>,
     report: &Report,
     base: &BaselineRoot,
-    known: &[Known],
+    current_entries: &[Known],
 ) -> Vec<bool> {
     let mut covered: Vec<bool> =
-        known.iter().map(|known| unused.get_mut(known).is_some_and(try_decrement)).collect();
+        current_entries.iter().map(|current| unused.get_mut(current).is_some_and(try_decrement)).collect();
+
+    // Index the entries that no finding matches exactly.
     let mut rest: Vec<(&Known, &mut usize)> = unused.iter_mut().filter(|(_, count)| **count > 0).collect();
     let client_names = ClientNames::of(report);
     let mut by_key: HashMap<[&str; 3], Vec<usize>> = HashMap::new();
@@ -33,31 +35,45 @@ pub(super) fn match_findings(
             by_key.entry([&entry.path, &entry.rule, key]).or_default().push(index);
         }
     }
-    for ((finding, current), is_covered) in report.findings.iter().zip(known).zip(&mut covered) {
+
+    // An entry that is not identical still covers a finding if it shares a key and its values are unchanged.
+    let findings = || report.findings.iter().zip(current_entries);
+    for ((finding, current), is_covered) in findings().zip(&mut covered) {
+        if *is_covered {
+            continue;
+        }
         let in_use = client_names.in_use(finding.file);
+        let covers_reach = |entry: &Known| {
+            if entry.reach.covers(&current.reach, in_use) {
+                return true;
+            }
+            is_same_in_every_profile(entry, finding, report)
+                && entry.reach.in_any_profile().covers(&current.reach, in_use)
+        };
+        // An older version may have recorded a key that this one hides.
+        let names = || lookup_keys(current).chain(finding.keys.iter().map(String::as_str));
+
         let mut files =
             std::iter::once(finding.file).chain(finding.related.iter().map(|related| related.file));
-        *is_covered = *is_covered
-            || files.any(|file| {
-                let document = &report.file(file).document;
-                let path = &base.relative_path(document.source().name());
-                // An older version may have recorded a key that this one hides.
-                let names = || lookup_keys(current).chain(finding.keys.iter().map(String::as_str));
-                let lookups = current_and_former_ids(finding)
-                    .flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
-                lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
-                    let (entry, count) = &mut rest[*index];
-                    (entry.reach.covers(&current.reach, in_use)
-                        || is_same_in_every_profile(entry, finding, report)
-                            && entry.reach.in_any_profile().covers(&current.reach, in_use))
-                        && is_unchanged(entry, current, finding, (file, document))
-                        && try_decrement(count)
-                })
-            });
+        *is_covered = files.any(|file| {
+            let document = &report.file(file).document;
+            let path = &base.relative_path(document.source().name());
+            let lookups = current_and_former_ids(finding)
+                .flat_map(|id| names().map(move |key| [path.as_str(), id, key]));
+            lookups.filter_map(|lookup| by_key.get(&lookup)).flatten().any(|index| {
+                let (entry, count) = &mut rest[*index];
+                covers_reach(entry)
+                    && is_unchanged(entry, current, finding, (file, document))
+                    && try_decrement(count)
+            })
+        });
     }
+
     // A shared line has one finding, but its services or profiles may have been accepted one at a time.
-    let all = report.findings.iter().zip(known).zip(&mut covered);
-    for ((finding, current), is_covered) in all.filter(|(_, is_covered)| !**is_covered) {
+    for ((finding, current), is_covered) in findings().zip(&mut covered) {
+        if *is_covered {
+            continue;
+        }
         let entries =
             lookup_keys(current).next().and_then(|key| by_key.get(&[&*current.path, &current.rule, key]));
         let is_part = |index: &&usize| {
@@ -68,15 +84,20 @@ pub(super) fn match_findings(
         if parts.len() < 2 {
             continue;
         }
+
         let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(Reach::joined);
         *is_covered = joined
             .is_some_and(|reach| reach.covers(&current.reach, client_names.in_use(finding.file)))
             && parts.into_iter().all(|index| try_decrement(rest[*index].1));
     }
+
     // An entry for an unread client covers all findings at the overrides that its gap lists.
     let mut covered_gaps = HashMap::new();
-    for ((finding, current), is_covered) in report.findings.iter().zip(known).zip(&mut covered) {
-        let Some(gap) = report.overridden_gap(finding).filter(|_| !*is_covered) else { continue };
+    for ((finding, current), is_covered) in findings().zip(&mut covered) {
+        if *is_covered {
+            continue;
+        }
+        let Some(gap) = report.overridden_gap(finding) else { continue };
         *is_covered = *covered_gaps.entry((finding.file, gap)).or_insert_with(|| {
             let entries = by_key.get(&[&*current.path, finding.rule, ""]);
             entries.into_iter().flatten().any(|index| try_decrement(rest[*index].1))
@@ -88,7 +109,8 @@ pub(super) fn match_findings(
 /// Returns the setting names under which a baseline entry is indexed. An entry without keys is indexed under
 /// the empty string.
 pub(super) fn lookup_keys(entry: &Known) -> impl Iterator<Item = &str> {
-    entry.keys.keys().map(String::as_str).chain(entry.keys.is_empty().then_some(""))
+    let fallback = entry.keys.is_empty().then_some("");
+    entry.keys.keys().map(String::as_str).chain(fallback)
 }
 
 fn try_decrement(count: &mut usize) -> bool {
@@ -101,13 +123,15 @@ fn try_decrement(count: &mut usize) -> bool {
 /// gets the finding then has the very line that was accepted.
 fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) -> bool {
     let Some(span) = finding.span else { return false };
+
     // The line may have come from a profile that is gone.
     let clients = report.file(finding.file).document.parts().iter().filter_map(Document::client);
-    let known: HashSet<_> =
+    let mentioned_profiles: HashSet<_> =
         clients.flat_map(|client| client.profiles.mentioned()).map(String::as_str).collect();
-    if !stored.reach.profiles().all(|profile| known.contains(profile)) {
+    if !stored.reach.profiles().all(|profile| mentioned_profiles.contains(profile)) {
         return false;
     }
+
     let related = finding.related.iter().map(|related| (related.file, related.span));
     related.chain([(finding.file, span)]).all(|(file, span)| {
         let document = &report.file(file).document;
@@ -135,19 +159,25 @@ fn is_unchanged(
     (file, document): (FileId, &Document),
 ) -> bool {
     let is_primary = file == finding.file;
+    let primary_span = if is_primary { finding.span } else { None };
     let related = finding.related.iter().filter(|related| related.file == file);
-    let spans = finding.span.filter(|_| is_primary).into_iter().chain(related.map(|related| related.span));
+    let spans = primary_span.into_iter().chain(related.map(|related| related.span));
     let marked: Vec<Entry<'_>> = spans.filter_map(|span| document.entry_at(span.start)).collect();
+
     stored.keys.iter().all(|(key, value)| {
+        if is_primary && current.keys.get(key) == Some(value) {
+            return true;
+        }
+
         let mut entries: Vec<Entry<'_>> =
             marked.iter().copied().filter(|entry| entry.raw_key() == key).collect();
         if entries.is_empty() {
             entries.extend(document.last_by_raw_key(key));
         }
-        is_primary && current.keys.get(key) == Some(value)
-            || value.as_ref().map_or(entries.is_empty(), |value| {
-                entries.iter().any(|entry| matches_stored_value(value, key, entry.value))
-            })
+        match value {
+            Some(value) => entries.iter().any(|entry| matches_stored_value(value, key, entry.value)),
+            None => entries.is_empty(),
+        }
     })
 }
 

@@ -124,8 +124,10 @@ impl Baseline {
 
     /// Adds an entry for each finding of a report that `is_accepted` marks.
     pub(crate) fn add(&mut self, report: &Report, base: &BaselineRoot, is_accepted: &[bool]) {
-        for (known, _) in baseline_entries(report, base).into_iter().zip(is_accepted).filter(|(_, is)| **is) {
-            *self.entries.entry(known).or_default() += 1;
+        for (entry, &accepted) in baseline_entries(report, base).into_iter().zip(is_accepted) {
+            if accepted {
+                *self.entries.entry(entry).or_default() += 1;
+            }
         }
     }
 
@@ -194,6 +196,7 @@ impl Baseline {
         let mut unmatched = self.entries.clone();
         let current = baseline_entries(report, base);
         let covered = matching::match_findings(&mut unmatched, report, base, &current);
+
         // A finding that spread to another declared client is reported, but its old clients still need their entry.
         let reported = current.iter().zip(&covered).filter(|(_, is_covered)| !**is_covered);
         let spread: HashSet<_> = reported
@@ -207,12 +210,13 @@ impl Baseline {
                 .iter()
                 .any(|client| spread.contains(&(&old.path, &old.rule, &old.keys, client)))
         });
-        let reported = base.reported_paths(report);
+
+        let reported_paths = base.reported_paths(report);
         let unchecked_part = base.unchecked_part(report);
-        let is_deleted = |known: &Known| !reported.contains(&known.path) && !base.file_exists(known);
-        let is_stale =
-            |known: &Known| is_deleted(known) || ran(&known.rule) && unchecked_part(known).is_none();
-        let unused = unmatched.into_iter().flat_map(|(known, count)| std::iter::repeat_n(known, count));
+        let is_deleted = |entry: &Known| !reported_paths.contains(&entry.path) && !base.file_exists(entry);
+        let was_checked = |entry: &Known| ran(&entry.rule) && unchecked_part(entry).is_none();
+        let is_stale = |entry: &Known| is_deleted(entry) || was_checked(entry);
+        let unused = unmatched.into_iter().flat_map(|(entry, count)| std::iter::repeat_n(entry, count));
         BaselineMatch { covered, stale: unused.filter(is_stale).collect() }
     }
 
@@ -230,8 +234,8 @@ impl Baseline {
     /// Returns the baseline with the `stale` entries removed.
     #[must_use]
     pub fn without(mut self, stale: &[Known]) -> Self {
-        for known in stale {
-            if let Some(count) = self.entries.get_mut(known) {
+        for entry in stale {
+            if let Some(count) = self.entries.get_mut(entry) {
                 *count -= 1;
             }
         }
@@ -277,14 +281,14 @@ impl Baseline {
 
     /// Splits the baseline into the entries whose rule satisfies `is_selected`, and the others.
     pub(crate) fn split_by_rule(self, is_selected: impl Fn(&str) -> bool) -> (Self, Self) {
-        let (selected, others) = self.entries.into_iter().partition(|(known, _)| is_selected(&known.rule));
+        let (selected, others) = self.entries.into_iter().partition(|(entry, _)| is_selected(&entry.rule));
         (Self { entries: selected }, Self { entries: others })
     }
 
     /// Adds the entries of `other`. An entry that both have gets the higher count.
     pub(crate) fn union(mut self, other: Self) -> Self {
-        for (known, count) in other.entries {
-            let current = self.entries.entry(known).or_default();
+        for (entry, count) in other.entries {
+            let current = self.entries.entry(entry).or_default();
             *current = (*current).max(count);
         }
         self
@@ -320,8 +324,8 @@ fn covered_by(kept: &BTreeMap<Known, usize>, report: &Report, base: &BaselineRoo
 /// Whether an earlier line of a finding's file sets the same key as the finding's line.
 fn repeats_earlier_key(finding: &Finding, report: &Report) -> bool {
     let document = &report.file(finding.file).document;
-    let Some(own) = finding.span.and_then(|span| document.entry_at(span.start)) else { return false };
-    document.entries().any(|other| other.line < own.line && other.raw_key() == own.raw_key())
+    let Some(entry) = finding.span.and_then(|span| document.entry_at(span.start)) else { return false };
+    document.entries().any(|other| other.line < entry.line && other.raw_key() == entry.raw_key())
 }
 
 #[cfg(test)]

@@ -15,10 +15,12 @@ impl Redaction {
     pub(super) fn reveal_code(&mut self, document: &Document) -> Option<()> {
         let source = document.source();
         let Literals { fragments, comments, errors } = Literals::of(source)?;
+
         self.visibility.fill(Visibility::Code);
         for span in fragments.iter().map(|fragment| fragment.text).chain(comments.iter().copied()) {
             self.set_visibility(span, Visibility::Hidden);
         }
+
         names::reveal_names(source, false, |span| self.reveal(span));
         for entry in all_entries(document) {
             // Text inside a value stays hidden even if it looks like a name.
@@ -26,6 +28,8 @@ impl Redaction {
                 self.set_visibility(part, Visibility::Hidden);
             }
         }
+
+        // A literal that is a short number or a Kafka key may be shown, even outside a setting.
         for Fragment { text: span, is_number, .. } in &fragments {
             let text = source.text(*span);
             let digits = text.trim_end_matches(['l', 'L']);
@@ -35,6 +39,7 @@ impl Redaction {
                 self.reveal(*span);
             }
         }
+
         for entry in all_entries(document) {
             if has_setting_name(entry) {
                 self.reveal_literals(&fragments, entry.key_span, entry.key);
@@ -43,6 +48,8 @@ impl Redaction {
                 self.reveal_literals(&fragments, entry.value_span, entry.value);
             }
         }
+
+        // Lines with a syntax error come last, so that nothing in them stays revealed.
         for lines in errors {
             self.set_visibility(lines, Visibility::Hidden);
         }

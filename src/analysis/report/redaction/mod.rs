@@ -71,6 +71,7 @@ impl Redaction {
         if redaction.reveal_code(document).is_some() {
             return redaction;
         }
+
         names::reveal_names(source, !redaction.is_code, |span| redaction.reveal(span));
         // Text inside a value stays hidden even if it looks like a name.
         for entry in all_entries(document) {
@@ -79,9 +80,16 @@ impl Redaction {
         if source.file_name().to_ascii_lowercase().ends_with(".sql") {
             redaction.reveal_statement_starts(document);
         }
-        let rendered = document.backing::<FindingFacts>().into_iter().flat_map(|facts| &facts.public);
-        for span in document.backing::<PublicSpans>().into_iter().flat_map(|spans| &spans.0).chain(rendered) {
-            redaction.reveal(*span);
+
+        if let Some(PublicSpans(spans)) = document.backing::<PublicSpans>() {
+            for span in spans {
+                redaction.reveal(*span);
+            }
+        }
+        if let Some(facts) = document.backing::<FindingFacts>() {
+            for span in &facts.public {
+                redaction.reveal(*span);
+            }
         }
         redaction.reveal_settings(document);
         redaction
@@ -90,13 +98,15 @@ impl Redaction {
     /// Returns the ranges to replace with `[hidden]` within `span`, in order. `span` is a line or part of
     /// one.
     pub(crate) fn hidden_within(&self, span: Span) -> Vec<Span> {
-        let secrets = self.secrets.hidden_within(&self.source, span).into_iter();
-        let secrets = secrets.flat_map(|secret| {
-            let part = Span::new(secret.start.max(span.start), secret.end.min(span.end));
-            self.matching_runs(part, |visibility| visibility != Visibility::Code)
-        });
-        let others = self.matching_runs(span, |visibility| visibility == Visibility::Hidden);
-        let mut hidden = secrets.chain(others.filter_map(|run| self.trim_punctuation(run))).collect();
+        let mut hidden = Vec::new();
+        for secret in self.secrets.hidden_within(&self.source, span) {
+            let overlap = Span::new(secret.start.max(span.start), secret.end.min(span.end));
+            hidden.extend(self.matching_runs(overlap, |visibility| visibility != Visibility::Code));
+        }
+
+        let unrevealed = self.matching_runs(span, |visibility| visibility == Visibility::Hidden);
+        hidden.extend(unrevealed.filter_map(|run| self.trim_punctuation(run)));
+
         Span::merge_overlapping(&mut hidden);
         hidden
     }
@@ -132,15 +142,19 @@ impl Redaction {
     /// Marks the SQL text before the first key on each line as visible, unless it contains a quote or the end
     /// of a block comment.
     fn reveal_statement_starts(&mut self, document: &Document) {
-        let mut last_line = 0;
+        let mut previous_last_line = 0;
         for entry in document.entries() {
-            if entry.line > std::mem::replace(&mut last_line, entry.last_line) {
-                let start =
-                    Span::new(self.source.whole_line(entry.key_span.start).start, entry.key_span.start);
-                let text = self.source.text(start);
-                if !text.contains(['\'', '"']) && !text.contains("*/") {
-                    self.set_visibility(start, Visibility::Code);
-                }
+            let is_first_on_line = entry.line > previous_last_line;
+            previous_last_line = entry.last_line;
+            if !is_first_on_line {
+                continue;
+            }
+
+            let line_start = self.source.whole_line(entry.key_span.start).start;
+            let before_key = Span::new(line_start, entry.key_span.start);
+            let text = self.source.text(before_key);
+            if !text.contains(['\'', '"']) && !text.contains("*/") {
+                self.set_visibility(before_key, Visibility::Code);
             }
         }
     }
@@ -159,6 +173,8 @@ impl Redaction {
                 referenced.extend(placeholder_names(entry));
             }
         }
+
+        // A value that a public setting refers to with a placeholder may be shown too.
         for entry in document.entries().filter(|entry| referenced.contains(entry.raw_key())) {
             self.reveal(entry.value_span);
         }
@@ -173,10 +189,13 @@ impl Redaction {
     /// Returns the maximal runs of bytes in `span` whose visibility satisfies `matches`.
     fn matching_runs(&self, span: Span, matches: fn(Visibility) -> bool) -> impl Iterator<Item = Span> {
         let bytes = self.visibility.get(span.start..span.end).unwrap_or_default();
-        let mut end = span.start;
-        bytes.chunk_by(move |a, b| matches(*a) == matches(*b)).filter_map(move |run| {
-            end += run.len();
-            matches(run[0]).then(|| Span::new(end - run.len(), end))
+        let runs = bytes.chunk_by(move |left, right| matches(*left) == matches(*right));
+
+        let mut next_start = span.start;
+        runs.filter_map(move |run| {
+            let run_span = Span::new(next_start, next_start + run.len());
+            next_start = run_span.end;
+            matches(run[0]).then_some(run_span)
         })
     }
 

@@ -16,9 +16,11 @@ pub(super) fn reveal_names(source: &Source, any_name: bool, mut reveal: impl FnM
         if let Some(length) = directive_len(text).or_else(|| visible_assignment_len(text, any_name)) {
             reveal(Span::new(start, start + indent + length));
         }
-        for at in memchr::memchr2_iter(b'{', b',', line).filter(|_| any_name) {
-            if let Some(length) = json_name_len(&line[at + 1..]) {
-                reveal(Span::new(start + at, start + at + 1 + length));
+        if any_name {
+            for at in memchr::memchr2_iter(b'{', b',', line) {
+                if let Some(length) = json_name_len(&line[at + 1..]) {
+                    reveal(Span::new(start + at, start + at + 1 + length));
+                }
             }
         }
         start += line.len() + 1;
@@ -35,7 +37,10 @@ fn json_name_len(bytes: &[u8]) -> Option<usize> {
 
 /// Returns the length of a leading `ackward: ignore[rule]`, excluding the free-text reason after it.
 fn directive_len(text: &str) -> Option<usize> {
-    text.starts_with("ackward:").then(|| text.find(']').map(|end| end + 1)).flatten()
+    if !text.starts_with("ackward:") {
+        return None;
+    }
+    Some(text.find(']')? + 1)
 }
 
 /// Returns the length of a leading name and its separator, plus the value if that is a single word on the
@@ -50,9 +55,12 @@ fn visible_assignment_len(text: &str, any_name: bool) -> Option<usize> {
         ("=", value) if !value.trim_matches(['=', '"', '\'', ',', ' ', '\\']).is_empty() => value,
         _ => return None,
     };
-    if !(KeyId::named(name).is_some() || any_name && looks_like_name(name.as_bytes())) {
+
+    let is_setting_name = KeyId::named(name).is_some() || (any_name && looks_like_name(name.as_bytes()));
+    if !is_setting_name {
         return None;
     }
+
     let word = value.trim_matches([' ', '"', '\'', ',']);
     let is_word = word.chars().all(|char| is_key_char(char) || matches!(char, ':' | '/' | ','));
     Some(if is_word && is_public_setting(name, word) { text.len() } else { text.len() - value.len() })

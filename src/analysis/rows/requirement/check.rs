@@ -33,19 +33,24 @@ pub(crate) fn check_requirements(
         if policy::client_evidence_level(&part.input) == EvidenceLevel::Test {
             continue;
         }
-        let own = &by_part[part.index];
+
+        let part_requirements = &by_part[part.index];
         let mut findings = Vec::new();
-        for requirement in
-            own.requirements.iter().filter(|requirement| requirement.covers(part.input.document))
-        {
-            check_part(&part, requirement, own, &mut findings, evaluation);
+        for requirement in &part_requirements.requirements {
+            if requirement.covers(part.input.document) {
+                check_part(&part, requirement, part_requirements, &mut findings, evaluation);
+            }
         }
-        let concluded = findings.into_iter().map(|(finding, shortfall)| {
+
+        for (finding, shortfall) in findings {
             let violation =
                 policy::apply_to_requirement(finding, &shortfall.corrections, &part.input, options);
-            Violation { shortfall: Some(Box::new(shortfall)), ..violation }
-        });
-        violations.extend(concluded.map(|violation| Violation { client: part.index, ..violation }));
+            violations.push(Violation {
+                shortfall: Some(Box::new(shortfall)),
+                client: part.index,
+                ..violation
+            });
+        }
     }
     violations
 }
@@ -84,7 +89,7 @@ pub(crate) fn assumed_guarantees(
 fn check_part(
     part: &ResolvablePart<'_>,
     requirement: &Requirement,
-    own: &PartRequirements,
+    part_requirements: &PartRequirements,
     findings: &mut Vec<(Finding, Shortfall)>,
     evaluation: &mut Evaluation,
 ) {
@@ -93,7 +98,8 @@ fn check_part(
     let is_undecidable = |condition: &RequiredCondition<'_>| {
         part.has_unknown_role() && matches!(condition, RequiredCondition::Guarantee(_))
     };
-    if !own.is_mention && requirement.conditions().any(|condition| is_undecidable(&condition)) {
+
+    if !part_requirements.is_mention && requirement.conditions().any(|condition| is_undecidable(&condition)) {
         let first = document.entries().next().map(|entry| entry.span());
         let finding = requirement.unverified_finding(
             file,
@@ -104,24 +110,27 @@ fn check_part(
             findings.push((Finding { clients: part.input.releases, ..finding }, facts));
         }
     }
+
     part.for_each_client(|config, client| {
         let as_written = config.as_written();
-        let written =
-            as_written.as_ref().and_then(|own| own.resolve_client(client.inner, client.effective.version));
+        let written = as_written
+            .as_ref()
+            .and_then(|config| config.resolve_client(client.inner, client.effective.version));
         let proved = (config, client);
         let written = as_written.as_ref().zip(written.as_ref());
+
         for condition in requirement
             .conditions()
             .filter(|condition| condition.concerns(config, &client.effective) && !is_undecidable(condition))
         {
-            let check = DemandCheck { requirement, condition, own };
+            let check = DemandCheck { requirement, condition, part_requirements };
             evaluation.applied.push((requirement.origin.clone(), client.effective.role));
             match check.judge(proved, written) {
                 Ok(proof) => evaluation.demands.push((part.key(Some(client)), condition.demand(), proof)),
                 Err(unmet) => {
-                    let reports = match written.filter(|_| unmet.is_written) {
-                        Some(written) => check.report(unmet, written, part),
-                        None => check.report(unmet, proved, part),
+                    let reports = match written {
+                        Some(written) if unmet.is_written => check.report(unmet, written, part),
+                        _ => check.report(unmet, proved, part),
                     };
                     for (finding, shortfall) in reports {
                         merge_finding(findings, finding, shortfall);
@@ -134,14 +143,16 @@ fn check_part(
 
 /// Adds `new` to `findings`, or merges its release and client into an equal finding.
 fn merge_finding(findings: &mut Vec<(Finding, Shortfall)>, new: Finding, shortfall: Shortfall) {
-    let Some((known, facts)) = findings.iter_mut().find(|(known, facts)| {
-        (known.span, &known.message, &facts.overriding) == (new.span, &new.message, &shortfall.overriding)
+    let Some((existing, facts)) = findings.iter_mut().find(|(existing, facts)| {
+        (existing.span, &existing.message, &facts.overriding)
+            == (new.span, &new.message, &shortfall.overriding)
     }) else {
         return findings.push((new, shortfall));
     };
+
     facts.clients.extend(shortfall.clients);
-    known.clients = known.clients.union(new.clients);
-    known.fix.take_if(|fix| new.fix.as_ref() != Some(fix));
-    known.roles.extend(new.roles.first().filter(|role| !known.roles.contains(role)));
-    known.inner.extend(new.inner.into_iter().next().filter(|inner| !known.inner.contains(inner)));
+    existing.clients = existing.clients.union(new.clients);
+    existing.fix.take_if(|fix| new.fix.as_ref() != Some(fix));
+    existing.roles.extend(new.roles.first().filter(|role| !existing.roles.contains(role)));
+    existing.inner.extend(new.inner.into_iter().next().filter(|inner| !existing.inner.contains(inner)));
 }

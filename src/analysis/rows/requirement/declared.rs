@@ -98,7 +98,7 @@ impl Requirement {
         let is_active = |name: &String| match document.client() {
             Some(LayeredClient { declared: Some(declared), .. }) => declared.is_selected_by(name),
             Some(client) => client.profiles.include(name, label, client.environment.is_some()),
-            None => label.is_none_or(|names| names.split(',').any(|own| own == name)),
+            None => label.is_none_or(|names| names.split(',').any(|profile| profile == name)),
         };
         self.covers_service(document.identity().service_name())
             && (self.profiles.is_empty()
@@ -151,16 +151,21 @@ impl Requirement {
             self.conditions().filter(|condition| role.is_none_or(|role| condition.applies_to(role)));
         let (demands, conditions): (Vec<_>, Vec<_>) =
             relevant.map(|condition| (condition.demand(), condition.to_string())).unzip();
+        if conditions.is_empty() {
+            return None;
+        }
+
         let details = self.message_details(crate::base::text::join_and(&conditions), "client", &gap.reason);
-        let variant = match gap.kind {
-            Gap::FAILED_RENDER => Variant::FailedRender,
-            _ if gap.reason.contains(Gap::RENDER_HINT) => Variant::UnreadTemplate,
-            _ => Variant::Unread,
+        let variant = if gap.kind == Gap::FAILED_RENDER {
+            Variant::FailedRender
+        } else if gap.reason.contains(Gap::RENDER_HINT) {
+            Variant::UnreadTemplate
+        } else {
+            Variant::Unread
         };
         let details = Details { variant: Some(variant), ..details };
         let shortfall = Shortfall::of_requirement(demands, &details);
-        (!conditions.is_empty())
-            .then(|| (engine_finding(FileRule::RequirementNotProved, file, gap.span, &details), shortfall))
+        Some((engine_finding(FileRule::RequirementNotProved, file, gap.span, &details), shortfall))
     }
 
     pub(super) fn message_details(&self, condition: String, role: &str, reason: &str) -> Details {

@@ -47,7 +47,7 @@ impl PartRequirements {
         let overruled = self
             .overruled
             .as_ref()
-            .filter(|(_, inherited)| inherited.iter().any(|one| one.origin == requirement.origin));
+            .filter(|(_, inherited)| inherited.iter().any(|other| other.origin == requirement.origin));
         overruled.map_or(VersionSet::NONE, |(releases, _)| *releases)
     }
 }
@@ -74,7 +74,7 @@ impl Unmet {
 pub(super) struct DemandCheck<'a> {
     pub(super) requirement: &'a Requirement,
     pub(super) condition: RequiredCondition<'a>,
-    pub(super) own: &'a PartRequirements,
+    pub(super) part_requirements: &'a PartRequirements,
 }
 
 impl DemandCheck<'_> {
@@ -84,16 +84,19 @@ impl DemandCheck<'_> {
         proved: Subject<'_, '_, '_>,
         written: Option<Subject<'_, '_, '_>>,
     ) -> Result<Proof, Unmet> {
-        let Some(written) = written.filter(|_| self.condition.evaluate(proved.0, proved.1).holds.is_none())
-        else {
+        let Some(written) = written else { return self.evaluate(proved) };
+        let (config, client) = proved;
+        if self.condition.evaluate(config, client).holds.is_some() {
             return self.evaluate(proved);
-        };
+        }
+
         let as_written = self.evaluate(written).map_err(|unmet| Unmet { is_written: true, ..unmet });
         let accepts_written = self.requirement.accepts_written;
         match as_written {
             Ok(proof) if accepts_written => Ok(if proof == Proof::Proved { Proof::AsWritten } else { proof }),
             Err(mut unmet)
-                if unmet.is_written_no() && (accepts_written || self.own.judges_written_values) =>
+                if unmet.is_written_no()
+                    && (accepts_written || self.part_requirements.judges_written_values) =>
             {
                 unmet.status.because.push_str(", as written");
                 Err(unmet)
@@ -122,7 +125,7 @@ impl DemandCheck<'_> {
     }
 
     fn evaluate(&self, (config, client): Subject<'_, '_, '_>) -> Result<Proof, Unmet> {
-        let Self { requirement, condition, own } = *self;
+        let Self { requirement, condition, part_requirements } = *self;
         let status = condition.evaluate(config, client);
         let unproved = |variant, because| Unmet {
             is_written: false,
@@ -132,16 +135,18 @@ impl DemandCheck<'_> {
         if status.holds != Some(true) {
             return Err(Unmet { is_written: false, variant: self.variant(client, &status), status });
         }
-        if own.is_release_guessed
+
+        // The defaults of a guessed release prove nothing.
+        if part_requirements.is_release_guessed
             && status.entry.is_none()
             && let Some(other) = condition.failing_release(config, client)
         {
             let name = status.key.name();
             let other = VersionSet::one(other).format_with_library();
-            if own.accepts_guess {
+            if part_requirements.accepts_guess {
                 return Ok(Proof::Assumed);
             }
-            if own.is_release_newer {
+            if part_requirements.is_release_newer {
                 let because = format!("{name} is not set, and the defaults of the newer release are unknown");
                 return Err(unproved(Variant::Newer, because));
             }
@@ -150,12 +155,14 @@ impl DemandCheck<'_> {
                 format!("{name} is not set, and {other} would not meet it"),
             ));
         }
+
+        // An inherited requirement must also hold on the releases that a nested `client` replaces.
         let fails_on = |version: &Version| {
             config
                 .resolve_one(client.inner, *version)
                 .is_some_and(|other| condition.is_met_by(&other) == Some(false))
         };
-        let Some(other) = own.overruled_for(requirement).iter().rfind(fails_on) else {
+        let Some(other) = part_requirements.overruled_for(requirement).iter().rfind(fails_on) else {
             return Ok(Proof::Proved);
         };
         let other = VersionSet::one(other).format_with_library();
@@ -191,6 +198,7 @@ impl DemandCheck<'_> {
         if overrides.is_empty() {
             return vec![self.finding(unmet, subject, part)];
         }
+
         let findings = overrides.into_iter().map(|line| {
             let status = GuaranteeStatus {
                 because: line.reason.clone(),
@@ -223,19 +231,23 @@ impl DemandCheck<'_> {
         } else {
             key.name()
         };
+
         // Name the role only for a guarantee, so that a setting shared by all roles of a file gives one finding.
         let noun = if matches!(condition, RequiredCondition::Guarantee(_)) { role.name() } else { "client" };
         let mut details = requirement.message_details(condition.to_string(), noun, &because);
         details.variant = Some(variant);
+
         let is_written_no = holds.is_some() || condition.is_met_by(&client.effective) == Some(false);
         if let Some(caveat) = caveat {
             details.arguments.extend(caveat.remedy.clone().map(|line| (Argument::Meant, line)));
             details.corrections.extend(caveat.correction.clone());
-        } else if let Some(remedy) =
-            is_written_no.then(|| find_remedy(requirement, condition, config, client, file)).flatten()
+        } else if is_written_no
+            && let Some(remedy) = find_remedy(requirement, condition, config, client, file)
         {
             details.arguments.push((Argument::Meant, remedy.text));
-            details.edits.extend(remedy.edits.into_iter().filter(|_| holds.is_some()));
+            if holds.is_some() {
+                details.edits.extend(remedy.edits);
+            }
         } else if holds.is_none() && help::names_setting(variant) {
             details.arguments.push((Argument::Meant, explicit_setting(condition, key, name, config, client)));
         }
@@ -243,8 +255,10 @@ impl DemandCheck<'_> {
         if holds.is_some() || variant == Variant::Caveat || help::names_setting(variant) {
             details.corrections.extend(condition.correction(config, client));
         }
+
         let entry = entry.map(|entry| part.input.document.entry(entry));
-        let broken_rule = holds.map_or(FileRule::RequirementNotProved, |_| FileRule::RequirementNotMet);
+        let broken_rule =
+            if holds.is_some() { FileRule::RequirementNotMet } else { FileRule::RequirementNotProved };
         let finding = Finding {
             keys: vec![entry.map_or(name, |entry| entry.raw_key()).into()],
             roles: vec![role],
@@ -256,6 +270,7 @@ impl DemandCheck<'_> {
             clients: VersionSet::one(client.effective.version),
             ..engine_finding(broken_rule, file, entry.map(|entry| entry.span()), &details)
         };
+
         let facts = Shortfall::of_requirement(vec![condition.demand()], &details);
         let shortfall = Shortfall {
             is_set: entry.is_some(),

@@ -42,17 +42,19 @@ pub(super) fn for_unknown_setting(client: &ResolvedClient<'_>, key: KeyId) -> Va
                     .as_ref()
                     .is_some_and(|keys| keys.iter().any(|open| open.ends_with(key.name()))))
     });
-    let Some(index) = last_open.filter(|_| client.effective.certainty(key) == Certainty::Overridable) else {
+    let Some(index) = last_open else { return Variant::Unknown };
+    if effective.certainty(key) != Certainty::Overridable {
         return Variant::Unknown;
-    };
+    }
+
     let layer = &layered.layers[index];
     let overriding = &layered.layers[index + 1..];
     let is_in_code = layered.call.is_some();
+    let is_custom_map = is_in_code && layered.inference == Some(Inference::CustomMap);
+
     if layer.open.as_ref().is_some_and(|open| open.needs_rendering) {
         Variant::Unrendered
-    } else if is_in_code && layered.inference == Some(Inference::CustomMap)
-        || client.document.family().is_go()
-    {
+    } else if is_custom_map || client.document.family().is_go() {
         Variant::Missing
     } else if is_in_code && layer.opened_at.is_some() && layer.open_keys.is_none() {
         Variant::Code

@@ -59,8 +59,8 @@ pub(super) fn explicit_setting(
     }
 
     let mut remedies = condition.remedies(&client.effective).into_iter();
-    let Some((_, value)) =
-        remedies.find(|(own, _)| *own == key.java_or_self() && !client.document.family().is_go())
+    let Some((_, value)) = remedies
+        .find(|(remedy_key, _)| *remedy_key == key.java_or_self() && !client.document.family().is_go())
     else {
         return format!("{name} explicitly");
     };
@@ -123,10 +123,12 @@ pub(super) fn find_remedy(
     let edit =
         change.map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
     // Half of the fix would end the finding, and leave the aborted records in the tables.
-    let Some(edit) = edit.filter(|_| !remedy.edits.is_empty()) else {
-        return Some(Remedy::without_edits(text));
-    };
-    Some(Remedy { text, edits: [remedy.edits, vec![edit]].concat() })
+    match edit {
+        Some(edit) if !remedy.edits.is_empty() => {
+            Some(Remedy { text, edits: [remedy.edits, vec![edit]].concat() })
+        }
+        _ => Some(Remedy::without_edits(text)),
+    }
 }
 
 /// Whether the line that sets `isolation.level` is only for the main consumer of a Streams application, while another
@@ -144,7 +146,7 @@ fn misses_streams_tables(config: &ClientConfig<'_>, client: &ResolvedClient<'_>)
     })
 }
 
-/// Finds a setting with which one client meets `condition`. If one setting is not enough, tries two.
+/// Finds the settings with which one client meets `condition`.
 fn remedy_for_client(
     requirement: &Requirement,
     condition: RequiredCondition<'_>,
@@ -155,6 +157,7 @@ fn remedy_for_client(
     let effective = &client.effective;
     let document = client.document;
     let family = effective.version.family();
+
     match condition {
         RequiredCondition::Processing(allowed) => {
             let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
@@ -164,20 +167,32 @@ fn remedy_for_client(
                 PROCESSING_GUARANTEE,
                 &allowed.nearest_value(None)?,
             );
-            return Some(Remedy::without_edits(line));
+            Some(Remedy::without_edits(line))
         }
         RequiredCondition::Guarantee(DeliveryGuarantee::Transactional) => {
-            return transactional_setting(config, client).map(Remedy::without_edits);
+            transactional_setting(config, client).map(Remedy::without_edits)
         }
         RequiredCondition::Guarantee(guarantee) if family.is_go() => {
-            return Some(Remedy::without_edits(required_edit::go_guarantee(family, guarantee)?.into()));
+            Some(Remedy::without_edits(required_edit::go_guarantee(family, guarantee)?.into()))
         }
         RequiredCondition::Setting(..) if family.is_go() => {
             let (key, value) = condition.remedies(effective).pop()?;
-            return required_edit::go_setting(family, key, &value).map(Remedy::without_edits);
+            required_edit::go_setting(family, key, &value).map(Remedy::without_edits)
         }
-        _ => {}
+        _ => try_candidate_settings(requirement, condition, config, client, file),
     }
+}
+
+/// Tries each setting that may meet `condition` on the client. If one setting is not enough, tries two.
+fn try_candidate_settings(
+    requirement: &Requirement,
+    condition: RequiredCondition<'_>,
+    config: &ClientConfig<'_>,
+    client: &ResolvedClient<'_>,
+    file: FileId,
+) -> Option<Remedy> {
+    let effective = &client.effective;
+    let document = client.document;
     let prefix = prefix_for_new_keys(config, client);
     let candidates = condition.remedies(effective).into_iter().filter_map(|(key, value)| {
         let setting = effective.setting(key)?;
@@ -191,17 +206,19 @@ fn remedy_for_client(
             entry.map_or_else(|| format!("{prefix}{}", setting.definition.key.name()), |at| at.key.into());
         Some((key, entry, name, value))
     });
+
     let meets = |lines: &[(String, String)]| {
         let changed = config.with_changes(lines, &[], &prefix);
         changed.resolve_one(client.inner, effective.version).is_some_and(|after| {
             // Accept the change even if a caveat remains, provided that the caveat has a remedy. The next run reports
             // it.
-            let caveat = condition.guarantee().and_then(|own| after.deciding_caveat(own));
-            let holds =
-                condition.is_met_by(&after) == Some(true) || caveat.is_some_and(|one| one.remedy.is_some());
+            let caveat = condition.guarantee().and_then(|guarantee| after.deciding_caveat(guarantee));
+            let holds = condition.is_met_by(&after) == Some(true)
+                || caveat.is_some_and(|caveat| caveat.remedy.is_some());
             holds && after.count_failures() <= effective.count_failures()
         })
     };
+
     let Some((key, entry, name, value)) =
         candidates.clone().find(|(.., name, value)| meets(&[(name.clone(), value.clone())]))
     else {
@@ -213,28 +230,34 @@ fn remedy_for_client(
             .unzip();
         return (lines.len() == 2 && meets(&lines)).then(|| Remedy::without_edits(texts.join(" and ")));
     };
+
     let added = || document.with_entry(None, NewEntry::new(&name, &value));
     let line = required_edit::assignment(document, entry, &name, &value);
-    let change = entry.map_or_else(added, |entry| entry.with_value(&value));
-    let Some(change) = change.filter(|_| !effective.is_set_by_framework(key)) else {
-        let variable = entry.and_then(|entry| entry.setting()?.location()?.via.as_ref()).filter(|via| {
-            via.source.name() == document.source().name()
-                && document.client().is_some_and(|client| client.environment.is_some())
-        });
+    let change = if effective.is_set_by_framework(key) {
+        None
+    } else {
+        entry.map_or_else(added, |entry| entry.with_value(&value))
+    };
+    let is_in_container = document.client().is_some_and(|client| client.environment.is_some());
+    let Some(change) = change else {
+        let variable = entry
+            .and_then(|entry| entry.setting()?.location()?.via.as_ref())
+            .filter(|via| via.source.name() == document.source().name() && is_in_container);
         let line = variable
             .map_or(line, |via| format!("the variable at {}:{} to {value}", via.source.name(), via.line()));
         return Some(Remedy::without_edits(line));
     };
+
     let edit = Edit::of(file, change);
     if requirement.allows_edit(&edit, document) {
         return Some(Remedy { text: line, edits: vec![edit] });
     }
     // A container's variable has no profile.
-    if document.client().is_some_and(|client| client.environment.is_some())
-        && document.locate(edit.span).0.name() == document.source().name()
-    {
+    if is_in_container && document.locate(edit.span).0.name() == document.source().name() {
         return Some(Remedy::without_edits(line));
     }
+
+    // The edit would affect other profiles too, so try a new line instead.
     let edit =
         added().map(|change| Edit::of(file, change)).filter(|edit| requirement.allows_edit(edit, document));
     let profiles = join_or(&requirement.editable_profiles);

@@ -67,12 +67,16 @@ impl RuleSet {
 
     /// Adds the rules of another set.
     pub fn add(&mut self, other: Self) {
-        self.0.iter_mut().zip(other.0).for_each(|(word, other)| *word |= other);
+        for (word, other_word) in self.0.iter_mut().zip(other.0) {
+            *word |= other_word;
+        }
     }
 
     /// Removes the rules of another set.
     pub fn remove(&mut self, other: Self) {
-        self.0.iter_mut().zip(other.0).for_each(|(word, other)| *word &= !other);
+        for (word, other_word) in self.0.iter_mut().zip(other.0) {
+            *word &= !other_word;
+        }
     }
 
     /// Adds `rule` if `included` is true, and removes it otherwise.
@@ -95,7 +99,9 @@ impl RuleSet {
     /// Returns the rules that are in both sets.
     #[must_use]
     pub fn and(mut self, other: Self) -> Self {
-        self.0.iter_mut().zip(other.0).for_each(|(word, other)| *word &= other);
+        for (word, other_word) in self.0.iter_mut().zip(other.0) {
+            *word &= other_word;
+        }
         self
     }
 
@@ -116,7 +122,9 @@ impl RuleSet {
 impl FromIterator<&'static Rule> for RuleSet {
     fn from_iter<I: IntoIterator<Item = &'static Rule>>(rules: I) -> Self {
         let mut set = Self::NONE;
-        rules.into_iter().for_each(|rule| set.set(rule, true));
+        for rule in rules {
+            set.set(rule, true);
+        }
         set
     }
 }

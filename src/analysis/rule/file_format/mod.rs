@@ -371,20 +371,23 @@ impl RuleFile {
                     .into(),
             );
         }
+
         if self.require.as_ref().is_some_and(|require| require.len() != 1) {
             return Err(
                 "`require` is one test of one key: two requirements need two messages, so two rules".into()
             );
         }
-        let tests = self.when.iter().chain(self.require.iter().flatten());
-        if let Some((key, _)) = tests.into_iter().find(|(_, test)| **test == Test::default()) {
+        let mut tests = self.when.iter().chain(self.require.iter().flatten());
+        if let Some((key, _)) = tests.find(|(_, test)| **test == Test::default()) {
             return Err(format!("the test of `{}` is empty", key.0));
         }
+
         if self.refusal.is_none()
             && (self.depends.is_some() || self.only_misspelt || !self.refusal_keys.is_empty())
         {
             return Err("`depends`, `only-misspelt` and `refusal-keys` belong to `refusal`".into());
         }
+
         let tests_effective_value = |test: &Test| {
             *test != Test { written: test.written, text_one_of: test.text_one_of.clone(), ..Test::default() }
         };
@@ -397,17 +400,19 @@ impl RuleFile {
                 key.0
             ));
         }
+
         let helps = self.help.iter().chain(&self.help_otherwise).chain(&self.other_families.help);
         if let Some(OptOutSpec { starts_with, .. }) = &self.opt_out
             && !helps.flat_map(Sentence::templates).any(|help| help.0.contains(starts_with))
         {
             return Err(format!("no help has the opt-out `{starts_with}`"));
         }
-        if self.opt_out.as_ref().is_some_and(|own| own.starts_with.contains(['.', '=', '{'])) {
+        if self.opt_out.as_ref().is_some_and(|opt_out| opt_out.starts_with.contains(['.', '=', '{'])) {
             return Err(
                 "`starts-with` must end before any key, because each file spells keys in its own way".into(),
             );
         }
+
         if self.roles.is_empty() || self.sources.is_empty() || self.bad.is_empty() || self.good.is_empty() {
             return Err(
                 "a rule has at least one role, one source, one `[[bad]]` and one `[[good]]` example".into()

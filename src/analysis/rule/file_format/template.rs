@@ -58,12 +58,15 @@ pub(crate) fn parse_template(template: &str) -> Result<Vec<ParsedPiece<'_>>, Str
     let mut rest = template;
     while let Some(at) = rest.find(['{', '}']) {
         text.push_str(&rest[..at]);
-        let doubled = rest[at + 1..].starts_with(&rest[at..=at]);
-        if doubled {
+
+        // A doubled brace stands for the brace itself.
+        let is_doubled = rest[at + 1..].starts_with(&rest[at..=at]);
+        if is_doubled {
             text.push_str(&rest[at..=at]);
             rest = &rest[at + 2..];
             continue;
         }
+
         let inside = rest[at..].strip_prefix('{').and_then(|rest| rest.split_once('}'));
         let (name, after) = inside.ok_or("a brace is not closed; `{{` and `}}` are braces")?;
         if !text.is_empty() {
@@ -72,6 +75,7 @@ pub(crate) fn parse_template(template: &str) -> Result<Vec<ParsedPiece<'_>>, Str
         pieces.push(parse_placeholder(name)?);
         rest = after;
     }
+
     text.push_str(rest);
     if !text.is_empty() {
         pieces.push(ParsedPiece::Text(text));
@@ -86,21 +90,26 @@ fn parse_placeholder(name: &str) -> Result<ParsedPiece<'_>, String> {
     if let Some(key) = name.strip_suffix(":written") {
         return check_key(key).map(|()| ParsedPiece::Written(key));
     }
-    let is_key = KeyRef::try_from(name.to_owned()).map(|_| ParsedPiece::Value(name));
-    is_key.map_err(|why| {
-        if name.contains(['.', ':']) { why } else { format!("`{{{name}}}` is not an argument or a key") }
-    })
+
+    match KeyRef::try_from(name.to_owned()) {
+        Ok(_) => Ok(ParsedPiece::Value(name)),
+        Err(key_error) if name.contains(['.', ':']) => Err(key_error),
+        Err(_) => Err(format!("`{{{name}}}` is not an argument or a key")),
+    }
 }
 
 impl Sentence {
     /// Returns each template with the name of its variant, if it has one.
     pub fn texts(&self) -> impl Iterator<Item = (Option<&str>, &Template)> {
-        let (one, variants) = match self {
-            Self::One(text) => (Some((None, text)), None),
-            Self::Variants(texts) => (None, Some(texts)),
+        let (single, variants) = match self {
+            Self::One(template) => (Some(template), None),
+            Self::Variants(variants) => (None, Some(variants)),
         };
-        one.into_iter()
-            .chain(variants.into_iter().flatten().map(|(variant, text)| (Some(variant.as_str()), text)))
+
+        // One of these iterators is empty. Chaining them gives both cases the same type.
+        let unnamed = single.into_iter().map(|template| (None, template));
+        let named = variants.into_iter().flatten().map(|(name, template)| (Some(name.as_str()), template));
+        unnamed.chain(named)
     }
 }
 

@@ -31,6 +31,7 @@ pub(super) fn check_broker_features(cx: &ClientContext<'_>) -> Option<ClientProb
     } else {
         return None;
     };
+
     ClientProblem::new([needed.key.unwrap_or(key::BOOTSTRAP_SERVERS)])
         .grade_if(variant == Variant::Unsupported, Severity::Warning, Outcome::FailsLater)
         .variant(variant)

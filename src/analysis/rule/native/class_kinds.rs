@@ -25,9 +25,11 @@ pub(super) fn check_class_kinds(cx: &ClientContext<'_>) -> impl Iterator<Item = 
         (key::VALUE_DESERIALIZER, deserializer),
         (key::INTERCEPTOR_CLASSES, if client.role == Role::Producer { for_producers } else { for_consumers }),
     ];
+
     // Code may pass the interceptors of a shared file to only one of its clients.
     let is_shared = cx.own.file.role == Role::Shared;
     let slots = slots.into_iter().filter(move |(key, _)| !is_shared || *key != key::INTERCEPTOR_CLASSES);
+
     let misnamed = cx.own.file.document.client().map_or(&[][..], |client| &client.misnamed_classes);
     slots.filter_map(move |(key, (expected, description))| {
         let classes = match client.value(key)? {
@@ -40,10 +42,10 @@ pub(super) fn check_class_kinds(cx: &ClientContext<'_>) -> impl Iterator<Item = 
                 && missing_class(class, client.version).is_none()
                 && misnamed.iter().all(|name| name != class)
         };
+
         classes.into_iter().filter(is_third_party).find_map(|class| {
-            let stem = KINDS
-                .iter()
-                .find_map(|(ending, _)| class.strip_suffix(ending).filter(|_| *ending != expected))?;
+            let mut wrong_kinds = KINDS.iter().filter(|(ending, _)| *ending != expected);
+            let stem = wrong_kinds.find_map(|(ending, _)| class.strip_suffix(ending))?;
             let problem =
                 ClientProblem::new([key]).arg(Argument::Part, class).arg(Argument::Accepted, description);
             Some(problem.arg(Argument::Meant, format!("{stem}{expected}")))

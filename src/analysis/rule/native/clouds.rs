@@ -26,10 +26,12 @@ fn known_endpoint(address: &str) -> Option<Endpoint> {
     let (host, port) = address.rsplit_once(':')?;
     let is_msk = (host.contains(".kafka.") || host.contains(".kafka-serverless."))
         && (host.ends_with(".amazonaws.com") || host.ends_with(".amazonaws.com.cn"));
+    let is_event_hubs = host.ends_with(EVENT_HUBS_DOMAIN);
+
     let (protocols, mechanisms): (&[_], &[_]) = match port {
-        "9093" if host.ends_with(EVENT_HUBS_DOMAIN) => (&["SASL_SSL"], &["PLAIN", OAUTH]),
+        "9093" if is_event_hubs => (&["SASL_SSL"], &["PLAIN", OAUTH]),
         // The other ports of Event Hubs do not use the Kafka protocol.
-        _ if host.ends_with(EVENT_HUBS_DOMAIN) => (&[], &[]),
+        _ if is_event_hubs => (&[], &[]),
         "9092" if host.ends_with(".confluent.cloud") => (&["SASL_SSL", "SSL"], &["PLAIN", OAUTH]),
         "9092" if is_msk => (&["PLAINTEXT"], &[]),
         "9094" | "9194" if is_msk => (&["SSL"], &[]),
@@ -52,14 +54,21 @@ pub(super) fn check_protocol(cx: &ClientContext<'_>) -> Option<ClientProblem> {
             .arg(Argument::Part, address)
             .into();
     }
+
     let protocol = cx.string(key::SECURITY_PROTOCOL)?;
     let (key, actual, expected) = if endpoint.protocols.contains(&protocol) {
-        let mechanism = cx.string(key::SASL_MECHANISM).filter(|_| protocol.starts_with("SASL"))?;
-        (key::SASL_MECHANISM, mechanism, endpoint.mechanisms)
+        if !protocol.starts_with("SASL") {
+            return None;
+        }
+        (key::SASL_MECHANISM, cx.string(key::SASL_MECHANISM)?, endpoint.mechanisms)
     } else {
         (key::SECURITY_PROTOCOL, protocol, endpoint.protocols)
     };
-    let usual = expected.first().filter(|_| !expected.contains(&actual))?;
+    if expected.contains(&actual) {
+        return None;
+    }
+
+    let usual = expected.first()?;
     let is_set = cx.own.effective.is_set(key);
     ClientProblem::new(if is_set { [key, key::BOOTSTRAP_SERVERS] } else { [key::BOOTSTRAP_SERVERS, key] })
         // Code often sets a key that the file omits.
@@ -79,13 +88,18 @@ pub(super) fn check_event_hubs_user(cx: &ClientContext<'_>) -> Option<ClientProb
     let jaas = entry.value;
     let is_azure = jaas.contains("Endpoint=sb://")
         || cx.bootstrap_addresses().iter().any(|address| address.contains(EVENT_HUBS_DOMAIN));
-    let (_, rest) = jaas.split_once("username").filter(|_| jaas.contains("PlainLoginModule"))?;
+    if !is_azure || !jaas.contains("PlainLoginModule") {
+        return None;
+    }
+
+    let (_, rest) = jaas.split_once("username")?;
     let quoted = rest.trim_start().strip_prefix('=')?.trim_start();
     let quote = quoted.chars().next().filter(|char| matches!(char, '"' | '\''))?;
     let name = quoted[1..].split(quote).next()?;
+
     // Compose interpolates a dollar sign that is not doubled. Any other placeholder may be right.
     let raw = cx.own.file.document.text(entry.value_span);
     let is_replaced = name == UNKNOWN && raw.contains("$ConnectionString");
-    let is_wrong = is_replaced || !name.contains(UNKNOWN) && !name.contains(['$', '{', '<', '%', '@']);
-    (is_azure && is_wrong).then(|| ClientProblem::new([key::SASL_JAAS_CONFIG]))
+    let is_literal = !name.contains(UNKNOWN) && !name.contains(['$', '{', '<', '%', '@']);
+    (is_replaced || is_literal).then(|| ClientProblem::new([key::SASL_JAAS_CONFIG]))
 }

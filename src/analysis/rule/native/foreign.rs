@@ -60,7 +60,7 @@ include!(concat!(env!("OUT_DIR"), "/foreign_names.rs"));
 
 impl NameNote {
     pub(crate) fn of(name: &str) -> Option<Self> {
-        NOTES.iter().find(|(own, _)| *own == name).map(|(_, note)| *note)
+        NOTES.iter().find(|(listed, _)| *listed == name).map(|(_, note)| *note)
     }
 }
 
@@ -68,7 +68,7 @@ impl Foreign {
     /// Looks up a foreign key by name.
     #[must_use]
     pub fn named(name: &str) -> Option<&'static Self> {
-        NAMES.binary_search_by(|known| known.name.cmp(name)).ok().map(|at| &NAMES[at])
+        NAMES.binary_search_by(|foreign| foreign.name.cmp(name)).ok().map(|at| &NAMES[at])
     }
 
     /// Returns the id of the rule that reports this key in a client's file.
@@ -120,8 +120,8 @@ impl RuleInput<'_> {
             Role::Broker => &[KeyOwner::Broker, KeyOwner::Topic],
             _ => &[],
         };
-        let listed = || Foreign::named(name).is_some_and(|foreign| owners.contains(&foreign.whose));
-        KeyId::named(name).is_some() || !owners.is_empty() && listed()
+        let is_key_of_owner = || Foreign::named(name).is_some_and(|foreign| owners.contains(&foreign.whose));
+        KeyId::named(name).is_some() || (!owners.is_empty() && is_key_of_owner())
     }
 }
 

@@ -51,8 +51,11 @@ pub(super) fn check_resolved_config(cx: &mut FileContext<'_>) {
 /// those settings.
 fn is_reported_for_flow(refusal: &Refusal) -> bool {
     let is_client_key = refusal.key.is_some_and(|key| key != key::CONFIG_PROVIDERS);
-    refusal.reason == Reason::FrameworkValueRefused && !is_client_key
-        || matches!(refusal.reason, Reason::ConfigProviderClass | Reason::ConfigProviderFile)
+    match refusal.reason {
+        Reason::FrameworkValueRefused => !is_client_key,
+        Reason::ConfigProviderClass | Reason::ConfigProviderFile => true,
+        _ => false,
+    }
 }
 
 fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal: &Refusal, version: Version) {
@@ -64,6 +67,7 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
     if role == Role::Streams && streams::settings::report_conflict(cx, refusal) {
         return;
     }
+
     let Some(name) = refusal.key_name() else { return };
     let owner = match role {
         Role::Streams => "application",
@@ -91,6 +95,7 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
                 "processing.guarantee" => FileRule::StreamsGuaranteeUnknown,
                 _ => FileRule::FrameworkValueRefused,
             };
+
             cx.report_at(violated, entry)
                 .corrects(Correction::sets(name, suggestion.as_deref()))
                 .arg(Argument::Accepted, expected)
@@ -106,21 +111,27 @@ fn report_refusal(cx: &mut FileContext<'_>, file: &FrameworkConfig<'_>, refusal:
 }
 
 fn suggest_value(validator: Validator, value: &str) -> Option<String> {
-    match validator {
-        // Exactly-once has different names in different releases.
-        Validator::OneOf(choices) if value.starts_with("exactly_once") => choices
-            .iter()
-            .find(|choice| choice.starts_with("exactly_once"))
-            .map(|choice| (*choice).to_owned()),
-        // A release number resembles other release numbers without being a typo.
-        _ if value.contains(char::is_alphabetic) => accepted::suggest_choice(validator, value),
-        _ => None,
+    // Exactly-once has different names in different releases.
+    if let Validator::OneOf(choices) = validator
+        && value.starts_with("exactly_once")
+    {
+        let choice = choices.iter().find(|choice| choice.starts_with("exactly_once"))?;
+        return Some((*choice).to_owned());
     }
+    // A release number resembles other release numbers without being a typo.
+    if !value.contains(char::is_alphabetic) {
+        return None;
+    }
+    accepted::suggest_choice(validator, value)
 }
 
 /// Reports a config provider that fails to load regardless of the environment.
 fn report_provider_failure(cx: &mut FileContext<'_>, refusal: &Refusal) {
-    let Some(part) = refusal.part.as_deref().filter(|_| refusal.certain) else { return };
+    if !refusal.certain {
+        return;
+    }
+    let Some(part) = refusal.part.as_deref() else { return };
+
     let is_allow_list =
         |key: &str| key.contains("config.providers.") && key.ends_with(".param.allowed.paths");
     let is_cause = |entry: &Entry<'_>| match refusal.reason {

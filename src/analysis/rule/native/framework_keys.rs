@@ -40,6 +40,7 @@ pub(super) fn check_keys(cx: &mut FileContext<'_>) {
         if let Some(framework) = file.frameworks.first() {
             check_key_release(cx, framework.framework(), entry);
         }
+
         if let Some((client, name)) = split_client_prefix(role, entry.key) {
             check_prefixed_key(cx, entry, name, &[client]);
         } else if role == Role::Connector {
@@ -48,14 +49,9 @@ pub(super) fn check_keys(cx: &mut FileContext<'_>) {
                 None => report_typo(cx, entry, entry.key, nearest_connector_key(entry.key), connector_keys()),
             }
         } else if role == Role::ConnectWorker && has_plugin_prefix(entry.key) {
-            let intended = nearest_framework_key(&WORKERS, entry.key);
-            report_typo(
-                cx,
-                entry,
-                entry.key,
-                intended.filter(|key| !entry.key.starts_with(&format!("{key}."))),
-                worker_keys(),
-            );
+            let intended = nearest_framework_key(&WORKERS, entry.key)
+                .filter(|key| !entry.key.starts_with(&format!("{key}.")));
+            report_typo(cx, entry, entry.key, intended, worker_keys());
         } else if KeyId::named(entry.key).is_none() {
             check_unprefixed_key(cx, entry);
         }
@@ -112,25 +108,30 @@ fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
             .arg(Argument::Meant, format!("topic.{name}"));
         return;
     }
+
     let listed = foreign::correct_known_typo(name);
     let is_typo = Foreign::named(name).is_some_and(|foreign| foreign.whose == KeyOwner::Typo);
     if !is_typo && diagnose_unknown_name(cx, entry, name, is_read) {
         return;
     }
-    let framework_key = || match role {
-        Role::Streams => nearest::closest_name(KeyOwner::Streams.keys(), name)
-            .or_else(|| nearest_framework_key(&[Framework::Streams], name)),
-        _ if Framework::Distributed.releases_of(name).is_empty() => {
+
+    let framework_key = || {
+        if role == Role::Streams {
+            nearest::closest_name(KeyOwner::Streams.keys(), name)
+                .or_else(|| nearest_framework_key(&[Framework::Streams], name))
+        } else if Framework::Distributed.releases_of(name).is_empty() {
             nearest::closest_name(KeyOwner::Connect.keys(), name)
                 .or_else(|| nearest_framework_key(&WORKERS, name))
                 .or_else(|| key_without_extra_word(name))
+        } else {
+            None
         }
-        _ => None,
     };
     let client_key = listed.or_else(|| nearest::closest_key(name, is_read));
     // A listed typo has one meaning, which the search for slips knows.
     let intended =
-        client_key.map(KeyId::name).or_else(framework_key).filter(|_| listed.is_some() || !is_typo);
+        if is_typo && listed.is_none() { None } else { client_key.map(KeyId::name).or_else(framework_key) };
+
     if role == Role::Streams {
         let client_keys = KeyId::all().filter(|key| is_read(*key)).map(KeyId::name);
         report_typo(cx, entry, name, intended, Framework::Streams.names().chain(client_keys));
@@ -169,8 +170,8 @@ fn diagnose_unknown_name(
 
 /// Suggests the closest framework key for the misspelled `name`.
 fn nearest_framework_key(frameworks: &[Framework], name: &str) -> Option<&'static str> {
-    let known = || frameworks.iter().flat_map(|framework| framework.names());
-    if known().any(|known| known == name) { None } else { nearest::closest_name(known(), name) }
+    let keys = || frameworks.iter().flat_map(|framework| framework.names());
+    if keys().any(|key| key == name) { None } else { nearest::closest_name(keys(), name) }
 }
 
 /// Returns the standard connector key that `name` is probably a misspelling of.
@@ -179,17 +180,24 @@ fn nearest_connector_key(name: &str) -> Option<&'static str> {
         && name.contains('.')
         && KeyId::named(name).is_none()
         && !foreign::is_listed(name)
-        && !connector_keys().any(|known| known == name);
-    may_be_typo.then(|| nearest::closest_name(connector_keys().filter(|known| known.contains('.')), name))?
+        && !connector_keys().any(|key| key == name);
+    if !may_be_typo {
+        return None;
+    }
+    nearest::closest_name(connector_keys().filter(|key| key.contains('.')), name)
 }
 
 /// Returns the worker key that results from removing one inner word of `name`, as in
 /// `rest.advertised.host.port`.
 fn key_without_extra_word(name: &str) -> Option<&'static str> {
     let words: Vec<&str> = name.split('.').collect();
+    if words.len() <= 3 {
+        return None;
+    }
+
     let omit = |index: usize| [&words[..index], &words[index + 1..]].concat().join(".");
-    let shorter: Vec<String> = (words.len() > 3).then(|| (1..words.len() - 1).map(omit).collect())?;
-    KeyOwner::Connect.keys().find(|known| shorter.iter().any(|name| name == known))
+    let shorter: Vec<String> = (1..words.len() - 1).map(omit).collect();
+    KeyOwner::Connect.keys().find(|key| shorter.iter().any(|name| name == key))
 }
 
 /// Whether a worker passes a setting on to a plugin or an internal topic.
@@ -209,16 +217,16 @@ pub(super) fn has_plugin_prefix(name: &str) -> bool {
         && !KeyOwner::Connect.keys().any(|key| key == name)
 }
 
-/// Reports `name`, the end of an entry's key, as a slip in one of the `known` keys, or else as a
+/// Reports `name`, the end of an entry's key, as a slip in one of `known_keys`, or else as a
 /// misspelling of `intended`.
 fn report_typo(
     cx: &mut FileContext<'_>,
     entry: Entry<'_>,
     name: &str,
     intended: Option<&'static str>,
-    known: impl Iterator<Item = &'static str>,
+    known_keys: impl Iterator<Item = &'static str>,
 ) {
-    let slip = slips::find_slip(cx.file, name, known);
+    let slip = slips::find_slip(cx.file, name, known_keys);
     let Some((rule, intended)) = slip.or(intended.map(|key| (FileRule::MisspeltKey, key))) else {
         return;
     };

@@ -59,7 +59,11 @@ pub(super) fn check_client_keys(cx: &mut FileContext<'_>) {
 
 /// Returns the intended key, including its prefix, for a finding about a misnamed key.
 pub(crate) fn intended_key(finding: &Finding) -> Option<String> {
-    let raw_key = finding.keys.first().filter(|_| PolicyFlag::MisnamedKey.applies_to(finding))?;
+    let raw_key = finding.keys.first()?;
+    if !PolicyFlag::MisnamedKey.applies_to(finding) {
+        return None;
+    }
+
     // A finding about a missing separator has a second key: the key that the line starts with.
     if let Some(key) = finding.keys.get(1) {
         return Some(key.clone());
@@ -73,6 +77,7 @@ pub(in crate::analysis) fn closest_known_key(raw_key: &str) -> Option<(String, &
     // An environment variable's name maps to a key in this way, after its prefix.
     let is_variable = !raw_key.contains(|char: char| char == '.' || char.is_lowercase());
     let raw_key = if is_variable { raw_key.to_lowercase().replace('_', ".") } else { raw_key.to_owned() };
+
     let mut starts = std::iter::once(0).chain(raw_key.match_indices('.').map(|(dot, _)| dot + 1));
     starts.find_map(|start| {
         let (prefix, name) = raw_key.split_at(start);
@@ -81,10 +86,11 @@ pub(in crate::analysis) fn closest_known_key(raw_key: &str) -> Option<(String, &
             .or_else(|| KeyId::named(name))
             .or_else(|| normalize_key_style(name))
             .or_else(|| nearest::closest_key(name, |_| true));
-        let known = || FrameworkKey::all().map(|key| key.name).chain(KeyOwner::Broker.keys());
-        let others = || nearest::closest_name(known(), name);
-        let slip = || Some(slips::closest_by_slip(name, known().chain(KeyId::all().map(KeyId::name)))?.1);
-        Some((prefix.to_owned(), client_key.map(KeyId::name).or_else(others).or_else(slip)?))
+        let other_keys = || FrameworkKey::all().map(|key| key.name).chain(KeyOwner::Broker.keys());
+        let typo = || nearest::closest_name(other_keys(), name);
+        let slip =
+            || Some(slips::closest_by_slip(name, other_keys().chain(KeyId::all().map(KeyId::name)))?.1);
+        Some((prefix.to_owned(), client_key.map(KeyId::name).or_else(typo).or_else(slip)?))
     })
 }
 
@@ -156,9 +162,10 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
         let is_replication = name == "replication.factor";
         let may_be_for_streams = *owner == KeyOwner::Streams || is_replication;
         // Under its own prefix, an application may keep settings for topics and credentials too.
-        if file.is_prefixed() || may_be_for_streams && applies_to_streams(file.document, entry.index) {
+        if file.is_prefixed() || (may_be_for_streams && applies_to_streams(file.document, entry.index)) {
             return;
         }
+
         let is_for_streams =
             is_replication && (file.is_undecided || file.is_role_uncertain || file.is_beside_streams);
         let rule = if is_for_streams { FileRule::StreamsKeyInClient } else { owner.reporting_rule() };
@@ -170,10 +177,12 @@ fn check_unknown_key(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str, cli
         }
         return;
     }
+
     let is_read = |key: KeyId| clients.iter().any(|client| key.is_known_to(*client)) && !is_internal(key);
     if check_client_separator(cx, entry, is_read) {
         return;
     }
+
     // A single word, such as `Retries`, may well be the application's own key.
     let is_plausible =
         |key: &KeyId| is_read(*key) && (key.name().contains('.') || accepts_value(*key, entry.value));
@@ -214,7 +223,10 @@ fn key_after_client_prefix(name: &str) -> Option<KeyId> {
 
 /// Maps librdkafka's single `compression.level` to the Java client's key for the configured codec.
 fn codec_level_key(file: &RuleInput<'_>, name: &str) -> Option<KeyId> {
-    let codec = file.get(key::COMPRESSION_TYPE.name()).filter(|_| name == "compression.level")?;
+    if name != "compression.level" {
+        return None;
+    }
+    let codec = file.get(key::COMPRESSION_TYPE.name())?;
     KeyId::named(&format!("compression.{}.level", codec.trimmed()))
 }
 
@@ -266,22 +278,26 @@ pub(super) fn check_client_separator(
     let Some((key, end)) = key_with_trailing_text(entry.key).filter(|(key, _)| is_read(*key)) else {
         return false;
     };
+
     let is_address = key == key::BOOTSTRAP_SERVERS
         && entry.separator == Separator::Colon
         && split_list(entry.value).next().is_some_and(is_digits);
     let is_login = key == key::SASL_JAAS_CONFIG && entry.separator == Separator::Blank;
     let (name, value) = entry.key.split_at(end);
     let is_secret = secret_in_key(entry.key).is_some();
-    let is_missing = is_address
-        || (entry.value.is_empty() || is_login)
-            && (is_secret || has_distinctive_values(key) && accepts_value(key, value));
-    if is_missing {
-        let mut keys = vec![if is_secret { format!("{name}{HIDDEN}") } else { entry.key.to_owned() }];
-        keys.extend((!cx.file.sets_key(key)).then(|| name.to_owned()));
-        let Grade { severity, outcome } = cx.misnamed_key_grade(key);
-        report_separator(cx, entry, name).keys(keys).grade(severity, outcome);
+    let has_valid_value = || has_distinctive_values(key) && accepts_value(key, value);
+    let has_value_in_key = (entry.value.is_empty() || is_login) && (is_secret || has_valid_value());
+    if !is_address && !has_value_in_key {
+        return false;
     }
-    is_missing
+
+    let mut keys = vec![if is_secret { format!("{name}{HIDDEN}") } else { entry.key.to_owned() }];
+    if !cx.file.sets_key(key) {
+        keys.push(name.to_owned());
+    }
+    let Grade { severity, outcome } = cx.misnamed_key_grade(key);
+    report_separator(cx, entry, name).keys(keys).grade(severity, outcome);
+    true
 }
 
 /// Reports a framework or broker key that is joined to a number or boolean without a separator. Returns
@@ -330,20 +346,22 @@ fn report_misnamed_key<'c, 'a>(
         return report.corrects(Correction::moves(entry.key, Some(entry.value)));
     }
     let Some(intended) = intended else { return report };
+
     let name = file.views.iter().find_map(|view| view.key_for_entry(entry.index)).unwrap_or(entry.key);
     let name = file.keys[entry.index].map(KeyId::name).filter(|key| name.ends_with(key)).unwrap_or(name);
     let renamed = format!("{}{intended:?}", entry.key.strip_suffix(name).unwrap_or_default());
+    if file.sets_key(intended) {
+        return report.variant(Variant::AlreadySet).arg(Argument::Meant, renamed);
+    }
+
     // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
     let keeps_value = Foreign::named(name)
         .is_none_or(|foreign| foreign.takes_value && intended.takes_value_in(Family::Java, entry.value))
         && !entry.value.starts_with("kafka.");
-    if file.sets_key(intended) {
-        return report.variant(Variant::AlreadySet).arg(Argument::Meant, renamed);
-    }
     // Renaming cannot finish a file of the Scala client: its serializers and modes have no equivalent.
-    let keeps_value =
-        keeps_value && !(file.is_scala && file.document.entries().any(|other| is_scala_only(other.key)));
-    report.fix(keeps_value.then(|| entry.with_key(&renamed)).flatten()).renames_to(&renamed)
+    let needs_scala = || file.is_scala && file.document.entries().any(|other| is_scala_only(other.key));
+    let change = if keeps_value && !needs_scala() { entry.with_key(&renamed) } else { None };
+    report.fix(change).renames_to(&renamed)
 }
 
 fn is_scala_only(name: &str) -> bool {
@@ -364,9 +382,11 @@ fn grade_misnamed_key(
             | FileRule::LibrdkafkaName
             | FileRule::KeyInOtherStyle
     );
-    let mut grade = intended
-        .filter(|_| replaces_key)
-        .map_or(Grade::of(Rule::of(rule)), |intended| cx.misnamed_key_grade(intended));
+    let mut grade = match intended {
+        Some(intended) if replaces_key => cx.misnamed_key_grade(intended),
+        _ => Grade::of(Rule::of(rule)),
+    };
+
     if rule == FileRule::OldClientName {
         // A Scala client key is an error only if it is the producer's broker list.
         if !entry.key.ends_with("broker.list") {

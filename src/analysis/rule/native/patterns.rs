@@ -20,7 +20,11 @@ pub(super) fn check_globs(cx: &mut FileContext<'_>) {
         let in_flow = entry.key.split_once("->").and_then(|(_, rest)| rest.split_once('.'));
         let name = in_flow.map_or(entry.key, |(_, name)| name);
         let is_pattern = if is_mirror { MIRROR_KEYS.contains(&name) } else { name == "topics.regex" };
-        let Some(value) = is_pattern.then(|| entry.literal()).flatten() else { continue };
+        if !is_pattern {
+            continue;
+        }
+        let Some(value) = entry.literal() else { continue };
+
         // A comma separates the patterns of a list, but is part of a sink's pattern.
         let patterns: Vec<&str> = if is_mirror { split_list(value).collect() } else { vec![value] };
         let invalid = patterns.iter().find(|pattern| pattern.starts_with('*'));

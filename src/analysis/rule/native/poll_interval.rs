@@ -14,11 +14,15 @@ pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProb
     let file = cx.own.file;
     let interval = cx.number(MAX_POLL_INTERVAL_MS)?;
     let session = cx.number(SESSION_TIMEOUT_MS);
+
     let is_open = file.document.client().is_some_and(|client| client.is_open() && !client.lacks_only_module);
     let minimum =
         cx.value(KeyRef::DefaultBroker("group.min.session.timeout.ms")).and_then(|value| value.as_number());
-    if let Some(minimum) = minimum.filter(|minimum| interval < *minimum && file.edition >= Edition::V2027_1)
-        && (session.is_none() || is_open && session > Some(interval))
+    let session_may_be_replaced = is_open && session > Some(interval);
+    if let Some(minimum) = minimum
+        && interval < minimum
+        && file.edition >= Edition::V2027_1
+        && (session.is_none() || session_may_be_replaced)
     {
         return Some(
             ClientProblem::new([MAX_POLL_INTERVAL_MS])
@@ -26,6 +30,7 @@ pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProb
                 .arg(Argument::Limit, minimum),
         );
     }
+
     (interval < session?)
         .then(|| ClientProblem::new([MAX_POLL_INTERVAL_MS, SESSION_TIMEOUT_MS]).variant(Variant::Default))
 }

@@ -15,6 +15,7 @@ pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
     let file = cx.file;
     let document = cx.file.document;
     let Some(client) = document.client() else { return };
+
     for entry in document.entries() {
         let Some(setting) = entry.setting() else { continue };
         let Some(problem) = &setting.problem else { continue };
@@ -24,13 +25,14 @@ pub(in crate::analysis::rule) fn report(cx: &mut FileContext<'_>) {
             cx.add_finding(rule, FindingLocation::from(entry), || problem_details(problem));
         });
     }
+
     for problem in &client.problems {
         let releases = problem.releases.map_or(cx.clients, |affected| affected.intersection(cx.clients));
-        let Some(rule) =
-            rule(problem.rule).filter(|rule| cx.options.is_enabled(rule) && !releases.is_empty())
-        else {
+        let Some(rule) = rule(problem.rule) else { continue };
+        if !cx.options.is_enabled(rule) || releases.is_empty() {
             continue;
-        };
+        }
+
         let source = problem.file.as_ref().unwrap_or(&client.file);
         let span = problem.span.and_then(|span| document.source_map()?.global_span(source, span));
         let roles = if file.views.len() > 1 { cx.affected_roles(rule, span) } else { vec![file.role] };

@@ -60,8 +60,12 @@ pub(super) fn check_login_module(cx: &ClientContext<'_>) -> Option<ClientProblem
     if (module, mechanism) == ("ScramLoginModule", "PLAIN") {
         return None;
     }
+    if supported.contains(&mechanism) {
+        return None;
+    }
     // A misspelled mechanism has its own finding.
-    let expected = expected_login_module(client).filter(|_| !supported.contains(&mechanism))?;
+    let expected = expected_login_module(client)?;
+
     // A handler may supply other credentials, but only its login module registers this mechanism.
     let has_own_credentials = mechanism != "AWS_MSK_IAM"
         && (client.is_set(key::SASL_CLIENT_CALLBACK_HANDLER_CLASS) || client.is_set(key::SASL_LOGIN_CLASS));
@@ -107,30 +111,25 @@ pub(super) fn check_credentials(cx: &ClientContext<'_>) -> Option<ClientProblem>
 
 /// Reports a vendor's callback handler under the wrong key, or together with another mechanism.
 pub(super) fn check_callback_handlers(cx: &ClientContext<'_>) -> impl Iterator<Item = ClientProblem> {
-    [key::SASL_CLIENT_CALLBACK_HANDLER_CLASS, key::SASL_LOGIN_CALLBACK_HANDLER_CLASS].into_iter().filter_map(
-        |key| {
-            let class = cx.string(key)?;
-            let handler = VendorClass::handler(class)?;
-            let (problem, intended) = if handler.key != key {
-                (ClientProblem::new([key]).variant(Variant::OtherKey), handler.key.name())
-            } else if cx.own.effective.is_set(key::SASL_MECHANISM)
-                && cx.string(key::SASL_MECHANISM)? != handler.mechanism
-            {
-                (
-                    ClientProblem::new([key, key::SASL_MECHANISM]).variant(Variant::OtherMechanism),
-                    handler.mechanism,
-                )
-            } else {
-                return None;
-            };
-            Some(
-                problem
-                    .arg(Argument::Key, key.name())
-                    .arg(Argument::Part, class)
-                    .arg(Argument::Meant, intended),
+    let keys = [key::SASL_CLIENT_CALLBACK_HANDLER_CLASS, key::SASL_LOGIN_CALLBACK_HANDLER_CLASS];
+    keys.into_iter().filter_map(|key| {
+        let class = cx.string(key)?;
+        let handler = VendorClass::handler(class)?;
+
+        let (problem, intended) = if handler.key != key {
+            (ClientProblem::new([key]).variant(Variant::OtherKey), handler.key.name())
+        } else if cx.own.effective.is_set(key::SASL_MECHANISM)
+            && cx.string(key::SASL_MECHANISM)? != handler.mechanism
+        {
+            (
+                ClientProblem::new([key, key::SASL_MECHANISM]).variant(Variant::OtherMechanism),
+                handler.mechanism,
             )
-        },
-    )
+        } else {
+            return None;
+        };
+        Some(problem.arg(Argument::Key, key.name()).arg(Argument::Part, class).arg(Argument::Meant, intended))
+    })
 }
 
 /// Reports an OAUTHBEARER login that cannot obtain a token. The default handler only creates unsecured test
@@ -152,16 +151,18 @@ pub(super) fn check_oauth_token(cx: &ClientContext<'_>) -> Option<ClientProblem>
 /// Reports a misspelled mechanism.
 pub(super) fn check_mechanism(cx: &ClientContext<'_>) -> Option<ClientProblem> {
     let configured = cx.string(key::SASL_MECHANISM)?;
-    let known = || MODULES.iter().flat_map(|(_, mechanisms)| mechanisms.iter().copied());
-    if configured.is_empty() || known().any(|mechanism| mechanism == configured) {
+    let known_mechanisms = || MODULES.iter().flat_map(|(_, mechanisms)| mechanisms.iter().copied());
+    if configured.is_empty() || known_mechanisms().any(|mechanism| mechanism == configured) {
         return None;
     }
+
     let upper = configured.to_uppercase().replace('_', "-");
     let intended = if let Some(hash) = upper.strip_prefix("SCRAM") {
         if hash.contains("512") { "SCRAM-SHA-512" } else { "SCRAM-SHA-256" }
     } else {
-        nearest::closest_word(known(), configured)?
+        nearest::closest_word(known_mechanisms(), configured)?
     };
+
     // The OAuth module logs in at start-up, and gets its default callback handler only under the right name.
     let fails_to_start =
         cx.own.effective.refusals.iter().any(|refusal| refusal.reason == Reason::Login && refusal.certain);
@@ -174,17 +175,20 @@ pub(super) fn check_store_paths(cx: &ClientContext<'_>) -> impl Iterator<Item = 
     [key::SSL_KEYSTORE_LOCATION, key::SSL_TRUSTSTORE_LOCATION].into_iter().filter_map(|location| {
         let (scheme, rest) = cx.string(location)?.split_once(':')?;
         let name = cx.entry(KeyRef::Own(location))?.1.raw_key().to_lowercase().replace('_', ".");
+
         // Spring resolves its own properties to a file path. Spring Cloud Stream copies the stores in a binder's
         // map since 3.1, which comes with 2.6.0.
         let is_spring_property = !name.ends_with(location.name());
         let is_copied =
             name.contains(".binder.configuration.") && cx.own.effective.version >= release!("2.6.0");
+        if is_copied {
+            return None;
+        }
+
         let variant = match scheme {
-            _ if is_copied => return None,
             "classpath" if is_spring_property => Variant::InJar,
-            _ if is_spring_property => return None,
-            "file" => Variant::File,
-            "classpath" | "http" | "https" | "resource" => Variant::Elsewhere,
+            "file" if !is_spring_property => Variant::File,
+            "classpath" | "http" | "https" | "resource" if !is_spring_property => Variant::Elsewhere,
             _ => return None,
         };
         ClientProblem::new([location])

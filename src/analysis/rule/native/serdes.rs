@@ -31,17 +31,16 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
     let file = cx.file;
     // A file that has the brokers' addresses is expected to have these settings too.
     let is_complete = |view: &&ClientSettings<'_>| {
+        let has_brokers = || view.last_setting(key::BOOTSTRAP_SERVERS.name()).is_some();
         file.completeness == Completeness::Complete
-            || view.last_setting(key::BOOTSTRAP_SERVERS.name()).is_some()
-                && !file.document.has_external_settings()
+            || (has_brokers() && !file.document.has_external_settings())
     };
+
     for view in file.views.iter().filter(is_complete) {
         for (side, slot) in CLASS_KEYS {
-            let Some((class, entry)) =
-                view.last_setting(slot).map(|(class, entry)| (java_trim(class), entry))
-            else {
-                continue;
-            };
+            let Some((class, entry)) = view.last_setting(slot) else { continue };
+            let class = java_trim(class);
+
             // Kafka Streams gives its clients byte array serializers, whatever is configured.
             let is_replaced = file.role == Role::Streams && slot.ends_with("serializer");
             // The delegate of a deserializer that the client does not get is never created.
@@ -50,8 +49,11 @@ pub(super) fn check_required_settings(cx: &mut FileContext<'_>) {
                 && file.document.client().is_some_and(|client| !client.is_plain())
                 && outer().is_none_or(|(class, _)| class.starts_with("org.apache.kafka."));
             let is_wrong_kind = slot.ends_with(".serializer") && class.ends_with("Deserializer");
-            if !(is_replaced || is_unused || is_wrong_kind)
-                && let Some((variant, outcome, needed)) = required_settings(class, side)
+            if is_replaced || is_unused || is_wrong_kind {
+                continue;
+            }
+
+            if let Some((variant, outcome, needed)) = required_settings(class, side)
                 && !needed.iter().any(|name| may_be_set(file.document, view, name))
             {
                 cx.report_at(FileRule::SerializerSettingMissing, entry)
@@ -83,6 +85,7 @@ fn required_settings(class: &str, side: &str) -> Option<(Variant, Outcome, Vec<S
             && ["Avro", "JsonSchema", "Protobuf"].iter().any(|format| class.contains(format));
         return uses_registry.then(|| only("schema.registry.url".to_owned()));
     };
+
     match name {
         "ErrorHandlingDeserializer" | "ErrorHandlingDeserializer2" => {
             Some(only(format!("spring.deserializer.{side}.delegate.class")))

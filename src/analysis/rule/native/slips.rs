@@ -9,17 +9,17 @@ use crate::{
 /// Names that applications and connectors commonly define themselves, although they resemble a key.
 const OWN_NAMES: [&str; 2] = ["topic.regex", "window.size"];
 
-/// Returns the key among `known` that `name` stands for, and the rule that reports the slip in `file`.
+/// Returns the key among `known_keys` that `name` stands for, and the rule that reports the slip in `file`.
 pub(super) fn find_slip(
     file: &RuleInput<'_>,
     name: &str,
-    known: impl Iterator<Item = &'static str>,
+    known_keys: impl Iterator<Item = &'static str>,
 ) -> Option<(FileRule, &'static str)> {
     // Under its own prefix, an application chooses its own names.
     if file.edition < Edition::V2026_6 || file.is_prefixed() {
         return None;
     }
-    let (rule, key) = closest_by_slip(name, known)?;
+    let (rule, key) = closest_by_slip(name, known_keys)?;
     // Beside the real key, the name is probably the application's.
     file.get(key).is_none().then_some((rule, key))
 }
@@ -27,7 +27,7 @@ pub(super) fn find_slip(
 /// Like [`find_slip`], but without regard to the rest of the file.
 pub(super) fn closest_by_slip(
     name: &str,
-    known: impl Iterator<Item = &'static str>,
+    known_keys: impl Iterator<Item = &'static str>,
 ) -> Option<(FileRule, &'static str)> {
     let listed = Foreign::named(name);
     if KeyId::named(name).is_some()
@@ -40,25 +40,27 @@ pub(super) fn closest_by_slip(
     if name.starts_with(['"', '\'']) {
         return None;
     }
+
     let listed = listed.and_then(|listed| listed.meant).map(KeyId::name);
     let dotted = to_dotted(name);
-    let mut found = None;
-    for key in known {
+    let mut closest = None;
+    for key in known_keys {
         if key == name {
             return None;
         }
-        if key.len() == dotted.len()
+
+        let is_in_other_style = key.len() == dotted.len()
             && key.replace(['_', '-'], ".").eq_ignore_ascii_case(&dotted)
-            && key.contains('.')
-        {
-            found = Some((FileRule::KeyInOtherStyle, key));
-        } else if listed == Some(key)
-            || name.contains('.') && (lacks_unit(name, key) || nearest::has_same_stems(name, key))
-        {
-            found.get_or_insert((FileRule::MisspeltKey, key));
+            && key.contains('.');
+        let is_similar =
+            || name.contains('.') && (lacks_unit(name, key) || nearest::has_same_stems(name, key));
+        if is_in_other_style {
+            closest = Some((FileRule::KeyInOtherStyle, key));
+        } else if listed == Some(key) || is_similar() {
+            closest.get_or_insert((FileRule::MisspeltKey, key));
         }
     }
-    found
+    closest
 }
 
 fn lacks_unit(name: &str, key: &str) -> bool {

@@ -67,15 +67,17 @@ fn report_misplaced(cx: &mut FileContext<'_>, entry: Entry<'_>, intended: String
     /// Returns the file and the top-level block of a misplaced YAML property: `listener` for
     /// `spring.kafka.listener.consumer.group-id`.
     fn misplaced_block(entry: Entry<'_>) -> Option<(&str, &str)> {
-        let is_yaml = entry.setting()?.location()?.entry().document().syntax() == Syntax::Yaml;
-        let parent = entry.key.strip_prefix("spring.kafka.").filter(|_| is_yaml)?.split('.').next()?;
+        if entry.setting()?.location()?.entry().document().syntax() != Syntax::Yaml {
+            return None;
+        }
+        let parent = entry.key.strip_prefix("spring.kafka.")?.split('.').next()?;
         spring::correct_misplaced_property(entry.key).map(|_| (entry.source().name(), parent))
     }
+
     let document = cx.file.document;
     let block = misplaced_block(entry);
-    let mut lines = document
-        .entries()
-        .filter(|other| other.index == entry.index || block.is_some() && misplaced_block(*other) == block);
+    let is_in_block = |other: Entry<'_>| block.is_some() && misplaced_block(other) == block;
+    let mut lines = document.entries().filter(|other| other.index == entry.index || is_in_block(*other));
     if lines.next().is_some_and(|first| first.index == entry.index) {
         let others: Vec<Entry<'_>> = lines.collect();
         let keys = [&entry].into_iter().chain(&others).map(|line| line.key);
@@ -144,6 +146,7 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
         }
         _ => (String::new(), name),
     };
+
     // Spring's names use hyphens: `group-id`, not `group.id`.
     let hyphened = format!("{client}{}", rest.replace('.', "-"));
     let dotted = rest.replace('-', ".");
@@ -154,9 +157,10 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
     if named.is_some_and(|key| file.sets_key(key)) {
         return;
     }
+
     let is_used = || any_source_contains(file.document, &format!("${{{}", entry.raw_key()));
     let intended = match (spring::documented_name(&hyphened), named) {
-        (Some(known), _) => Some(known.to_owned()),
+        (Some(documented), _) => Some(documented.to_owned()),
         (None, Some(key)) => Some(format!("{client}properties.{}", key.name())),
         (None, None) if client == "streams." && is_streams_key(&dotted) => {
             Some(format!("streams.properties.{dotted}"))
@@ -172,7 +176,9 @@ fn check_unknown_name(cx: &mut FileContext<'_>, entry: Entry<'_>, name: &str) {
         }
         (None, None) => nearest::closest_name(spring::names(), name).map(str::to_owned),
     };
-    if let Some(intended) = intended.filter(|_| !is_used()) {
+    if let Some(intended) = intended
+        && !is_used()
+    {
         report_unknown(cx, entry, format!("spring.kafka.{intended}"));
     }
 }

@@ -29,6 +29,7 @@ pub(super) fn check_state_directory(cx: &mut FileContext<'_>) {
         let mut rests = ["/tmp", "/var/tmp"].iter().filter_map(|directory| path.strip_prefix(directory));
         rests.any(|rest| rest.is_empty() || rest.starts_with('/'))
     };
+
     match cx.file.get(key) {
         Some(entry) if is_temporary(entry.trimmed()) => {
             cx.report_at(FileRule::StateInTemporaryFolder, entry).arg(Argument::Part, entry.trimmed());
@@ -48,13 +49,15 @@ pub(super) fn check_single_replica(cx: &mut FileContext<'_>) {
     if cx.file.document.container().is_some_and(|container| container.nodes == 1) {
         return;
     }
+
     let is_replication_factor = |key: &str| {
         key == KEY
             || key.ends_with(".storage.replication.factor")
             || key.ends_with(".topic.replication.factor")
-            || key.starts_with("topic.creation.") && key.ends_with(".replication.factor")
+            || (key.starts_with("topic.creation.") && key.ends_with(".replication.factor"))
     };
     let single = cx.file.entries_where(|entry| is_replication_factor(entry.key) && entry.trimmed() == "1");
+
     if !single.is_empty() {
         cx.report_all(FileRule::TopicsWithOneCopy, &single).list_keys();
     } else if cx.file.role == Role::Streams && cx.options.complete && !cx.file.has(KEY) {

@@ -32,6 +32,7 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
     let entry = problem.entry.map(|index| document.entry(index));
     let key = entry.map(|entry| entry.key);
     let intended = entry.and_then(|entry| intended_name(problem, entry));
+
     let is_client_key = intended.is_none() && problem.entry.is_some_and(|index| file.keys[index].is_some());
     let whole_file = is_file_level(kind);
     if !is_client_key
@@ -40,26 +41,34 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
     {
         return;
     }
+
     // An apparent comment may be the end of a secret.
     let may_be_secret = *kind == SyntaxKind::InlineComment && key.is_some_and(is_secret_key);
     let is_harmless = variant == Variant::NoKey
         || has_comment_as_value(document, problem)
-        || *kind == SyntaxKind::QuotedValue && entry.is_some_and(is_empty_login);
+        || (*kind == SyntaxKind::QuotedValue && entry.is_some_and(is_empty_login));
     let Grade { severity, outcome } = match intended.as_deref().and_then(KeyId::named) {
         Some(key) => cx.misnamed_key_grade(key),
         None if may_be_secret => Grade { severity: Severity::Warning, outcome: Outcome::FailsLater },
         None if is_harmless => Grade { severity: Severity::Info, outcome: Outcome::Hygiene },
         None => Grade::of(Rule::of(rule)),
     };
+
     let detached: Vec<Entry<'_>> = detached_entries(kind).map(|index| document.entry(index)).collect();
     let detached_keys: Vec<String> = detached.iter().map(|entry| entry.key.to_owned()).collect();
-    let keys = key.filter(|_| !whole_file).into_iter().chain(detached.iter().map(|entry| entry.key));
+    let affected_key = if whole_file { None } else { key };
+    let keys = affected_key.into_iter().chain(detached.iter().map(|entry| entry.key));
     let marks_entry =
         matches!(kind, SyntaxKind::QuotedValue | SyntaxKind::InlineComment | SyntaxKind::BrokenJaas { .. });
+    let span = match entry {
+        Some(entry) if marks_entry => entry.span(),
+        _ => problem.span,
+    };
+
     let (argument, text) = message_argument(document, problem, entry);
     let corrections = entry.map(|entry| corrections(document, problem, entry)).unwrap_or_default();
     cx.report_at(rule, entry)
-        .span(entry.filter(|_| marks_entry).map_or(problem.span, |entry| entry.span()))
+        .span(span)
         .keys(keys.chain(dropped_key(kind)))
         .related(&detached)
         .grade(severity, outcome)
@@ -178,7 +187,10 @@ fn corrections(document: &Document, problem: &SyntaxProblem, entry: Entry<'_>) -
     if let Some(key) = intended_name(problem, entry) {
         // The value of `export KEY=VALUE` is the whole assignment.
         let is_assignment = matches!(problem.kind, SyntaxKind::ShellAssignment { .. });
-        let value = value.split_once('=').filter(|_| is_assignment).map_or(value, |(_, value)| value);
+        let value = match value.split_once('=') {
+            Some((_, assigned)) if is_assignment => assigned,
+            _ => value,
+        };
         return Vec::from_iter(Correction::sets(&key, Some(value)));
     }
 
@@ -186,6 +198,7 @@ fn corrections(document: &Document, problem: &SyntaxProblem, entry: Entry<'_>) -
     let excess = document.text(problem.span);
     let before_excess = value.rfind(excess.trim()).map(|start| &value[..start]);
     let with_value = |value: Option<&str>| Correction::sets(entry.key, value);
+
     let corrections = match &problem.kind {
         SyntaxKind::QuotedValue => [with_value(Some(value.trim_matches(|char| QUOTES.contains(char)))), None],
         SyntaxKind::DoubledSeparator => [with_value(Some(value.trim_start_matches(['=', ':']))), None],
@@ -242,6 +255,7 @@ fn message_argument(
             return (Argument::Part, display_value(key, &document.text(problem.span)));
         }
     };
+
     let name = match character {
         '\u{a0}' => "a no-break space".into(),
         '\u{feff}' => "a byte order mark".into(),

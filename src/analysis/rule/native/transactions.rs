@@ -153,6 +153,10 @@ pub(super) fn check_streams_isolation(cx: &ClientContext<'_>) -> Option<ClientPr
     let file = cx.own.file;
     let is_exactly_once =
         file.role == Role::Streams && entry_enabling_transactions(file.document, file.role).is_some();
-    let raw_key = cx.key_name(KeyRef::Own(key::ISOLATION_LEVEL)).filter(|_| is_exactly_once)?;
+    if !is_exactly_once {
+        return None;
+    }
+
+    let raw_key = cx.key_name(KeyRef::Own(key::ISOLATION_LEVEL))?;
     Some(ClientProblem::new([key::ISOLATION_LEVEL]).arg(Argument::Key, display_key(raw_key)))
 }

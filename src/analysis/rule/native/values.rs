@@ -33,6 +33,7 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
     if file.is_application() {
         return;
     }
+
     let with_providers = Rule::of(FileRule::ConfigProviderUndeclared).clients.intersection(checked);
     // On older releases, a reference to a provider is a placeholder like any other.
     let mut on_older = Vec::new();
@@ -43,10 +44,12 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
         if entry.known_value().is_none() || !is_placeholder_of(key, entry.value) {
             continue;
         }
+
+        let is_declared = || first_provider(entry.value).is_some_and(|name| declared.contains(name));
         match well_known_provider(entry.value) {
             // The worker that runs a connector declares its providers.
             Some(_) if file.role == Role::Connector => continue,
-            _ if first_provider(entry.value).is_some_and(|name| declared.contains(name)) => {}
+            _ if is_declared() => {}
             Some(_) if file.is_unknown("config.providers") => {}
             // Whatever completes a snippet may declare the provider.
             Some(provider) if !file.completeness.is_snippet() => {
@@ -63,6 +66,7 @@ pub(super) fn check_placeholders(cx: &mut FileContext<'_>) {
         }
         on_older.push(entry);
     }
+
     for (entries, releases) in [(on_older, checked.difference(with_providers)), (on_newer, with_providers)] {
         let keys: Vec<String> = entries.iter().map(|entry| entry.key.to_owned()).collect();
         cx.report_all(FileRule::PlaceholderNotChecked, &entries)
@@ -86,7 +90,7 @@ fn accepts_any_string(key: KeyId) -> bool {
 /// Returns the provider in a `${provider:…}` reference, if it is a common config provider name.
 fn well_known_provider(value: &str) -> Option<&str> {
     let (name, after) = value.split_once("${")?.1.split_once(':')?;
-    let known = match name {
+    let is_well_known = match name {
         "file" | "dir" | "directory" | "secret" | "secrets" | "vault" => true,
         // `${env:dev}` is a default value in other languages.
         "env" => after.split_once('}').is_some_and(|(variable, _)| {
@@ -97,7 +101,7 @@ fn well_known_provider(value: &str) -> Option<&str> {
         }),
         _ => false,
     };
-    known.then_some(name)
+    is_well_known.then_some(name)
 }
 
 /// Returns the provider name in the first `${provider:…}` reference of a value, whether or not it is well
@@ -152,19 +156,21 @@ pub(super) fn check_azure_idle(cx: &ClientContext<'_>) -> Option<ClientProblem> 
     if !is_azure(cx) {
         return None;
     }
+
     let too_long = |key: KeyId| {
         let time =
             cx.number(key).filter(|time| !(0..=event_hubs::LOAD_BALANCER_TIMEOUT_MS).contains(time))?;
         Some((key, format!("{} {time}", cx.own.effective.setting(key)?.definition.key.name())))
     };
     let explicit = [key::CONNECTIONS_MAX_IDLE_MS, key::METADATA_MAX_AGE_MS].into_iter().filter_map(too_long);
-    let mut found: Vec<_> = explicit.filter(|(key, _)| cx.own.effective.is_set(*key)).collect();
-    let is_set = !found.is_empty();
+    let mut excessive: Vec<_> = explicit.filter(|(key, _)| cx.own.effective.is_set(*key)).collect();
+    let is_set = !excessive.is_empty();
     if !is_set {
         // The default metadata age is harmless if the client closes idle connections in time.
-        found.push(too_long(key::CONNECTIONS_MAX_IDLE_MS)?);
+        excessive.push(too_long(key::CONNECTIONS_MAX_IDLE_MS)?);
     }
-    let (keys, settings): (Vec<_>, Vec<_>) = found.into_iter().unzip();
+
+    let (keys, settings): (Vec<_>, Vec<_>) = excessive.into_iter().unzip();
     ClientProblem::new(keys)
         // Code may change the default.
         .grade_if(

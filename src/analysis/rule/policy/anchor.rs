@@ -23,11 +23,13 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
     if finding.span.is_some() || finding.file != input.id {
         return;
     }
+
     if let Some(span) = logged_default_span(finding, input) {
         finding.span = Some(span);
         finding.label = Some("logged with its default value".into());
         return;
     }
+
     if let Some(index) = finding.related.iter().position(|related| related.file == finding.file) {
         let cause = finding.related.remove(index);
         finding.span = Some(cause.span);
@@ -40,6 +42,7 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
         finding.span =
             named.or_else(|| input.document.client()?.site).or_else(|| representative_span(finding, input));
     }
+
     // The rule's label describes the absent key, not the line that the finding now points at.
     if let (Some(_), Some(key)) = (finding.span, finding.keys.first()) {
         finding.label = Some(absent_label(key).into());
@@ -54,10 +57,10 @@ impl Violation {
         if let (None, Some(key)) = (finding.span, finding.keys.first()) {
             finding.label = Some(absent_label(key).into());
 
-            let is_own =
-                |span: Span| !span.is_empty() && client.locate(span).0.name() == client.source().name();
-            let own = client.entries().map(|entry| entry.span()).filter(|span| is_own(*span));
-            finding.span = own.min_by_key(|span| span.start);
+            let is_in_client_file =
+                |span: &Span| !span.is_empty() && client.locate(*span).0.name() == client.source().name();
+            let spans = client.entries().map(|entry| entry.span()).filter(is_in_client_file);
+            finding.span = spans.min_by_key(|span| span.start);
 
             // A whole file may start with unrelated settings. The finding stays at those only if a comment there
             // suppresses it, because stored comments have to keep working.

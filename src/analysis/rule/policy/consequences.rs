@@ -27,13 +27,14 @@ const LOST_IDEMPOTENCE: [&str; 5] = [
 /// user set are kept.
 pub(super) fn merge_lost_idempotence(violations: &mut Vec<Violation>, options: &Options) {
     let rank = |finding: &Finding| {
-        LOST_IDEMPOTENCE
-            .iter()
-            .position(|id| *id == finding.rule)
-            .filter(|_| !options.reports_in_snippets(finding))
+        let position = LOST_IDEMPOTENCE.iter().position(|id| *id == finding.rule)?;
+        if options.reports_in_snippets(finding) { None } else { Some(position) }
     };
-    let ranked: Vec<(usize, Finding)> =
-        violations.iter().filter_map(|one| Some((rank(&one.finding)?, one.finding.clone()))).collect();
+    let ranked: Vec<(usize, Finding)> = violations
+        .iter()
+        .filter_map(|Violation { finding, .. }| Some((rank(finding)?, finding.clone())))
+        .collect();
+
     violations.retain_mut(|Violation { finding, .. }| {
         let Some(own_rank) = rank(finding) else { return true };
         for (_, main) in ranked.iter().filter(|(rank, _)| *rank < own_rank) {

@@ -27,15 +27,17 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
     if is_test(input) {
         return EvidenceLevel::Test;
     }
-    let is_overridable = || {
+
+    let has_overridable_entry = || {
         !is_about_a_name(input, finding)
             && client.is_some_and(|client| {
                 entries(finding, input.document).any(|entry| client.may_override(entry.key))
             })
-            || PolicyFlag::SingleCause.applies_to(finding) && assumes_overridable_key_is_unset(input, finding)
     };
+    let relies_on_unset_key =
+        || PolicyFlag::SingleCause.applies_to(finding) && assumes_overridable_key_is_unset(input, finding);
     inference_for_finding(input, finding)
-        .or_else(|| is_overridable().then_some(Inference::OpenLayer))
+        .or_else(|| (has_overridable_entry() || relies_on_unset_key()).then_some(Inference::OpenLayer))
         .map_or(EvidenceLevel::Observed, EvidenceLevel::Inferred)
 }
 
@@ -44,10 +46,12 @@ fn is_about_a_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_unread = |entry: Entry<'_>| {
         input.keys[entry.index].is_none() && KeyId::named_in(input.document.family(), entry.key).is_none()
     };
-    PolicyFlag::MisnamedKey.applies_to(finding)
-        || finding.outcome == Outcome::Ignored
+    let is_ignored_property = || {
+        finding.outcome == Outcome::Ignored
             && input.is_application()
             && entries(finding, input.document).next().is_some_and(is_unread)
+    };
+    PolicyFlag::MisnamedKey.applies_to(finding) || is_ignored_property()
 }
 
 /// Whether a finding assumes that a key is unset, although a configuration source that ackward cannot read
@@ -116,21 +120,25 @@ fn inference_for_entries<'a>(
     input: &RuleInput<'_>,
     mut entries: impl Iterator<Item = Entry<'a>>,
 ) -> Option<Inference> {
-    let document = input.document;
     if input.is_role_given {
         return None;
     }
+    if let Some(client) = input.document.client() {
+        if client.library == ClientLibrary::LibrdkafkaOrJava {
+            return Some(Inference::UncertainLibrary);
+        }
+        if client.inference.is_some() {
+            return client.inference;
+        }
+    }
+    if is_mixed_yaml(input) {
+        return Some(Inference::CustomMap);
+    }
+
     let has_prefix = |entry: Entry<'_>| {
         input.views.iter().any(|view| view.key_for_entry(entry.index).is_some_and(|name| name != entry.key))
     };
-    match document.client() {
-        Some(client) if client.library == ClientLibrary::LibrdkafkaOrJava => {
-            Some(Inference::UncertainLibrary)
-        }
-        Some(client) if client.inference.is_some() => client.inference,
-        _ if is_mixed_yaml(input) => Some(Inference::CustomMap),
-        _ => (input.is_prefixed() || entries.any(has_prefix)).then_some(Inference::CustomPrefix),
-    }
+    (input.is_prefixed() || entries.any(has_prefix)).then_some(Inference::CustomPrefix)
 }
 
 /// Whether at least half of the keys in a flat YAML file are not Kafka keys. No Kafka tool reads flat YAML,

@@ -26,7 +26,8 @@ const COSTLY_NAMES: &str = "blacklist builtinfeatures commit delivery gapless ht
 /// Whether a finding says that no client reads its key under that name.
 pub(super) fn calls_key_unread(finding: &Finding) -> bool {
     let is_unread = finding.outcome == Outcome::Ignored || PolicyFlag::MisnamedKey.applies_to(finding);
-    is_unread && rule(finding.rule).is_some_and(|rule| rule.category() == "keys")
+    let is_about_keys = || rule(finding.rule).is_some_and(|rule| rule.category() == "keys");
+    (is_unread && is_about_keys())
         || matches!(
             finding.rule,
             rule_id::BINDING_SETTING_MISPLACED
@@ -58,6 +59,7 @@ pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> 
     else {
         return false;
     };
+
     let note = NameNote::of(foreign.name);
     if note == Some(NameNote::Credential) {
         return input.sets_key(key::SASL_JAAS_CONFIG);
@@ -98,9 +100,11 @@ pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> 
 fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -> bool {
     let mut framework_keys = FrameworkKey::all().filter(|key| key.releases.contains(release));
     let Some(key) = KeyId::named(name) else {
-        let Some(own) = framework_keys.find(|key| key.name == name) else { return false };
+        let Some(framework_key) = framework_keys.find(|key| key.name == name) else { return false };
         let has_default = !input.frameworks.is_empty() && input.document.last(name).is_none();
-        return has_default && Value::parse(own.kind, value).is_ok_and(|value| value == own.default.value());
+        return has_default
+            && Value::parse(framework_key.kind, value)
+                .is_ok_and(|value| value == framework_key.default.value());
     };
 
     input.has_effective_value(key, value, release)

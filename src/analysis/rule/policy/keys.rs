@@ -70,14 +70,14 @@ pub(crate) fn keys_assumed_absent<'a>(
     };
     // Streams has two further ways to make its producer idempotent.
     let is_of_streams = finding.rule == rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED && !finding.inner.is_empty();
-    let alternatives =
-        ["processing.guarantee", "producer.enable.idempotence"].into_iter().filter(move |_| is_of_streams);
+    let alternatives: &[&str] =
+        if is_of_streams { &["processing.guarantee", "producer.enable.idempotence"] } else { &[] };
 
     finding
         .keys
         .iter()
         .map(String::as_str)
-        .chain(alternatives)
+        .chain(alternatives.iter().copied())
         .filter(move |key| applies && entry(document, key).is_none())
         .filter(is_client_key)
 }

@@ -146,16 +146,21 @@ const CLIENT_POLICY: &[(Reason, Action)] = &[
 ];
 
 /// Applies the policy to the findings of one client, or of one file that several clients share.
-pub(super) fn apply(found: Collected, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
-    let Collected { mut findings, advice, corrections } = found;
+pub(super) fn apply(collected: Collected, input: &RuleInput<'_>, options: &Options) -> Vec<Violation> {
+    let Collected { mut findings, advice, corrections } = collected;
     let mut adjustments = Adjustments::new(advice);
+
     apply_actions(FILE_POLICY, &mut findings, input, options, &mut adjustments);
-    findings.iter_mut().for_each(defer_task_failure);
+    for finding in &mut findings {
+        defer_task_failure(finding);
+    }
     apply_actions(CLIENT_POLICY, &mut findings, input, options, &mut adjustments);
+
     if !findings.is_empty() && input.document.has_parse_error() {
         findings.retain(|finding| survives_syntax_error(finding, input.document));
     }
     consequences::drop_caused_by_misnamed_keys(&mut findings, input.document);
+
     let mut violations = findings
         .into_iter()
         .map(|finding| {
@@ -204,7 +209,10 @@ pub(super) fn apply_to_deployment(
     options: &Options,
 ) -> Vec<Violation> {
     let adjustments = Adjustments::new(advice);
-    findings.iter_mut().for_each(defer_task_failure);
+    for finding in &mut findings {
+        defer_task_failure(finding);
+    }
+
     findings
         .into_iter()
         .map(|finding| {
@@ -283,13 +291,21 @@ fn finalize_finding(
     let client_evidence = evidence::evidence_for(input, &finding);
     let evidence = partner
         .map_or(client_evidence, |partner| client_evidence.max(evidence::evidence_for(partner, &finding)));
+
+    // Limit the severity and the fix to what the evidence supports.
     let highest = evidence::highest_severity(evidence, &finding);
     let by_evidence = (finding.severity > highest).then(|| evidence::describe_doubt(evidence));
     let lowered = by_evidence.or_else(|| adjustments.lowered.get(&(finding.rule, finding.span)).copied());
+    // This note depends on the fix, so it is made before the fix may be removed.
     let restored = keys::describe_restored_line(&finding, &advice, input.document);
-    let is_limited =
-        evidence != EvidenceLevel::Observed && (finding.fix.take().is_some() || finding.severity > highest);
+    let is_observed = evidence == EvidenceLevel::Observed;
+    let is_limited = !is_observed && (finding.fix.is_some() || finding.severity > highest);
+    if !is_observed {
+        finding.fix = None;
+    }
     finding.severity = finding.severity.min(highest);
+
+    // Tell the user what is uncertain.
     let doubt = match client_evidence {
         EvidenceLevel::Inferred(Inference::OpenLayer) => PolicyFlag::SingleCause
             .applies_to(&finding)
@@ -307,6 +323,7 @@ fn finalize_finding(
         advice.add(Clause::Note(note), &mut finding);
     }
     evidence::add_module_condition(&mut finding, &mut advice, input);
+
     if finding.file == input.id && profiles::fix_affects_other_profiles(&finding, input.document) {
         finding.fix = None;
     }
@@ -356,6 +373,7 @@ impl Action {
             Self::Lower(reason) if finding.severity == Severity::Error => (Severity::Warning, reason),
             Self::Info(reason) | Self::Lower(reason) => (Severity::Info, reason),
         };
+
         if finding.severity > highest {
             finding.severity = highest;
             adjustments.lowered.insert((finding.rule, finding.span), reason);

@@ -38,13 +38,13 @@ impl Violation {
     }
 
     /// Returns whether the finding stands although code uses its key. If so, it loses its fix, and may be lowered.
-    pub(crate) fn stands_despite(&mut self, found: &KeyInModule) -> bool {
+    pub(crate) fn stands_despite(&mut self, usage: &KeyInModule) -> bool {
         if self.finding.fix.take().is_some() {
-            self.advise(Clause::Caution(format!("{} uses this key, so change it there too", found.reader)));
+            self.advise(Clause::Caution(format!("{} uses this key, so change it there too", usage.reader)));
         }
 
         let finding = &self.finding;
-        if found.key_use == KeyUse::Copied {
+        if usage.key_use == KeyUse::Copied {
             return true;
         }
         // Other libraries reject an unknown key. The Java client only misses the intended one, which code may set.
@@ -53,10 +53,10 @@ impl Violation {
             return true;
         }
         let is_costly = fails_to_start || concerns_delivery_or_security(finding);
-        if found.key_use == KeyUse::LookedUp {
-            return is_costly && found.reaches_client;
+        if usage.key_use == KeyUse::LookedUp {
+            return is_costly && usage.reaches_client;
         }
-        if !is_costly && (found.key_use == KeyUse::Passed || found.counts_mentions) {
+        if !is_costly && (usage.key_use == KeyUse::Passed || usage.counts_mentions) {
             self.downgrade(DowngradeReason::KeyInCode);
         }
         true

@@ -21,7 +21,11 @@ pub(in crate::analysis) fn edited_profiles(edit: &Edit, client: &Document) -> Ve
 /// Whether a finding involves a profile-specific setting, while its fix edits a setting that all profiles
 /// share.
 pub(super) fn fix_affects_other_profiles(finding: &Finding, client: &Document) -> bool {
-    let Some(fix) = finding.fix.as_ref().filter(|_| client.profile(None).is_some()) else { return false };
+    let Some(fix) = &finding.fix else { return false };
+    if client.profile(None).is_none() {
+        return false;
+    }
+
     let ranks = || entries(finding, client).map(|entry| entry.setting().and_then(LayerSetting::rank));
     ranks().min() != ranks().max()
         && entries(finding, client).any(|entry| {

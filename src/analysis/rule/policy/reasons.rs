@@ -67,11 +67,14 @@ pub(super) fn code_may_set_the_sasl_mechanism(input: &RuleInput<'_>, finding: &F
 
 /// Whether the release of a non-Java client is a guess, and a different release accepts the key.
 pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let known = finding.keys.first().and_then(|name| lookup(input.document.family(), name));
-    known.zip(finding.role().client()).is_some_and(|((key, with_name), client)| {
-        let releases = with_name.intersection(key.releases(client));
-        !releases.is_empty() && !releases.overlaps(finding.clients)
-    }) && input.document.client().is_some_and(|client| client.release_source.is_assumed())
+    let Some(name) = finding.keys.first() else { return false };
+    let Some((key, with_name)) = lookup(input.document.family(), name) else { return false };
+    let Some(role) = finding.role().client() else { return false };
+
+    let releases = with_name.intersection(key.releases(role));
+    !releases.is_empty()
+        && !releases.overlaps(finding.clients)
+        && input.document.client().is_some_and(|client| client.release_source.is_assumed())
 }
 
 /// Whether an application-defined key below the client's prefix, such as `idempotence` or `autoCommit`, probably
@@ -79,9 +82,10 @@ pub(super) fn key_exists_in_another_release(input: &RuleInput<'_>, finding: &Fin
 pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "").to_lowercase();
     let is_below_prefix = |name: &str| {
-        let mut known =
+        let mut client_keys =
             input.document.entries().filter_map(|entry| Some((entry.key, input.keys[entry.index]?)));
-        known.any(|(written, key)| name.starts_with(written.strip_suffix(key.name()).unwrap_or_default()))
+        client_keys
+            .any(|(written, key)| name.starts_with(written.strip_suffix(key.name()).unwrap_or_default()))
     };
     let alias_of = |key: KeyId| {
         let stem = letters(key.name().trim_start_matches("enable."));
@@ -90,6 +94,7 @@ pub(super) fn application_may_alias_the_key(input: &RuleInput<'_>, finding: &Fin
             letters(entry.key).trim_end_matches("enabled").ends_with(&stem) && is_below_prefix(entry.key)
         })
     };
+
     if !is_about_client_behaviour(finding) || inference_for_finding(input, finding).is_none() {
         return false;
     }
@@ -115,10 +120,13 @@ fn may_switch_on(switch: Entry<'_>) -> bool {
 /// `group-id`. That code may set the key itself, or read it under a name of its own.
 pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_respelled = |entry: Entry<'_>| !entry.raw_key().ends_with(entry.key);
+    let is_open_application_section =
+        || Host::of(input.document) == Some(Host::Application) && input.document.has_external_settings();
+    let has_respelled_keys = || input.is_prefixed() && input.document.entries().any(is_respelled);
+
     PolicyFlag::Essential.applies_to(finding)
         && input.completeness != Completeness::Complete
-        && (Host::of(input.document) == Some(Host::Application) && input.document.has_external_settings()
-            || input.is_prefixed() && input.document.entries().any(is_respelled))
+        && (is_open_application_section() || has_respelled_keys())
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
 
@@ -133,7 +141,7 @@ pub(super) fn application_may_translate_the_value(input: &RuleInput<'_>, finding
         };
         let word = java_trim(entry.value).to_lowercase();
         word.split(['_', '-']).all(|part| !part.is_empty() && part.chars().all(char::is_alphabetic))
-            && accepted.iter().all(|known| spelling::distance(known, &word) > 1 + known.len() / 8)
+            && accepted.iter().all(|choice| spelling::distance(choice, &word) > 1 + choice.len() / 8)
     };
     finding.rule == rule_id::VALUE_NOT_ACCEPTED
         && Host::of(input.document) != Some(Host::Code)
@@ -196,15 +204,20 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
     {
         return false;
     }
+
     let sends = input.edition >= Edition::V2027_1
         && (input.role == Role::Streams
             || input.document.client().is_some_and(|client| client.is_used_to_send));
-    let is_expected_here = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends)
+    let is_essential = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends);
+    let is_expected_with_addresses =
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
+    let is_expected_here = is_essential || is_expected_with_addresses();
+
     // An application's own section gets an info instead.
     let is_reported_section =
         input.edition >= Edition::V2027_2 && application_translates_the_section(input, finding);
-    (!is_expected_here || input.document.has_external_settings() && !is_reported_section)
+    let may_be_set_externally = || input.document.has_external_settings() && !is_reported_section;
+    (!is_expected_here || may_be_set_externally())
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
 
@@ -346,10 +359,11 @@ pub(super) fn application_reads_the_property(input: &RuleInput<'_>, finding: &Fi
 /// Whether a finding is about a name under a declared prefix whose keys the application passes on one by one.
 pub(super) fn application_translates_the_name(input: &RuleInput<'_>, finding: &Finding) -> bool {
     let is_unknown = |entry: Entry<'_>| input.keys[entry.index].is_none();
+    let is_ignored_as_unknown = || {
+        finding.outcome == Outcome::Ignored && entries(finding, input.document).next().is_some_and(is_unknown)
+    };
     input.document.client().is_some_and(|client| client.has_translated_names)
-        && (PolicyFlag::MisnamedKey.applies_to(finding)
-            || finding.outcome == Outcome::Ignored
-                && entries(finding, input.document).next().is_some_and(is_unknown))
+        && (PolicyFlag::MisnamedKey.applies_to(finding) || is_ignored_as_unknown())
 }
 
 pub(super) fn setting_may_reach_another_client(input: &RuleInput<'_>, finding: &Finding) -> bool {
@@ -456,18 +470,20 @@ pub(super) fn no_login_is_lost(input: &RuleInput<'_>, finding: &Finding) -> bool
     if finding.rule != rule_id::SASL_SETTINGS_UNREAD {
         return false;
     }
+
     let document = input.document;
-    let path = input.document.source().name();
     let is_login = |entry: Entry<'_>| match entry.known_value() {
         Some(text) if entry.key.ends_with("jaas.config") => text.contains("Module") || text.contains("${"),
         _ => !mentions(entry.key, "mechanism securityprotocol servicename"),
     };
+
     let active = document.client().into_iter().flat_map(|client| &client.profiles.active).map(String::as_str);
     let profiles: Vec<_> =
         active.chain(document.profile(None).into_iter().flat_map(|list| list.split(','))).collect();
-    !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early())
-        || !is_source_code(path) && input.stage.is_early()
-        || !entries(finding, document).any(is_login)
+    let has_only_early_profiles =
+        !profiles.is_empty() && profiles.iter().all(|name| Stage::preferring_production(name).is_early());
+    let is_file_of_early_stage = !is_source_code(document.source().name()) && input.stage.is_early();
+    has_only_early_profiles || is_file_of_early_stage || !entries(finding, document).any(is_login)
 }
 
 /// Whether the finding involves a fallback value in code, which applies only if nothing else supplies the
@@ -482,8 +498,8 @@ pub(super) fn mixes_exclusive_branches(input: &RuleInput<'_>, finding: &Finding)
     let tested = tested_keys(finding).filter_map(|key| input.document.last(key.name()));
     let is_read =
         |entry: &Entry<'_>| input.views.iter().any(|view| view.key_for_entry(entry.index).is_some());
-    let mut all = entries(finding, input.document).chain(tested).filter(is_read);
-    all.next().is_some_and(|first| all.any(|other| are_exclusive(first, other)))
+    let mut involved = entries(finding, input.document).chain(tested).filter(is_read);
+    involved.next().is_some_and(|first| involved.any(|other| are_exclusive(first, other)))
 }
 
 /// Whether the finding combines a fallback value with a value from a conditional branch. The fallback is
@@ -503,9 +519,9 @@ pub(super) fn pair_uses_different_topics(
     other: &RuleInput<'_>,
     finding: &Finding,
 ) -> bool {
-    let Some((consumer, producer)) = subject.document.client().zip(other.document.client()) else {
-        return false;
-    };
+    let Some(consumer) = subject.document.client() else { return false };
+    let Some(producer) = other.document.client() else { return false };
+
     // A binding's topic is not in the code.
     let is_binding = producer.name.is_some() && producer.call.is_none();
     finding.rule == rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS

@@ -81,34 +81,17 @@ impl Violation {
     /// Caps the severity according to `reason` and, for most reasons, explains it in the message or the help.
     pub(crate) fn downgrade(&mut self, reason: DowngradeReason<'_>) {
         let finding = &mut self.finding;
-        let guessed = "the release is assumed";
-        let newer = "the release is newer than any known one";
-        let (highest, cause) = match reason {
-            DowngradeReason::OtherBrokers => (Severity::Warning, "the client may use other brokers"),
-            DowngradeReason::NoErrorOn(..) => (Severity::Warning, guessed),
-            // A key that resembles a known one is still more likely to be a mistake than new.
-            DowngradeReason::NewerRelease if PolicyFlag::MisnamedKey.applies_to(finding) => {
-                (Severity::Warning, newer)
-            }
-            DowngradeReason::NewerRelease => (Severity::Info, newer),
-            DowngradeReason::RemovedSetting | DowngradeReason::AcceptedBy(_) => (Severity::Info, guessed),
-            DowngradeReason::SetInCode { .. } => (Severity::Info, "source code uses the key"),
-            DowngradeReason::KeyInCode => (Severity::Info, "source code may read the key"),
-            DowngradeReason::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
-            DowngradeReason::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
-            DowngradeReason::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),
-            DowngradeReason::SetInProduction { .. } => {
-                (Severity::Info, "a production profile has the setting")
-            }
-        };
+        let (highest, cause) = reason.severity_limit(finding);
         if finding.severity > highest {
             finding.severity = highest;
             self.lowered = Some(cause);
         }
+
         // The edit is right only on the guessed release, and may break the client on the real one.
         if matches!(reason, DowngradeReason::AcceptedBy(_) | DowngradeReason::RemovedSetting) {
             finding.fix = None;
         }
+
         let affected = || text::format_releases(finding.clients, VersionSet::ALL);
         match reason {
             DowngradeReason::AcceptedBy(other) | DowngradeReason::NoErrorOn(other, None) => {
@@ -161,6 +144,28 @@ impl Violation {
                 )));
             }
             DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting | DowngradeReason::KeyInCode => {}
+        }
+    }
+}
+
+impl DowngradeReason<'_> {
+    /// Returns the highest severity that `finding` may keep, and the reason that `-v` prints.
+    fn severity_limit(self, finding: &Finding) -> (Severity, &'static str) {
+        let guessed = "the release is assumed";
+        let newer = "the release is newer than any known one";
+        match self {
+            Self::OtherBrokers => (Severity::Warning, "the client may use other brokers"),
+            Self::NoErrorOn(..) => (Severity::Warning, guessed),
+            // A key that resembles a known one is still more likely to be a mistake than new.
+            Self::NewerRelease if PolicyFlag::MisnamedKey.applies_to(finding) => (Severity::Warning, newer),
+            Self::NewerRelease => (Severity::Info, newer),
+            Self::RemovedSetting | Self::AcceptedBy(_) => (Severity::Info, guessed),
+            Self::SetInCode { .. } => (Severity::Info, "source code uses the key"),
+            Self::KeyInCode => (Severity::Info, "source code may read the key"),
+            Self::LoginInFile { .. } => (Severity::Info, "the project has a JAAS file"),
+            Self::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
+            Self::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),
+            Self::SetInProduction { .. } => (Severity::Info, "a production profile has the setting"),
         }
     }
 }

@@ -31,7 +31,10 @@ impl ClientPart<'_> {
     /// Whether the client is known to commit offsets without auto-commit. Returns `None` if it is not a consumer, or if
     /// only its settings are visible and not the code that uses it.
     pub(super) fn commits_offsets(self) -> Option<bool> {
-        let client = self.part.client().filter(|_| self.may_consume())?;
+        let client = self.part.client()?;
+        if !self.may_consume() {
+            return None;
+        }
         if matches!(step_to_commit(self.part), None | Some(RemainingStep::Acknowledge)) {
             return Some(true);
         }
@@ -74,11 +77,11 @@ impl ClientPart<'_> {
 }
 
 fn may_have_role(part: &Document, role: Role) -> bool {
-    if let Some(own) = part.client().and_then(|client| client.role) {
-        return own == role;
+    if let Some(client_role) = part.client().and_then(|client| client.role) {
+        return client_role == role;
     }
     let kind = if role == Role::Producer { ClientKind::Producer } else { ClientKind::Consumer };
-    part.client_kind().is_some_and(|own| own == kind || own == ClientKind::Clients)
+    part.client_kind().is_some_and(|part_kind| part_kind == kind || part_kind == ClientKind::Clients)
 }
 
 fn has_commit_call(source: &Source) -> bool {
@@ -97,7 +100,7 @@ fn has_commit_call(source: &Source) -> bool {
     let is_consumer = |name: &str| {
         readers.contains(name)
             || code.contains(&format!(" in {name}:"))
-            || readers.is_empty() && name.contains("consumer")
+            || (readers.is_empty() && name.contains("consumer"))
     };
     code.contains(SEND_OFFSETS) || COMMIT_CALLS.into_iter().flat_map(receivers).any(is_consumer)
 }

@@ -80,8 +80,10 @@ impl<'a> ConcernedClients<'a> {
 impl Violation {
     /// Removes a fix that would leave a consumer without any commit.
     pub(crate) fn withhold_fix_without_commits(&mut self, clients: &ConcernedClients<'_>) {
-        let disables_auto_commit =
-            self.corrections.iter().any(|one| one.is_in_fix && one.effect == Effect::AutoCommitOff);
+        let disables_auto_commit = self
+            .corrections
+            .iter()
+            .any(|correction| correction.is_in_fix && correction.effect == Effect::AutoCommitOff);
         if self.finding.fix.is_none() || !disables_auto_commit {
             return;
         }
@@ -104,7 +106,9 @@ impl Violation {
         let doubts_calls = PolicyFlag::OffsetsInTransaction.applies_to(&self.finding);
         let steps = |only_of_fix: bool| {
             let mut steps = Vec::new();
-            for correction in self.corrections.iter().filter(|one| one.is_in_fix || !only_of_fix) {
+            for correction in
+                self.corrections.iter().filter(|correction| correction.is_in_fix || !only_of_fix)
+            {
                 steps.extend(clients.steps_after(correction.effect));
                 if doubts_calls && correction.effect == Effect::AutoCommitOff {
                     steps.extend(clients.steps_of_loops_outside_transactions());

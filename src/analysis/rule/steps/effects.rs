@@ -110,8 +110,11 @@ fn names_group(correction: &Correction, config: &ClientConfig<'_>, client: &Reso
         return true;
     }
 
-    let prefix = correction.key.strip_suffix(key::GROUP_ID.name());
-    config.prefixes(client.inner, client.effective.version).iter().any(|known| Some(&**known) == prefix)
+    let corrected_prefix = correction.key.strip_suffix(key::GROUP_ID.name());
+    config
+        .prefixes(client.inner, client.effective.version)
+        .iter()
+        .any(|prefix| Some(&**prefix) == corrected_prefix)
 }
 
 /// Whether a client that starts today has a group, and the correction gives it another.

@@ -15,14 +15,17 @@ pub(in crate::analysis::rule) fn check_obsolete_variables(cx: &mut FileContext<'
     let Some(container) = file.document.container().filter(|container| container.refuses_port) else {
         return;
     };
+
     for entry in OBSOLETE_KEYS.iter().filter_map(|key| file.get(key)).filter(|entry| !entry.value.is_empty())
     {
         cx.report_at(FileRule::VariableEndsImage, entry)
             .variant(Variant::Written)
             .arg(Argument::Part, format!("KAFKA_{}", entry.key.replace('.', "_").to_ascii_uppercase()));
     }
-    if let Some(first) =
-        file.document.entries().next().filter(|_| container.has_port_of_service && !file.has("port"))
+
+    if container.has_port_of_service
+        && !file.has("port")
+        && let Some(first) = file.document.entries().next()
     {
         cx.report_at(FileRule::VariableEndsImage, first)
             .keys(["KAFKA_PORT"])

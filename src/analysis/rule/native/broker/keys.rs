@@ -44,8 +44,9 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
             && foreign::NameNote::of(entry.key) != Some(foreign::NameNote::AlsoOfApplications)
             && !foreign::is_listed(entry.key)
         {
-            let typo = nearest::closest_name(KeyOwner::Broker.keys(), entry.key)
-                .filter(|_| entry.key.len() >= MIN_TYPO_LENGTH);
+            let may_be_typo = entry.key.len() >= MIN_TYPO_LENGTH;
+            let typo =
+                if may_be_typo { nearest::closest_name(KeyOwner::Broker.keys(), entry.key) } else { None };
             let slip = || find_slip(cx.file, entry.key, KeyOwner::Broker.keys());
             let Some((rule, intended)) = typo.map(|key| (FileRule::MisspeltKey, key)).or_else(slip) else {
                 continue;

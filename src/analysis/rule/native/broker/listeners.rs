@@ -59,9 +59,9 @@ fn report_listener(
     cx: &mut FileContext<'_>,
     releases: VersionSet,
     variant: Variant,
-    found: Option<(Entry<'_>, Listener<'_>)>,
+    rejected: Option<(Entry<'_>, Listener<'_>)>,
 ) {
-    if let Some((entry, listener)) = found {
+    if let Some((entry, listener)) = rejected {
         cx.report_at(FileRule::ListenerRefused, entry)
             .only_on(releases)
             .variant(variant)
@@ -77,22 +77,24 @@ pub(in crate::analysis::rule) fn check_listeners(cx: &mut FileContext<'_>) {
     if let Some(unmapped) = find_unmapped_listener(cx.file) {
         return report_listener(cx, VersionSet::ALL, Variant::Unmapped, Some(unmapped));
     }
+
     // Only an IPv4 and an IPv6 address may share a port.
     let mut addresses = HashSet::new();
     let repeated = find_listener(listeners, |candidate| {
         candidate.port.is_some_and(|port| port != 0 && !addresses.insert((candidate.host, port)))
     });
     report_listener(cx, VersionSet::ALL, Variant::SamePlace, repeated);
+
     check_controller_listeners(cx, listeners, advertised);
-    if let Some(entry) = advertised.or(listeners).filter(|_| !cx.file.is_unknown(ADVERTISED)) {
+    if let Some(entry) = advertised.or(listeners)
+        && !cx.file.is_unknown(ADVERTISED)
+    {
         check_inter_broker_listener(cx, entry);
     }
-    report_listener(
-        cx,
-        VersionSet::ALL,
-        Variant::Nowhere,
-        find_listener(advertised, |candidate| candidate.host == WILDCARD_ADDRESS),
-    );
+
+    let wildcard = find_listener(advertised, |candidate| candidate.host == WILDCARD_ADDRESS);
+    report_listener(cx, VersionSet::ALL, Variant::Nowhere, wildcard);
+
     let is_unbound = |candidate: &Listener<'_>| {
         listeners.is_some_and(|entry| !parse_listeners(entry).any(|bound| bound.is_named(candidate.name)))
     };
@@ -128,8 +130,9 @@ fn check_controller_listeners(
             .variant(Variant::ControllerUnheard)
             .arg(Argument::Part, names.value);
     }
-    if let Some(found) = find_listener(advertised, is_for_controllers) {
-        report_listener(cx, releases!("3.3.0"..="3.8.1"), Variant::OfController, Some(found));
+
+    if let Some(for_controllers) = find_listener(advertised, is_for_controllers) {
+        report_listener(cx, releases!("3.3.0"..="3.8.1"), Variant::OfController, Some(for_controllers));
     } else {
         // 3.9.0 advertises the bound address as it is; 3.9.1 substitutes the host name.
         let wildcard =
@@ -146,6 +149,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) 
     if keys.iter().any(|key| file.is_unknown(key)) {
         return;
     }
+
     let [named, protocol] = keys.map(|key| file.known_non_blank(key));
     if let (Some(named), Some(_)) = (named, protocol) {
         cx.report_at(FileRule::ListenerRefused, named)
@@ -153,6 +157,7 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) 
             .arg(Argument::Part, named.value);
         return;
     }
+
     let is_broker =
         file.value_or("process.roles", "").is_some_and(|roles| roles.is_empty() || roles.contains("broker"));
     let is_complete =
@@ -174,19 +179,20 @@ fn check_inter_broker_listener(cx: &mut FileContext<'_>, advertised: Entry<'_>) 
 /// themselves.
 pub(in crate::analysis::rule) fn check_advertised_localhost(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let Some((container, advertised)) = file.document.container().zip(file.known_non_blank(ADVERTISED))
-    else {
-        return;
-    };
+    let Some(container) = file.document.container() else { return };
+    let Some(advertised) = file.known_non_blank(ADVERTISED) else { return };
+
     // Without `listeners`, a listener binds the port that it advertises.
     let listeners = file.known_non_blank(LISTENERS).unwrap_or(advertised);
-    let found = container.ports.iter().find_map(|port| {
+    let on_localhost = container.ports.iter().find_map(|port| {
         let bound = parse_listeners(listeners).find(|candidate| candidate.port == Some(*port))?;
         let listener = parse_listeners(advertised).find(|candidate| candidate.is_named(bound.name))?;
         matches!(listener.host, "localhost" | "127.0.0.1").then_some((*port, listener))
     });
-    if let Some((port, listener)) =
-        found.filter(|_| find_unmapped_listener(file).is_none() && !file.is_unknown(LISTENERS))
+
+    if let Some((port, listener)) = on_localhost
+        && find_unmapped_listener(file).is_none()
+        && !file.is_unknown(LISTENERS)
     {
         cx.report_at(FileRule::BrokerSendsClientsHome, advertised)
             .arg(Argument::Part, format!("{}:{}", listener.host, listener.port.unwrap_or(port)))

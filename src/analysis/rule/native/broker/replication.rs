@@ -40,11 +40,14 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
         };
         format!("{} to {nodes}", join_and(&keys.iter().map(name).collect::<Vec<_>>()))
     };
+
     if file.role == Role::ConnectWorker {
         // `TopicAdmin.createTopics`: a worker stops if the brokers reject its topics.
         let keys: Vec<&str> = WORKER_KEYS.into_iter().filter(is_too_high).collect();
         let entry = keys.iter().find_map(|key| file.get(key)).or_else(|| file.get("bootstrap.servers"));
-        if let Some(entry) = entry.filter(|_| !keys.is_empty()) {
+        if let Some(entry) = entry
+            && !keys.is_empty()
+        {
             cx.report_at(FileRule::CopiesAboveBrokers, entry)
                 .arg(Argument::Meant, remedy(&keys))
                 .keys(keys)
@@ -54,6 +57,7 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
         }
         return;
     }
+
     // `AutoTopicCreationManager` waits for enough brokers. Older ones use as many replicas as they can (KIP-115).
     let enforcing = broker_releases(cx, |broker| broker >= release!("0.11.0.0"));
     let topics = [
@@ -62,7 +66,11 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
     ];
     for (key, topic, variant) in topics.into_iter().filter(|(key, ..)| is_too_high(key)) {
         let entry = [key, "advertised.listeners", "listeners"].into_iter().find_map(|key| file.get(key));
-        let Some(entry) = entry.filter(|_| !is_created_by_command(file, topic, nodes)) else { continue };
+        let Some(entry) = entry else { continue };
+        if is_created_by_command(file, topic, nodes) {
+            continue;
+        }
+
         let variant =
             if Host::of(file.document) == Some(Host::Strimzi) { Variant::OfOperator } else { variant };
         cx.report_at(FileRule::CopiesAboveBrokers, entry)
@@ -101,9 +109,8 @@ fn is_created_by_command(file: &RuleInput<'_>, topic: &str, nodes: u64) -> bool 
 /// Reports a transaction log whose minimum in-sync replica count exceeds its replication factor.
 pub(in crate::analysis::rule) fn check_transaction_log(cx: &mut FileContext<'_>) {
     let file = cx.file;
-    let Some((entry, min_isr)) = file.get(LOG_REPLICAS).zip(number_or_default(file, LOG_MIN_ISR, 2)) else {
-        return;
-    };
+    let Some(entry) = file.get(LOG_REPLICAS) else { return };
+    let Some(min_isr) = number_or_default(file, LOG_MIN_ISR, 2) else { return };
     if entry.trimmed().parse().is_ok_and(|replicas: u64| replicas < min_isr) {
         let affected = broker_releases(cx, |broker| broker < MIN_ISR_CAPPED_SINCE);
         cx.report_at(FileRule::TransactionLogNeverInSync, entry)

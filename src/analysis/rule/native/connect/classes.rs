@@ -58,11 +58,13 @@ fn find_provider(cx: &FileContext<'_>, entry: Entry<'_>) -> Option<Availability>
     // A provider's parameters follow `param.`, and may name other classes.
     let is_provider = cx.file.role == Role::ConnectWorker && !name.contains('.');
     let class = entry.literal().filter(|class| is_provider && class.starts_with("org.apache.kafka."))?;
+
     let providers = || Class::all().iter().filter(|class| class.kind == ClassKind::ConfigProvider);
-    let supported = providers().filter(|known| known.name == class).map(|known| known.releases);
+    let supported = providers().filter(|provider| provider.name == class).map(|provider| provider.releases);
     let supported = supported.fold(VersionSet::NONE, VersionSet::union);
-    let suggestion =
-        nearest_class(|| providers().map(|known| known.name), class).filter(|_| supported.is_empty());
+    let names = || providers().map(|provider| provider.name);
+    let suggestion = if supported.is_empty() { nearest_class(names, class) } else { None };
+
     // From 2.3.0 on, `AbstractConfig` loads providers first, and another rule covers the clients' packages.
     let is_in_clients = class.starts_with("org.apache.kafka.common.");
     let checked = if is_in_clients { releases!("2.0.0"..="2.2.2") } else { releases!("2.0.0"..) };
@@ -89,11 +91,14 @@ impl PluginKind {
     fn from_key(key: &str) -> Option<Self> {
         let is_type =
             |prefix: &str| key.strip_prefix(prefix).and_then(|rest| rest.strip_suffix(".type")).is_some();
-        match key {
-            "key.converter" | "value.converter" | "header.converter" => Some(Self::Converter),
-            _ if is_type("transforms.") => Some(Self::Transformation),
-            _ if is_type("predicates.") => Some(Self::Predicate),
-            _ => None,
+        if matches!(key, "key.converter" | "value.converter" | "header.converter") {
+            Some(Self::Converter)
+        } else if is_type("transforms.") {
+            Some(Self::Transformation)
+        } else if is_type("predicates.") {
+            Some(Self::Predicate)
+        } else {
+            None
         }
     }
 
@@ -111,6 +116,7 @@ pub(in crate::analysis::rule) fn check_serializers(cx: &mut FileContext<'_>) {
     let prefix = if cx.file.role == Role::Connector { PrefixKind::Override } else { PrefixKind::Plain };
     let is_custom =
         |class: &str| !class.ends_with("ByteArraySerializer") && !class.ends_with("ByteArrayDeserializer");
+
     for entry in cx.file.document.entries() {
         let converter = match prefix.split(entry.key) {
             Some((Client::Producer, "key.serializer") | (Client::Consumer, "key.deserializer")) => {

@@ -27,7 +27,7 @@ const WITHOUT_SECURITY_KEYS: [&str; 8] = [
 
 /// Reports worker-only keys in a connector's configuration.
 pub(in crate::analysis::rule) fn check_worker_keys(cx: &mut FileContext<'_>) {
-    let found = cx.file.entries_where(|entry| {
+    let worker_entries = cx.file.entries_where(|entry| {
         entry.key.contains('.')
             && KeyId::named(entry.key).is_none()
             && !entry.key.starts_with("config.providers")
@@ -35,12 +35,13 @@ pub(in crate::analysis::rule) fn check_worker_keys(cx: &mut FileContext<'_>) {
             && !Framework::SourceConnector.has_key(entry.key)
             && !Framework::SinkConnector.has_key(entry.key)
     });
-    if found.len() > 1 && !cx.file.has("connector.class") {
-        cx.report_all(FileRule::WorkerKeyInConnector, &found).variant(Variant::File);
-    } else if found.len() > 2 {
-        cx.report_all(FileRule::WorkerKeyInConnector, &found).variant(Variant::Several);
+
+    if worker_entries.len() > 1 && !cx.file.has("connector.class") {
+        cx.report_all(FileRule::WorkerKeyInConnector, &worker_entries).variant(Variant::File);
+    } else if worker_entries.len() > 2 {
+        cx.report_all(FileRule::WorkerKeyInConnector, &worker_entries).variant(Variant::Several);
     } else {
-        for entry in found {
+        for entry in worker_entries {
             cx.report_at(FileRule::WorkerKeyInConnector, entry).variant(Variant::Written);
         }
     }
@@ -61,21 +62,20 @@ pub(in crate::analysis::rule) fn check_override_support(cx: &mut FileContext<'_>
 
 /// Reports client settings that reach no client, because their prefix is missing or wrong.
 pub(in crate::analysis::rule) fn check_client_prefixes(cx: &mut FileContext<'_>) {
-    let supplied =
-        cx.file.document.framework_settings().iter().find(|supplied| supplied.key == "connector.class");
-    let class = cx
-        .file
-        .get("connector.class")
-        .map_or(supplied.map_or("", |supplied| &supplied.value), Entry::trimmed);
+    let class = if let Some(written) = cx.file.get("connector.class") {
+        written.trimmed()
+    } else {
+        let supplied = cx.file.document.framework_settings();
+        supplied.iter().find(|setting| setting.key == "connector.class").map_or("", |setting| &setting.value)
+    };
+
     for entry in cx.file.document.entries() {
         if let Some((client, key)) = intended_override(entry.key, class) {
-            cx.report_at(FileRule::ConnectorKeyWithoutOverride, entry).renames_to(&format!(
-                "{}override.{}",
-                client.prefix(),
-                key.name()
-            ));
+            let override_key = format!("{}override.{}", client.prefix(), key.name());
+            cx.report_at(FileRule::ConnectorKeyWithoutOverride, entry).renames_to(&override_key);
         }
     }
+
     check_iceberg_overrides(cx);
     check_security_keys(cx, class);
     history::check_client_prefixes(cx);
@@ -83,22 +83,33 @@ pub(in crate::analysis::rule) fn check_client_prefixes(cx: &mut FileContext<'_>)
 
 /// Returns the client and the key that a wrongly prefixed setting was intended to override.
 fn intended_override(name: &str, class: &str) -> Option<(Client, KeyId)> {
-    let Some((client, rest)) = PrefixKind::Plain.split(name) else {
-        let key = KeyId::named(name).filter(|key| is_ignored_by_connector(*key, class))?;
-        return Some((key.producer_or_consumer(), key));
-    };
+    if let Some((client, rest)) = PrefixKind::Plain.split(name) {
+        let key = intended_key_after_prefix(rest, class)?;
+        key.is_known_to(client).then_some((client, key))
+    } else {
+        let key = KeyId::named(name)?;
+        is_ignored_by_connector(key, class).then(|| (key.producer_or_consumer(), key))
+    }
+}
+
+/// Returns the key in the text after a prefix such as `producer.`, if `override.` is missing or misspelled.
+fn intended_key_after_prefix(rest: &str, class: &str) -> Option<KeyId> {
     // MirrorMaker 2 passes these prefixes to its own clients: `MirrorConnectorConfig.sourceConsumerConfig`.
-    let plain = KeyId::named(rest).filter(|_| !class.starts_with("org.apache.kafka.connect.mirror."));
+    let is_mirror = class.starts_with("org.apache.kafka.connect.mirror.");
+    if !is_mirror && let Some(key) = KeyId::named(rest) {
+        return Some(key);
+    }
+
     // For example `producer.overrides.linger.ms`.
-    let after_typo = || {
-        let (word, name) = rest.split_once('.').filter(|(word, _)| *word != "override")?;
-        nearest::closest_word(std::iter::once("override"), word).and(KeyId::named(name))
-    };
-    Some((client, plain.or_else(after_typo).filter(|key| key.is_known_to(client))?))
+    let (word, name) = rest.split_once('.')?;
+    let is_typo = word != "override" && nearest::closest_word(std::iter::once("override"), word).is_some();
+    if is_typo { KeyId::named(name) } else { None }
 }
 
 /// Whether a connector class is known not to read a client key without a prefix.
 fn is_ignored_by_connector(key: KeyId, class: &str) -> bool {
+    let is_file_connector =
+        class.strip_prefix("org.apache.kafka.connect.file.").unwrap_or(class).starts_with("FileStream");
     match key {
         // No connector is known to have a setting with one of these names.
         key::AUTO_OFFSET_RESET
@@ -111,11 +122,7 @@ fn is_ignored_by_connector(key: KeyId, class: &str) -> bool {
         | key::MAX_POLL_RECORDS
         | key::MAX_REQUEST_SIZE => true,
         // The file connectors have only `file`, `topic` and `batch.size`.
-        _ if class
-            .strip_prefix("org.apache.kafka.connect.file.")
-            .unwrap_or(class)
-            .starts_with("FileStream") =>
-        {
+        _ if is_file_connector => {
             let client = if class.contains("Sink") { Client::Consumer } else { Client::Producer };
             key != key::BATCH_SIZE && key.is_known_to(client) && !key.is_known_to(Client::Admin)
         }
@@ -139,11 +146,13 @@ fn check_security_keys(cx: &mut FileContext<'_>, class: &str) {
     if is_embedded || !WITHOUT_SECURITY_KEYS.iter().any(|package| class.starts_with(package)) {
         return;
     }
+
     let is_security_key = |key: &str| key == "security.protocol" || key.starts_with("sasl.");
-    let found = file.entries_where(|entry| is_security_key(entry.key) && KeyId::named(entry.key).is_some());
-    let Some((first, rest)) = found.split_first() else { return };
+    let unprefixed =
+        file.entries_where(|entry| is_security_key(entry.key) && KeyId::named(entry.key).is_some());
+    let Some((first, rest)) = unprefixed.split_first() else { return };
     let client = if file.has("topics") || file.has("topics.regex") { "consumer" } else { "producer" };
-    cx.report_all(FileRule::ConnectorKeyWithoutOverride, &found)
+    cx.report_all(FileRule::ConnectorKeyWithoutOverride, &unprefixed)
         .related(rest)
         .arg(Argument::Meant, format!("{client}.override.{}", first.key));
 }
@@ -152,12 +161,15 @@ fn check_security_keys(cx: &mut FileContext<'_>, class: &str) {
 /// as a single finding.
 fn check_iceberg_overrides(cx: &mut FileContext<'_>) {
     let client_key = |entry: &Entry<'_>| {
-        KeyId::named(PrefixKind::Override.split(entry.key.strip_prefix(ICEBERG_PREFIX)?)?.1)
+        let after_iceberg = entry.key.strip_prefix(ICEBERG_PREFIX)?;
+        let (_, name) = PrefixKind::Override.split(after_iceberg)?;
+        KeyId::named(name)
     };
-    let found = cx.file.entries_where(|entry| client_key(entry).is_some());
-    let Some(key) = found.first().and_then(client_key) else { return };
-    cx.report_all(FileRule::ConnectorKeyWithoutOverride, &found)
-        .related(&found[1..])
+    let overrides = cx.file.entries_where(|entry| client_key(entry).is_some());
+    let Some(key) = overrides.first().and_then(client_key) else { return };
+
+    cx.report_all(FileRule::ConnectorKeyWithoutOverride, &overrides)
+        .related(&overrides[1..])
         .variant(Variant::OfIceberg)
         .arg(Argument::Meant, format!("{ICEBERG_PREFIX}{}", key.name()));
 }

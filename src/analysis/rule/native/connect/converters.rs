@@ -30,6 +30,7 @@ pub(in crate::analysis::rule) fn check_keys(cx: &mut FileContext<'_>) {
     if let Some(entry) = file.get("schemas.enable") {
         cx.report_at(FileRule::MisspeltKey, entry).arg(Argument::Meant, "value.converter.schemas.enable");
     }
+
     let is_json = |class: Entry<'_>| class.trimmed() == "org.apache.kafka.connect.json.JsonConverter";
     for converter in CONVERTERS.into_iter().filter(|key| file.get(key).is_some_and(is_json)) {
         for entry in converter_settings(file, converter) {

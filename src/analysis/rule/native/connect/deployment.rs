@@ -61,6 +61,7 @@ pub(in crate::analysis::rule) fn check_transaction_interval(
     if !worker.get(SOURCE_SUPPORT).is_some_and(|entry| entry.equals_ignore_case("enabled")) {
         return;
     }
+
     let millis = |entry: Option<Entry<'_>>| entry.map_or(Some(60_000), Entry::parse_long);
     let connector_timeout = cx.file.get("producer.override.transaction.timeout.ms");
     let connector_interval = cx.file.get("transaction.boundary.interval.ms");
@@ -84,7 +85,10 @@ pub(in crate::analysis::rule) fn check_sink_group(cx: &mut FileContext<'_>, work
             file.known_entry("name").filter(|name| group.strip_prefix("connect-") == Some(name.trimmed()))
         }
     };
-    if let Some(entry) = clashing.filter(|_| file.has("topics") || file.has("topics.regex")) {
+
+    if let Some(entry) = clashing
+        && (file.has("topics") || file.has("topics.regex"))
+    {
         cx.report_at(FileRule::SinkInGroupOfWorker, entry).arg(Argument::Worker, group);
     }
 }

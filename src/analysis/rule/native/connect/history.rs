@@ -43,6 +43,7 @@ pub(super) fn check_client_prefixes(cx: &mut FileContext<'_>) {
                 format!("{history}{}{}", key.producer_or_consumer().prefix(), key.name()),
             );
         }
+
         let (protocol, other) = match security_protocols(cx.file, history) {
             [Some(producer), None] if is_secure(producer) => (producer, "consumer"),
             [None, Some(consumer)] if is_secure(consumer) => (consumer, "producer"),

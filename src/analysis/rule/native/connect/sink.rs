@@ -20,19 +20,20 @@ pub(in crate::analysis::rule) fn check_sink_topics(cx: &mut FileContext<'_>) {
     // A line with a syntax problem may be the missing setting.
     let is_fully_read =
         || file.document.problems(&|_| false).is_empty() && !file.document.has_external_settings();
+    let is_sink = is_connector_kind(class, "Sink");
+
     match (non_blank_entry(file, "topics"), non_blank_entry(file, "topics.regex")) {
         (Some(_), Some(pattern)) => {
             cx.report_at(FileRule::SinkTopicsUnclear, pattern).variant(Variant::Both);
         }
-        _ if !is_connector_kind(class, "Sink") => {}
         // The worker accepts a pattern here, but the consumers of the tasks do not.
-        (Some(topics), None) if topics.literal().is_some_and(|names| names.contains('*')) => {
+        (Some(topics), None) if is_sink && topics.literal().is_some_and(|names| names.contains('*')) => {
             cx.report_at(FileRule::SinkTopicsUnclear, topics)
                 .grade(Severity::Error, Outcome::FailsLater)
                 .variant(Variant::Pattern);
         }
         // An empty `topics` is there to be filled in.
-        (None, None) if (cx.options.complete || !file.has("topics")) && is_fully_read() => {
+        (None, None) if is_sink && (cx.options.complete || !file.has("topics")) && is_fully_read() => {
             cx.report_at(FileRule::SinkTopicsUnclear, class).variant(Variant::Neither);
         }
         _ => {}

@@ -28,12 +28,14 @@ pub(in crate::analysis::rule) fn check_task_clients(
     if cx.file.has("offset.storage") {
         return;
     }
+
     let kind =
         |inner: &FrameworkClient<'_>| Some(TASK_CLIENTS.iter().find(|(name, _)| *name == inner.name)?.1);
     let tasks = || resolved.clients.iter().filter_map(|inner| Some((kind(inner)?, &inner.settings)));
     let unsecured =
         tasks().filter(|(_, settings)| settings.iter().all(|set| set.key != key::SECURITY_PROTOCOL.name()));
     report_unsecured(cx, &unsecured.map(|(client, _)| client.name()).collect::<Vec<_>>());
+
     for entry in cx.file.document.entries() {
         let Some(key) = KeyId::named(entry.key).filter(|key| !key.is_known_to(Client::Admin)) else {
             continue;
@@ -44,6 +46,7 @@ pub(in crate::analysis::rule) fn check_task_clients(
         if arrives || Framework::Distributed.has_key(entry.key) || !key.is_known_to(client) {
             continue;
         }
+
         let intended = format!("{}{}", client.prefix(), key.name());
         if !cx.file.has(&intended) {
             cx.report_at(FileRule::BareKeyMissesTasks, entry)

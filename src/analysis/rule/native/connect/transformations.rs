@@ -18,6 +18,7 @@ pub(in crate::analysis::rule) fn check_aliases(cx: &mut FileContext<'_>) {
     for kind in ["transforms", "predicates"] {
         let Some(mut listed) = listed_aliases(file, kind) else { continue };
         listed.retain(|alias| !alias.is_empty());
+
         let type_key = |alias: &str| format!("{kind}.{alias}.type");
         let untyped: Vec<&str> = listed.iter().copied().filter(|alias| !file.has(&type_key(alias))).collect();
         if let (Some(entry), Some(first)) = (file.get(kind), untyped.first()) {
@@ -25,6 +26,7 @@ pub(in crate::analysis::rule) fn check_aliases(cx: &mut FileContext<'_>) {
                 .arg(Argument::Part, join_and(&untyped))
                 .arg(Argument::Meant, type_key(first));
         }
+
         for entry in file.document.entries() {
             if let Some(alias) =
                 extract_alias(entry.key, kind, ".type").filter(|alias| !listed.contains(alias))

@@ -71,6 +71,7 @@ pub(in crate::analysis::rule) fn check_required_keys(cx: &mut FileContext<'_>) {
     if cx.options.complete || file.document.has_external_settings() {
         return;
     }
+
     let for_mode: &[&str] = if is_set("offset.storage.file.filename") { &[] } else { &DISTRIBUTED };
     let mut missing = ["key.converter", "value.converter"].iter().chain(for_mode).filter(|key| !is_set(key));
     if let (Some(key), None) = (missing.next(), missing.next()) {

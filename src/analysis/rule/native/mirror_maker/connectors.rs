@@ -54,8 +54,10 @@ pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_
     let (Some(source), Some(checkpoint)) = (literal(source), file.value_or(POLICY, "")) else { return };
     let [source, checkpoint] =
         [source, checkpoint].map(|policy| if policy.is_empty() { DEFAULT_POLICY } else { policy });
-    if let Some(entry) =
-        entry.or_else(|| document.entries().next()).filter(|_| source != checkpoint && is_mirror(file))
+
+    if source != checkpoint
+        && is_mirror(file)
+        && let Some(entry) = entry.or_else(|| document.entries().next())
     {
         cx.report_at(FileRule::CheckpointsUnderOtherNames, entry)
             .keys([POLICY])
@@ -69,7 +71,7 @@ pub(in crate::analysis::rule) fn check_checkpoint_policy(cx: &mut FileContext<'_
 pub(in crate::analysis::rule) fn check_excluded_topics(cx: &mut FileContext<'_>) {
     let sets = |entry: &Entry<'_>, name: &str| {
         let prefix = entry.key.strip_suffix(name);
-        prefix.is_some_and(|prefix| prefix.is_empty() || prefix.contains("->") && prefix.ends_with('.'))
+        prefix.is_some_and(|prefix| prefix.is_empty() || (prefix.contains("->") && prefix.ends_with('.')))
     };
     let is_filter = |entry: Entry<'_>| {
         ["topics.exclude", "topics.blacklist", "topic.filter.class"].iter().any(|name| sets(&entry, name))
@@ -77,6 +79,7 @@ pub(in crate::analysis::rule) fn check_excluded_topics(cx: &mut FileContext<'_>)
     if !is_mirror(cx.file) || cx.file.document.entries().any(is_filter) {
         return;
     }
+
     let is_excluded = |name: &&str| {
         (name.starts_with("__") || name.ends_with(".replica"))
             && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.'))

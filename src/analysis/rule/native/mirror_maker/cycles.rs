@@ -33,10 +33,12 @@ pub(in crate::analysis::rule) fn check_cycles(cx: &mut FileContext<'_>) {
     if known_clusters(file).is_none() {
         return;
     }
+
     let ends = file.frameworks.iter().filter_map(FrameworkConfig::flow_clusters);
     let flows: Vec<IdentityFlow<'_>> = ends.filter_map(|ends| IdentityFlow::of(file, ends)).collect();
     let mut cycles: Vec<_> = flows.iter().filter_map(|flow| shortest_cycle(flow, &flows)).collect();
     cycles.sort_by_key(Vec::len);
+
     let mut reported: Vec<BTreeSet<&str>> = Vec::new();
     for cycle in cycles {
         let clusters: BTreeSet<&str> = cycle.iter().map(|flow| flow.source).collect();
@@ -86,12 +88,12 @@ impl<'a> IdentityFlow<'a> {
 }
 
 /// Intersects two sets of topic patterns. `.*` matches everything; other patterns are compared literally.
-fn common_topics<'a>(one: &BTreeSet<&'a str>, other: &BTreeSet<&'a str>) -> BTreeSet<&'a str> {
-    if one.contains(ALL_TOPICS) {
-        other.clone()
-    } else if other.contains(ALL_TOPICS) {
-        one.clone()
+fn common_topics<'a>(left: &BTreeSet<&'a str>, right: &BTreeSet<&'a str>) -> BTreeSet<&'a str> {
+    if left.contains(ALL_TOPICS) {
+        right.clone()
+    } else if right.contains(ALL_TOPICS) {
+        left.clone()
     } else {
-        one.intersection(other).copied().collect()
+        left.intersection(right).copied().collect()
     }
 }

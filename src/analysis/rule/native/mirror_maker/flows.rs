@@ -51,8 +51,12 @@ fn unlisted_alias<'a>(key: &'a str, clusters: &[&'a str]) -> Option<&'a str> {
 /// Reports flows that are configured but not enabled, and a file without any flow.
 pub(in crate::analysis::rule) fn check_flows_enabled(cx: &mut FileContext<'_>) {
     let file = cx.file;
+    let Some(clusters) = known_clusters(file) else { return };
     // Without a prefix, the key applies to every flow.
-    let Some(clusters) = known_clusters(file).filter(|_| !file.has("enabled")) else { return };
+    if file.has("enabled") {
+        return;
+    }
+
     let mut flow_entries = Vec::new();
     for entry in file.document.entries() {
         let parts = KeyParts::of(entry.key, &clusters);
@@ -71,6 +75,7 @@ pub(in crate::analysis::rule) fn check_flows_enabled(cx: &mut FileContext<'_>) {
             .arg(Argument::Meant, format!("{flow}.enabled=true"))
             .arg(Argument::Part, flow);
     }
+
     if let ([source, target, ..], Some(entry)) = (&clusters[..], file.get("clusters"))
         && clusters.iter().all(|cluster| file.has(&format!("{cluster}.bootstrap.servers")))
         && !file.document.entries().any(|entry| entry.key.contains("->"))

@@ -56,11 +56,13 @@ impl<'a> KeyParts<'a> {
         };
         let in_cluster = split_cluster(key).map(|(cluster, rest)| (MirrorKeyScope::Cluster(cluster), rest));
         let (scope, rest) = in_cluster.or_else(in_flow).unwrap_or((MirrorKeyScope::File, key));
-        let (side, rest) = ["source", "target"]
-            .into_iter()
-            .filter(|_| in_cluster.is_none())
-            .find_map(|side| Some((Some(side), rest.strip_prefix(side)?.strip_prefix('.')?)))
+
+        let sides: &[&str] = if in_cluster.is_some() { &[] } else { &["source", "target"] };
+        let (side, rest) = sides
+            .iter()
+            .find_map(|&side| Some((Some(side), rest.strip_prefix(side)?.strip_prefix('.')?)))
             .unwrap_or((None, rest));
+
         let overridden = PrefixKind::Override.split(rest);
         let (client, name) = overridden.or_else(|| PrefixKind::Plain.split(rest)).unzip();
         Self { scope, side, client, is_override: overridden.is_some(), name: name.unwrap_or(rest) }
@@ -70,7 +72,8 @@ impl<'a> KeyParts<'a> {
     /// prefix.
     pub(super) fn receiver(&self) -> Option<Client> {
         let is_whole_flow = matches!(self.scope, MirrorKeyScope::Flow(..)) && self.side.is_none();
-        self.client.filter(|_| self.scope != MirrorKeyScope::File && (is_whole_flow || !self.is_override))
+        let is_received = self.scope != MirrorKeyScope::File && (is_whole_flow || !self.is_override);
+        if is_received { self.client } else { None }
     }
 }
 

@@ -64,14 +64,17 @@ fn known_keys() -> impl Iterator<Item = &'static str> {
 /// Suggests the closest MirrorMaker 2 or worker key for the misspelled `name`.
 fn suggest_mirror_maker_key(name: &str) -> Option<&'static str> {
     // Quotes have their own rule.
-    if name.starts_with(['"', '\''])
-        || KeyId::named(name).is_some()
-        || known_keys().any(|known| known == name)
-    {
+    if name.starts_with(['"', '\'']) || KeyId::named(name).is_some() || known_keys().any(|key| key == name) {
         return None;
     }
-    let listed = TYPOS.into_iter().find(|(typo, _)| *typo == name).map(|(_, intended)| intended);
-    listed.or_else(|| nearest::closest_name(known_keys(), name).filter(|_| name.len() >= MIN_TYPO_LENGTH))
+
+    if let Some((_, intended)) = TYPOS.into_iter().find(|(typo, _)| *typo == name) {
+        return Some(intended);
+    }
+    if name.len() < MIN_TYPO_LENGTH {
+        return None;
+    }
+    nearest::closest_name(known_keys(), name)
 }
 
 /// Reports a `*.blacklist` or `*.exclude` filter on releases that support only the other spelling, and so
@@ -81,13 +84,15 @@ fn check_filter_name(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     let is_filter = ["topics", "groups", "config.properties"].iter().any(|name| {
         filter.strip_suffix(name).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with('.'))
     });
+    if !is_filter {
+        return;
+    }
+
     let (rule, releases, release, intended) = match suffix {
-        "blacklist" if is_filter => {
+        "blacklist" => {
             (FileRule::KeyOfEarlierRelease, releases!("4.0.0"..), "3.9.2", format!("{filter}.exclude"))
         }
-        "exclude" if is_filter => {
-            (FileRule::KeyOfLaterRelease, releases!("2.4.0".."2.7.0"), "2.7.0", String::new())
-        }
+        "exclude" => (FileRule::KeyOfLaterRelease, releases!("2.4.0".."2.7.0"), "2.7.0", String::new()),
         _ => return,
     };
     cx.report_at(rule, entry)

@@ -79,6 +79,7 @@ fn intended_keys(parts: &KeyParts<'_>, (source, target): (&str, &str), version: 
         let is_missed = is_read && (is_for_flow || parts.scope == MirrorKeyScope::File);
         return if is_missed { vec![format!("{target}.{name}")] } else { Vec::new() };
     }
+
     let key = KeyId::named(name).filter(|key| !GROUP_KEYS.contains(key));
     let client = key.and_then(|key| {
         parts.client.or_else(|| sole_client_for_key(key)).filter(|client| key.is_known_to(*client))
@@ -91,6 +92,7 @@ fn intended_keys(parts: &KeyParts<'_>, (source, target): (&str, &str), version: 
         }
         _ => return Vec::new(),
     };
+
     // `MirrorMakerConfig.connectorBaseConfig` passes on a cluster's consumer settings from 2.8.0.
     let reads_cluster = client == Client::Producer || version >= release!("2.8.0");
     // A setting for a cluster's clients is correct, if only for the internal topics.

@@ -33,7 +33,11 @@ pub(in crate::analysis::rule) fn check_shared_id(cx: &mut FileContext<'_>, other
     let are_instances = ["application.server", "group.instance.id", "client.id"].into_iter().any(differs);
     let is_shared =
         ["application.id", "bootstrap.servers"].into_iter().all(|key| are_equal(key) == Some(true));
-    let Some(entry) = file.get("application.id").filter(|_| is_shared && !are_instances) else { return };
+    if !is_shared || are_instances {
+        return;
+    }
+
+    let Some(entry) = file.get("application.id") else { return };
     let path = other.document.source().name();
     // Instances of one application would use the same serdes.
     if ["default.key.serde", "default.value.serde"].into_iter().any(differs)
@@ -47,24 +51,26 @@ pub(in crate::analysis::rule) fn check_shared_id(cx: &mut FileContext<'_>, other
 
 /// Whether two file names suggest different applications, rather than environments, hosts or variants of the
 /// same one.
-fn have_unrelated_names(one: &str, other: &str) -> bool {
+fn have_unrelated_names(path: &str, other_path: &str) -> bool {
     const VARIANTS: &str = "backup bak blue canary client cloud compose copy debug default dev docker east \
                             eos example green host instance int integration local new node north old orig \
                             preprod prod production replica sample sasl secure south ssl stage staging \
                             template test tls uat west worker";
     const GENERIC: &str = "app application conf config kafka kstreams processor service stream streams";
-    let words = |path: &str| -> BTreeSet<String> {
+
+    let words_of = |path: &str| -> BTreeSet<String> {
         let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
         let stem = name.split_once('.').map_or(name, |(stem, _)| stem).to_lowercase();
         let words = stem.split(|letter: char| !letter.is_alphabetic()).map(str::to_owned);
-        words.filter(|word| word.len() > 2 && !GENERIC.split(' ').any(|known| known == word)).collect()
+        words.filter(|word| word.len() > 2 && !GENERIC.split(' ').any(|generic| generic == word)).collect()
     };
-    let one = words(one);
-    let other = words(other);
     let is_specific = |words: &BTreeSet<String>| {
-        !words.is_empty() && !VARIANTS.split(' ').any(|known| words.contains(known))
+        !words.is_empty() && !VARIANTS.split(' ').any(|variant| words.contains(variant))
     };
-    is_specific(&one) && is_specific(&other) && one.is_disjoint(&other)
+
+    let words = words_of(path);
+    let other_words = words_of(other_path);
+    is_specific(&words) && is_specific(&other_words) && words.is_disjoint(&other_words)
 }
 
 #[cfg(test)]

@@ -85,11 +85,12 @@ fn effect_of(entry: Entry<'_>, version: Version) -> Effect {
     {
         return Effect::RefusesToStart;
     }
-    let after_serde = entry.key.rsplit_once(".serde").map(|(_, rest)| rest);
-    if after_serde == Some(".inner") || after_serde == Some("") && version >= LOADS_SERDES_ON_DEMAND {
-        return Effect::FailsIfUsed;
+
+    match entry.key.rsplit_once(".serde") {
+        Some((_, ".inner")) => Effect::FailsIfUsed,
+        Some((_, "")) if version >= LOADS_SERDES_ON_DEMAND => Effect::FailsIfUsed,
+        _ => Effect::FailsWhenLoaded,
     }
-    Effect::FailsWhenLoaded
 }
 
 /// If Streams cannot use an entry's class, returns the suggested class and the affected releases.
@@ -117,8 +118,8 @@ fn intended_serde(value: &str) -> Option<String> {
     let name = name.strip_prefix("Serdes").map_or(name, |rest| rest.trim_start_matches(['.', '$']));
     let name = name.split('(').next()?;
     let stem = ["Deserializer", "Serializer", "Serde"].iter().find_map(|suffix| name.strip_suffix(suffix));
-    let known = SERDES.iter().find(|known| **known == stem.unwrap_or(name))?;
-    Some(format!("{SERIALIZATION}Serdes${known}Serde"))
+    let type_name = SERDES.iter().find(|type_name| **type_name == stem.unwrap_or(name))?;
+    Some(format!("{SERIALIZATION}Serdes${type_name}Serde"))
 }
 
 /// Suggests the built-in exception handler or timestamp extractor for a class name that is unqualified,

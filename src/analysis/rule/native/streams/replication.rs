@@ -34,6 +34,7 @@ pub(in crate::analysis::rule) fn check_internal_topics(
     if facts.version.is_some_and(|broker| broker >= MIN_ISR_CAPPED_SINCE) {
         return;
     }
+
     let (minimum_key, minimum) = match file.get(TOPIC_MINIMUM) {
         Some(entry) => (TOPIC_MINIMUM, entry.parse_long()),
         None => (BROKER_MINIMUM, facts.value(BROKER_MINIMUM).and_then(|value| value.as_number())),
@@ -43,14 +44,15 @@ pub(in crate::analysis::rule) fn check_internal_topics(
     if !(1..minimum).contains(&replicas) {
         return;
     }
+
     let producer = resolved.clients.iter().find(|client| client.role == Role::Producer);
     let Some(producer) = producer.and_then(|client| resolved.resolve_in_isolation(client)) else { return };
     if producer.guarantees.acknowledged_by != Some(Acknowledged::All) {
         return;
     }
-    let is_uncertain = facts.version.is_none()
-        || may_be_overridden(file, TOPIC_MINIMUM)
-        || !producer.is_set(key::ACKS) && may_be_overridden(file, key::ACKS.name());
+
+    let acks_may_differ = || !producer.is_set(key::ACKS) && may_be_overridden(file, key::ACKS.name());
+    let is_uncertain = facts.version.is_none() || may_be_overridden(file, TOPIC_MINIMUM) || acks_may_differ();
     let entry = [FACTOR, TOPIC_MINIMUM, "application.id"].into_iter().find_map(|key| file.get(key));
     cx.report_at(FileRule::StreamsReplicationBelowMinInsync, entry)
         .keys([FACTOR])
@@ -84,7 +86,7 @@ fn factor_may_be_set_elsewhere(file: &RuleInput<'_>) -> bool {
     let names = ["replicationFactor", "replication-factor"];
     may_be_overridden(file, FACTOR)
         || file.document.has_external_settings()
-        || !file.is_application() && !file.has_bootstrap_servers()
+        || (!file.is_application() && !file.has_bootstrap_servers())
         || sources
             .any(|source| names.iter().any(|name| memmem::find(source.bytes(), name.as_bytes()).is_some()))
 }

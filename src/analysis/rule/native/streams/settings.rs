@@ -32,6 +32,7 @@ pub(in crate::analysis::rule) fn check_clients(
         }
     }
     check_commit_interval(cx, resolved);
+
     let is_read = |entry: usize| {
         resolved.clients.iter().any(|client| {
             let is_supported = |key| {
@@ -56,6 +57,7 @@ pub(in crate::analysis::rule) fn check_clients(
             if entry.literal().is_none() || entry.equals_ignore_case(forced.value) {
                 continue;
             }
+
             let instead = match literal(forced.value) {
                 Some(value) => format!("{}={} ({reason})", forced.key, display_value(forced.key, value)),
                 None => format!("{} itself ({reason})", forced.key),
@@ -81,6 +83,7 @@ fn check_commit_interval(cx: &mut FileContext<'_>, resolved: &FrameworkInstance<
     let timeout = prefixed.or_else(|| cx.file.get(key::TRANSACTION_TIMEOUT_MS.name()));
     let entry = interval.or(timeout)?;
     let millis = interval.map_or(Some(100), Entry::parse_long)?;
+
     let rule = FileRule::StreamsCommitIntervalTooLong;
     if resolved.refusals.iter().any(|refusal| refusal.reason == Reason::CommitIntervalAboveTransactionTimeout)
     {
@@ -90,6 +93,7 @@ fn check_commit_interval(cx: &mut FileContext<'_>, resolved: &FrameworkInstance<
             .arg(Argument::Limit, prefixed.map_or(Some(10_000), Entry::parse_long).unwrap_or_default());
         return None;
     }
+
     let producer = resolved.clients.iter().find(|client| client.role == Role::Producer)?;
     let producer = resolved.resolve_in_isolation(producer)?;
     let limit = producer.value(key::TRANSACTION_TIMEOUT_MS)?.as_number()?;
