@@ -43,7 +43,8 @@ impl Coordinates {
 
     /// Returns the evidence, unless it says nothing about the release of kafka-clients.
     pub(super) fn release_evidence(&self) -> Option<&Evidence> {
-        self.evidence.as_ref().filter(|_| Library::binder_bom(&self.group, &self.artifact).is_none())
+        let evidence = self.evidence.as_ref()?;
+        Library::binder_bom(&self.group, &self.artifact).is_none().then_some(evidence)
     }
 }
 
@@ -167,10 +168,15 @@ impl Scripts {
             let artifact = rest.split(':').next()?;
             Coordinates::kind(start, artifact).is_some() || libraries::may_depend_on_clients(start, artifact)
         };
-        let expanded = is_relevant.then(|| self.expand_variables(literal.text)).flatten();
+        let expanded = if is_relevant { self.expand_variables(literal.text) } else { None };
+
         let mut parts = expanded.as_deref().unwrap_or(literal.text).split('@').next()?.split(':');
-        let (group, artifact) =
-            parts.next().zip(parts.next()).filter(|(group, name)| is_artifact(group, name))?;
+        let group = parts.next()?;
+        let artifact = parts.next()?;
+        if !is_artifact(group, artifact) {
+            return None;
+        }
+
         let version = parts.next();
         let evidence = Coordinates::kind(group, artifact).and_then(|kind| match version {
             Some(version) if version.contains('$') => {
@@ -178,12 +184,14 @@ impl Scripts {
             }
             Some("") => Some(self.version_after(index, literal.end, kind, artifact)),
             Some(version) => {
+                let is_last_part = parts.next().is_none();
                 let raw =
-                    literal.text.rsplit(':').next().filter(|_| parts.next().is_none()).unwrap_or(version);
+                    if is_last_part { literal.text.rsplit(':').next().unwrap_or(version) } else { version };
                 Some(self.evidence_for(kind, artifact, &self.resolve_literal(index, literal, raw, version)))
             }
             None => None,
         });
+
         Some(Coordinates {
             group: group.into(),
             artifact: artifact.into(),
@@ -202,24 +210,27 @@ impl Scripts {
         name: &ScriptLiteral<'_>,
     ) -> Option<Coordinates> {
         let text = self.scripts[index].1.text();
-        let separator =
-            text[group.end..name.start].trim_matches(|c: char| c.is_whitespace() || ",:=".contains(c));
-        let is_pair = text[group.end..name.start].contains([',', '%', '='])
-            && matches!(separator, "" | "name" | "%" | "%%" | "%%%");
-        let kind = Coordinates::kind(group.text, name.text);
-        if !is_pair || kind.is_none() && !libraries::may_depend_on_clients(group.text, name.text) {
+        let between = &text[group.end..name.start];
+        let separator = between.trim_matches(|c: char| c.is_whitespace() || ",:=".contains(c));
+        let is_pair =
+            between.contains([',', '%', '=']) && matches!(separator, "" | "name" | "%" | "%%" | "%%%");
+        if !is_pair {
             return None;
         }
+
+        let kind = Coordinates::kind(group.text, name.text);
+        let is_relevant = kind.is_some() || libraries::may_depend_on_clients(group.text, name.text);
+        if !is_relevant || !is_artifact(group.text, name.text) {
+            return None;
+        }
+
         let has_version =
             text[name.end..].trim_start().starts_with([',', '%']) || text[name.end..].starts_with(" rev");
-        is_artifact(group.text, name.text).then(|| Coordinates {
-            group: group.text.into(),
-            artifact: name.text.into(),
-            has_version,
-            evidence: kind
-                .filter(|_| has_version)
-                .map(|kind| self.version_after(index, name.end, kind, name.text)),
-        })
+        let evidence = match kind {
+            Some(kind) if has_version => Some(self.version_after(index, name.end, kind, name.text)),
+            _ => None,
+        };
+        Some(Coordinates { group: group.text.into(), artifact: name.text.into(), has_version, evidence })
     }
 
     /// Parses a plugin declaration, such as `id("org.springframework.boot") version "3.2.1"`.
@@ -229,10 +240,13 @@ impl Scripts {
         if !before.ends_with("id") && !before.ends_with("plugin") {
             return None;
         }
+
         let after = after[literal.end - literal.start..].trim_start_matches([')', ' ', '\t', '.', ',']);
         let has_version = after.starts_with("version");
-        let kind = Coordinates::kind(literal.text, "").filter(|_| has_version);
-        let evidence = kind.map(|kind| self.version_after(index, literal.end, kind, literal.text));
+        let evidence = match Coordinates::kind(literal.text, "") {
+            Some(kind) if has_version => Some(self.version_after(index, literal.end, kind, literal.text)),
+            _ => None,
+        };
         Some(Coordinates { group: literal.text.into(), artifact: String::new(), has_version, evidence })
     }
 
@@ -242,6 +256,7 @@ impl Scripts {
         let script = &self.scripts[index].1;
         let name = "org.apache.kafka/kafka-clients";
         let end = script.text().find(name)? + name.len();
+
         let version = script.literals_from(end).next()?;
         let version = ScriptVersion {
             text: version.text.into(),
@@ -271,21 +286,20 @@ impl Scripts {
                 rest = after.strip_prefix("Ref").unwrap_or(after).trim_start_matches(punctuation);
             }
         }
+
         let at = text.len() - rest.len();
         // The version is on the same line, or on the next if each argument has its own line.
         if text[end..at].matches('\n').count() > 1 {
             return None;
         }
+
         if rest.starts_with(['"', '\'']) {
             let literal =
                 self.scripts[index].1.literals_from(at).next().filter(|literal| literal.start == at)?;
-            return Some(self.resolve_literal(
-                index,
-                &literal,
-                literal.text,
-                &self.expand_variables(literal.text)?,
-            ));
+            let expanded = self.expand_variables(literal.text)?;
+            return Some(self.resolve_literal(index, &literal, literal.text, &expanded));
         }
+
         let name: String =
             rest.chars().take_while(|next| next.is_alphanumeric() || "_.$[]\"'()".contains(*next)).collect();
         self.resolve_variable(&name, 0)
@@ -350,8 +364,8 @@ impl Scripts {
         literal: &ScriptLiteral<'_>,
         name: &str,
     ) -> ScriptVersion {
-        let mut all = self.scripts[script].1.assigned_literals(name);
-        let is_reassigned = all.any(|other| is_version(other.text) && other.text != literal.text);
+        let mut assigned = self.scripts[script].1.assigned_literals(name);
+        let is_reassigned = assigned.any(|other| is_version(other.text) && other.text != literal.text);
         ScriptVersion {
             text: literal.text.into(),
             script,
@@ -365,7 +379,11 @@ impl Scripts {
     /// `findProperty('kafka') ?: '3.9.1'`.
     fn overriding_property(&self, script: &Script, fallback: &ScriptLiteral<'_>) -> Option<ScriptVersion> {
         let (_, lookup) = script.text()[..fallback.start].rsplit(['\n', ';']).next()?.split_once("ropert")?;
-        let name = lookup.split(['"', '\'']).nth(1).filter(|_| lookup.contains('?'))?;
+        if !lookup.contains('?') {
+            return None;
+        }
+        let name = lookup.split(['"', '\'']).nth(1)?;
+
         let files =
             self.scripts.iter().enumerate().filter(|(_, (path, _))| path.ends_with("gradle.properties"));
         let mut values =
@@ -379,12 +397,14 @@ impl Scripts {
         let mut rest = text;
         while let Some(start) = rest.find('$') {
             expanded.push_str(&rest[..start]);
+
             let expression = &rest[start..];
             let end = if expression.starts_with("${") {
                 expression.find('}')? + 1
             } else {
                 end_of_name(expression)
             };
+
             match self.resolve_variable(&expression[..end], 0) {
                 Some(version) => expanded.push_str(&version.text),
                 None => expanded.push_str(&self.variable_value(&expression[..end])?),

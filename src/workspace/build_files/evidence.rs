@@ -108,6 +108,7 @@ impl Evidence {
         let raw_version = version.to_owned();
         // In Gradle, `!!` follows a strict version and precedes a preferred one.
         let version = version.trim_end_matches("!!").rsplit("!!").next().unwrap_or_default();
+
         let (parsed, note, summary) = match kind {
             ArtifactKind::Clients | ArtifactKind::Kafka => {
                 (version_spec::parse(version), None, format!("{name} is {version}"))
@@ -122,6 +123,7 @@ impl Evidence {
                 Err(reason) => (ReleaseMatch::Unclear(reason), None, format!("{name} is {version}")),
             },
         };
+
         let is_newer = parsed == ReleaseMatch::Newer;
         let (declared, parse_note) = match parsed {
             ReleaseMatch::Newer => (
@@ -135,6 +137,7 @@ impl Evidence {
             ),
             ReleaseMatch::Unclear(reason) => (DeclaredRelease::Unclear, Some(reason)),
         };
+
         let framework = match kind {
             ArtifactKind::Library(library) => {
                 let client = match declared {
@@ -147,10 +150,13 @@ impl Evidence {
             }
             _ => None,
         };
+
         let upper_bound = match (kind, declared) {
             (ArtifactKind::Library(library), DeclaredRelease::Unclear) => library.upper_bound(version),
             _ => None,
         };
+
+        let is_recognised_fork = matches!(kind, ArtifactKind::Fork) && declared != DeclaredRelease::Unclear;
         Self {
             path: path.into(),
             line,
@@ -158,7 +164,7 @@ impl Evidence {
             note: note.or(parse_note),
             summary,
             version: raw_version,
-            is_guess: is_newer || matches!(kind, ArtifactKind::Fork) && declared != DeclaredRelease::Unclear,
+            is_guess: is_newer || is_recognised_fork,
             framework,
             upper_bound,
             is_invalid: false,
@@ -205,10 +211,11 @@ impl Evidence {
 
     /// Marks the release as a guess if `reason` is `Some`, unless it is unclear or already a guess.
     pub(super) fn mark_as_guess(self, reason: Option<impl Into<String>>) -> Self {
-        match reason.filter(|_| self.says != DeclaredRelease::Unclear && !self.is_guess) {
-            Some(reason) => Self { is_guess: true, note: Some(reason.into()), ..self },
-            None => self,
+        let Some(reason) = reason else { return self };
+        if self.says == DeclaredRelease::Unclear || self.is_guess {
+            return self;
         }
+        Self { is_guess: true, note: Some(reason.into()), ..self }
     }
 
     /// Returns the newest known release that matches the version declared in the build file.
@@ -225,32 +232,38 @@ impl Evidence {
 
     /// Returns the evidence with the highest version, ranking Confluent's version numbers above Apache's. The
     /// result is a guess if any other version is unclear.
-    pub(super) fn highest<'a>(all: impl DoubleEndedIterator<Item = &'a Self> + Clone) -> Option<Self> {
-        let order = |item: &&Self| {
-            let is_confluent = item.version.ends_with("-ccs") || item.version.ends_with("-ce");
-            (item.says != DeclaredRelease::Unclear, is_confluent, item.newest_release(), item.upper_bound)
+    pub(super) fn highest<'a>(lines: impl DoubleEndedIterator<Item = &'a Self> + Clone) -> Option<Self> {
+        let order = |line: &&Self| {
+            let is_confluent = line.version.ends_with("-ccs") || line.version.ends_with("-ce");
+            (line.says != DeclaredRelease::Unclear, is_confluent, line.newest_release(), line.upper_bound)
         };
-        let guess_reason = all.clone().find_map(|item| match item.says {
-            DeclaredRelease::Unclear => Some(format!("but {}", item.summary)),
-            _ => item.note.clone().filter(|_| item.is_guess),
+        let guess_reason = lines.clone().find_map(|line| {
+            if line.says == DeclaredRelease::Unclear {
+                Some(format!("but {}", line.summary))
+            } else if line.is_guess {
+                line.note.clone()
+            } else {
+                None
+            }
         });
-        Some(all.rev().max_by_key(order)?.clone().mark_as_guess(guess_reason))
+        Some(lines.rev().max_by_key(order)?.clone().mark_as_guess(guess_reason))
     }
 
     /// Keeps only the most informative evidence, preferring recognised releases to unclear ones. If several
     /// lines declare the same release, the first is kept.
-    pub fn strongest(mut all: Vec<Self>) -> Vec<Self> {
-        let weight = |item: &Self| {
+    pub fn strongest(mut lines: Vec<Self>) -> Vec<Self> {
+        let weight = |line: &Self| {
             (
-                item.says == DeclaredRelease::Unclear,
-                item.upper_bound.is_none(),
-                item.says == DeclaredRelease::TooOld,
+                line.says == DeclaredRelease::Unclear,
+                line.upper_bound.is_none(),
+                line.says == DeclaredRelease::TooOld,
             )
         };
-        let Some(best) = all.iter().map(weight).min() else { return all };
-        all.retain(|item| weight(item) == best);
+        let Some(best) = lines.iter().map(weight).min() else { return lines };
+        lines.retain(|line| weight(line) == best);
+
         let mut unique: Vec<Self> = Vec::new();
-        for evidence in all {
+        for evidence in lines {
             if unique.iter().all(|other| (other.says, other.is_guess) != (evidence.says, evidence.is_guess)) {
                 unique.push(evidence);
             }
@@ -261,17 +274,17 @@ impl Evidence {
     /// Returns the first result with a recognised release. Falls back to the first with an upper bound, and
     /// then to the first that is not empty.
     pub fn first_understood(results: impl Iterator<Item = Vec<Self>>) -> Vec<Self> {
-        let is_bounded = |candidate: &[Self]| candidate.iter().any(|item| item.upper_bound.is_some());
-        let mut first = Vec::new();
+        let is_bounded = |candidate: &[Self]| candidate.iter().any(|line| line.upper_bound.is_some());
+        let mut fallback = Vec::new();
         for mut candidate in results {
-            if first.is_empty() || is_bounded(&candidate) && !is_bounded(&first) {
-                first.clone_from(&candidate);
+            if fallback.is_empty() || (is_bounded(&candidate) && !is_bounded(&fallback)) {
+                fallback.clone_from(&candidate);
             }
-            candidate.retain(|item| item.says != DeclaredRelease::Unclear);
+            candidate.retain(|line| line.says != DeclaredRelease::Unclear);
             if !candidate.is_empty() {
                 return candidate;
             }
         }
-        first
+        fallback
     }
 }

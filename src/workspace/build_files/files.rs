@@ -98,13 +98,13 @@ impl BuildFileCache {
     /// Returns the subdirectories in sorted order, except hidden ones, build output and vendored
     /// dependencies.
     pub(super) fn source_directories(&self, directory: &Path) -> Vec<PathBuf> {
-        let mut found = self.entries(directory);
-        found.retain(|path| {
+        let mut directories = self.entries(directory);
+        directories.retain(|path| {
             !is_hidden(path)
                 && self.file_system.is_directory(path)
                 && skip_reason(path, &*self.file_system).is_none()
         });
-        found
+        directories
     }
 
     /// Returns the paths in a directory, in sorted order.

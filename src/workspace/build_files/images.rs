@@ -11,17 +11,21 @@ use crate::input::container::release_in_image;
 
 /// Returns the Kafka release of each Dockerfile in a directory. Files with several releases are skipped.
 pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
-    let mut found = Vec::new();
+    let mut per_file = Vec::new();
     for path in files.entries(directory) {
         let has_dockerfile_name = path.file_name().and_then(|name| name.to_str()).is_some_and(is_dockerfile);
-        let Some(text) = has_dockerfile_name.then(|| files.text(&path)).flatten() else { continue };
+        if !has_dockerfile_name {
+            continue;
+        }
+        let Some(text) = files.text(&path) else { continue };
+
         let releases =
             text.lines().zip(1..).filter_map(|(line, number)| release_in_line(line, &path, number)).collect();
         if let [evidence] = &Evidence::strongest(releases)[..] {
-            found.push(evidence.clone());
+            per_file.push(evidence.clone());
         }
     }
-    found
+    per_file
 }
 
 /// Finds a release in a Dockerfile line: in the base image, `KAFKA_VERSION`, or the name of a Kafka archive.
@@ -46,9 +50,12 @@ fn release_in_line(line: &str, path: &Path, number: usize) -> Option<Evidence> {
 /// Returns the rest of the line after an assignment to `name`, which is matched case-insensitively.
 fn assigned_value<'a>(line: &'a str, name: &str) -> Option<&'a str> {
     let at = line.to_ascii_uppercase().find(name)?;
-    let is_whole =
-        !line[..at].ends_with(|before: char| before.is_alphanumeric() || matches!(before, '_' | '{'));
-    line[at + name.len()..].strip_prefix(['=', ' ']).filter(|_| is_whole)
+    let is_inside_name =
+        line[..at].ends_with(|before: char| before.is_alphanumeric() || matches!(before, '_' | '{'));
+    if is_inside_name {
+        return None;
+    }
+    line[at + name.len()..].strip_prefix(['=', ' '])
 }
 
 #[cfg(test)]

@@ -127,7 +127,7 @@ impl Library {
     }
 
     fn has_artifact(&self, group: &str, artifact: &str) -> bool {
-        self.artifacts.iter().any(|known| known.split_once(':') == Some((group, artifact)))
+        self.artifacts.iter().any(|listed| listed.split_once(':') == Some((group, artifact)))
     }
 
     /// Looks up a library by its name in the version table.
@@ -148,6 +148,7 @@ impl Library {
             let note = format!("{version} read as {last}, the newest known version that it allows");
             return Ok(BundledClients { release, note: Some(note) });
         }
+
         let requested = version_numbers(version).ok_or("unrecognised version")?;
         let mut before = None;
         for (first, last, release) in self.rows() {
@@ -159,6 +160,7 @@ impl Library {
                 before = Some((to, last, release));
             }
         }
+
         match before {
             Some((to, last, release)) if to[..2] == requested[..2] => {
                 let note = format!(
@@ -209,7 +211,7 @@ pub(super) fn is_kafka_artifact(group: &str, artifact: &str) -> bool {
 /// Whether an artifact outside Kafka's Maven group has a name that suggests a Kafka fork.
 pub(super) fn may_be_fork(group: &str, artifact: &str) -> bool {
     matches!(artifact, CLIENTS | "org.apache.servicemix.bundles.kafka-clients")
-        || group == "com.linkedin.kafka" && is_kafka_artifact(KAFKA_GROUP, artifact)
+        || (group == "com.linkedin.kafka" && is_kafka_artifact(KAFKA_GROUP, artifact))
 }
 
 /// Whether a known artifact depends on kafka-clients directly, rather than possibly through other artifacts.
@@ -228,7 +230,7 @@ pub(super) fn depends_directly(group: &str, artifact: &str) -> bool {
 /// Whether the name of an artifact suggests that it depends on kafka-clients.
 pub(super) fn may_depend_on_clients(group: &str, artifact: &str) -> bool {
     matches!(group, "io.confluent" | "io.debezium")
-        || group != "org.testcontainers" && (group.contains("kafka") || artifact.contains("kafka"))
+        || (group != "org.testcontainers" && (group.contains("kafka") || artifact.contains("kafka")))
 }
 
 /// Whether a BOM or a parent POM that is not in the table may manage the version of kafka-clients.
@@ -245,7 +247,7 @@ pub(super) fn may_manage_clients(group: &str, artifact: &str) -> bool {
         "software.amazon.awssdk",
     ];
     let is_unrelated = OTHER_UNRELATED.contains(&group)
-        || is_well_known_group(group) && !WITH_CLIENTS.iter().any(|prefix| group.starts_with(prefix));
+        || (is_well_known_group(group) && !WITH_CLIENTS.iter().any(|prefix| group.starts_with(prefix)));
     !is_unrelated && artifact != "spring-cloud-dependencies"
 }
 

@@ -14,14 +14,16 @@ use super::{
 pub(super) fn read_gradle(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
     let mut paths = vec![directory.join("gradle.lockfile")];
     paths.extend(files.find_by_suffix(&directory.join("gradle/dependency-locks"), &[".lockfile"]));
-    let mut found = Vec::new();
+
+    let mut locked = Vec::new();
     for path in paths {
         let Some(text) = files.text(&path) else { continue };
         let is_runtime = |line: &str| line.contains(":kafka-clients:") && line.contains("runtimeClasspath");
         let has_runtime = text.lines().any(is_runtime);
+
         for (index, line) in text.lines().enumerate().filter(|(_, line)| !has_runtime || is_runtime(line)) {
             if let Some(version) = version_from_coordinates(line.split('=').next().unwrap_or_default()) {
-                found.push(Evidence::new(
+                locked.push(Evidence::new(
                     ArtifactKind::Clients,
                     "kafka-clients",
                     version.trim(),
@@ -32,12 +34,12 @@ pub(super) fn read_gradle(directory: &Path, files: &mut BuildFileCache) -> Vec<E
             }
         }
     }
-    found
+    locked
 }
 
 /// Reads the lock files of sbt, Bazel (both JSON) and Pants (TOML) in a directory.
 pub(super) fn read_other_tools(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
-    let mut found = Vec::new();
+    let mut locked = Vec::new();
     let mut paths: Vec<_> =
         ["build.sbt.lock", "3rdparty/jvm/default.lock"].iter().map(|name| directory.join(name)).collect();
     paths.extend(files.find_by_suffix(directory, &["_install.json"]));
@@ -48,15 +50,16 @@ pub(super) fn read_other_tools(directory: &Path, files: &mut BuildFileCache) -> 
         let Ok(lock) = serde_json::from_str::<Value>(&text).or_else(|_| toml::from_str(&text)) else {
             continue;
         };
+
         let mut versions = Vec::new();
         collect_versions(&lock, &mut versions);
         for version in versions {
             let at = text[name_start..].find(version).map_or(name_start, |offset| name_start + offset);
             let line = 1 + text[..at].matches('\n').count();
-            found.push(Evidence::new(ArtifactKind::Clients, "kafka-clients", version, &path, line, None));
+            locked.push(Evidence::new(ArtifactKind::Clients, "kafka-clients", version, &path, line, None));
         }
     }
-    found
+    locked
 }
 
 /// Collects the kafka-clients versions in a lock file. An entry is an object with a group, name and version;
@@ -64,7 +67,11 @@ pub(super) fn read_other_tools(directory: &Path, files: &mut BuildFileCache) -> 
 fn collect_versions<'a>(lock: &'a Value, versions: &mut Vec<&'a str>) {
     match lock {
         Value::String(text) => versions.extend(version_from_coordinates(text)),
-        Value::Array(items) => items.iter().for_each(|item| collect_versions(item, versions)),
+        Value::Array(elements) => {
+            for element in elements {
+                collect_versions(element, versions);
+            }
+        }
         Value::Object(fields) => {
             let field = |names: [&str; 2]| names.iter().find_map(|name| fields.get(*name)?.as_str());
             if field(["org", "group"]) == Some("org.apache.kafka")

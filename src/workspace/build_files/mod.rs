@@ -85,11 +85,11 @@ impl Detector {
 
     /// Returns the frameworks declared in the nearest build files, from `directory` up to `top`.
     pub(crate) fn frameworks(&mut self, directory: &Path, top: &Path) -> Vec<FrameworkVersion> {
-        let mut found = Vec::new();
+        let mut versions = Vec::new();
         for directory in directory.ancestors().take_while(|directory| directory.starts_with(top)) {
             // A POM names its own parents, whereas Gradle inherits from the directories above.
             if self.files.text(&directory.join(POM)).is_some() {
-                found.extend(maven::frameworks(directory, &self.files.layout));
+                versions.extend(maven::frameworks(directory, &self.files.layout));
                 break;
             }
             if GRADLE_SCRIPTS
@@ -97,10 +97,10 @@ impl Detector {
                 .chain(&["gradle/libs.versions.toml"])
                 .any(|name| self.files.text(&directory.join(name)).is_some())
             {
-                found.extend(self.gradle.dependency_versions(directory, top, &mut self.files));
+                versions.extend(self.gradle.dependency_versions(directory, top, &mut self.files));
             }
         }
-        found.into_iter().filter_map(|evidence| evidence.framework).collect()
+        versions.into_iter().filter_map(|evidence| evidence.framework).collect()
     }
 
     /// Detects the release for `directory` by searching it and its ancestors up to the project root `top`.
@@ -116,61 +116,74 @@ impl Detector {
         if let Some(cached) = self.cache.get(&cache_key) {
             return cached.clone();
         }
+
         let local = self
             .detect_in_directory(directory, top)
-            .map(|own| Arc::new(self.in_applications(own, directory, top)));
+            .map(|declared| Arc::new(self.in_applications(declared, directory, top)));
         let detected = match local {
             Some(local) if local.has_release() || local.upper_bound().is_some() => Some(local),
             local => {
-                let parent = directory
-                    .parent()
-                    .filter(|_| directory != top)
-                    .and_then(|parent| self.search_ancestors(parent, top));
-                let parent = parent.filter(|parent| local.is_none() || parent.has_release());
+                let inherited = match directory.parent() {
+                    Some(parent) if directory != top => self.search_ancestors(parent, top),
+                    _ => None,
+                };
+                let inherited = inherited.filter(|inherited| local.is_none() || inherited.has_release());
+
                 // Anything that a module inherits was already read together with its own build file.
                 let is_module = GRADLE_SCRIPTS
                     .iter()
                     .chain(&[POM])
                     .any(|name| self.files.text(&directory.join(name)).is_some());
                 let reason = Some("the module's own build file does not show that it applies");
-                let as_guess = |parent: Arc<Detected>| {
-                    Detected::of(
-                        parent.evidence.iter().map(|item| item.clone().mark_as_guess(reason)).collect(),
-                    )
-                    .map(Arc::new)
+                let as_guess = |inherited: Arc<Detected>| {
+                    let guesses = inherited.evidence.iter().map(|line| line.clone().mark_as_guess(reason));
+                    Detected::of(guesses.collect()).map(Arc::new)
                 };
-                if is_module { parent.and_then(as_guess) } else { parent }.or(local)
+                let inherited = if is_module { inherited.and_then(as_guess) } else { inherited };
+                inherited.or(local)
             }
         };
+
         self.cache.insert(cache_key, detected.clone());
         detected
     }
 
     /// Replaces a library's own release with those of the applications that include it, if any of them differs.
-    fn in_applications(&mut self, own: Detected, module: &Path, top: &Path) -> Detected {
+    fn in_applications(&mut self, library: Detected, module: &Path, top: &Path) -> Detected {
         let applications = applications_of(module, &self.files.layout);
-        let mut all = Vec::new();
+        let mut evidence = Vec::new();
         for application in &applications {
             // The root's script may configure a project that has none of its own.
-            let found = self.detect_in_directory(application, top).or_else(|| {
+            let detected = self.detect_in_directory(application, top).or_else(|| {
                 Detected::of(vec![self.gradle.resolve_release(application, top, &mut self.files)?])
             });
-            let Some(found) = found else { continue };
-            if found.has_release() {
-                all.extend(found.evidence);
+            let Some(detected) = detected else { continue };
+            if detected.has_release() {
+                evidence.extend(detected.evidence);
             } else {
                 let reason = Some("an application that includes this module may select another version");
-                all.extend(own.evidence.iter().map(|item| item.clone().mark_as_guess(reason)));
+                evidence.extend(library.evidence.iter().map(|line| line.clone().mark_as_guess(reason)));
             }
         }
-        let differs = all.iter().any(|item| {
-            own.evidence.iter().all(|known| known.says != item.says || item.is_guess && !known.is_guess)
+
+        let differs = evidence.iter().any(|line| {
+            library.evidence.iter().all(|library_line| {
+                let adds_doubt = line.is_guess && !library_line.is_guess;
+                library_line.says != line.says || adds_doubt
+            })
         });
+
         // A newer release elsewhere must not prove the defaults of a library that runs by itself too.
-        let newest = all.iter().filter_map(Evidence::newest_release).max();
-        let older = own.evidence.iter().filter(|item| item.newest_release() < newest);
-        all.extend(older.filter(|_| may_run_by_itself(module, &self.files.layout)).cloned());
-        Detected::of(Evidence::strongest(all)).filter(|_| differs).unwrap_or(own)
+        let newest = evidence.iter().filter_map(Evidence::newest_release).max();
+        let mut older = library.evidence.iter().filter(|line| line.newest_release() < newest).peekable();
+        if older.peek().is_some() && may_run_by_itself(module, &self.files.layout) {
+            evidence.extend(older.cloned());
+        }
+
+        if !differs {
+            return library;
+        }
+        Detected::of(Evidence::strongest(evidence)).unwrap_or(library)
     }
 
     /// Searches the build files up to two levels below the repository root `top`. They may not apply to the
@@ -181,28 +194,33 @@ impl Detector {
         if let Some(cached) = self.sibling_cache.get(top) {
             return cached.clone();
         }
+
         let mut evidence = Vec::new();
         let children = self.files.source_directories(top);
         let grandchildren =
             children.iter().flat_map(|child| self.files.source_directories(child)).collect::<Vec<_>>();
         for directory in children.iter().chain(&grandchildren).take(MAX_SIBLING_DIRECTORIES) {
-            let found =
-                if self.has_build_file(directory) { self.detect_in_directory(directory, top) } else { None };
-            let lines = found.into_iter().flat_map(|found| found.evidence);
+            if !self.has_build_file(directory) {
+                continue;
+            }
+            let Some(detected) = self.detect_in_directory(directory, top) else { continue };
+
             // A Dockerfile applies only to the software in its image.
-            let is_image = |item: &Evidence| {
-                item.path.file_name().and_then(|name| name.to_str()).is_some_and(is_dockerfile)
+            let is_image = |line: &Evidence| {
+                line.path.file_name().and_then(|name| name.to_str()).is_some_and(is_dockerfile)
             };
-            evidence.extend(lines.filter(|item| !is_image(item)));
+            evidence.extend(detected.evidence.into_iter().filter(|line| !is_image(line)));
         }
+
         let mut evidence = Evidence::strongest(evidence);
         evidence.truncate(MAX_SIBLING_LINES);
-        for item in &mut evidence {
-            item.upper_bound = None;
-            item.is_guess = false;
-            item.says = DeclaredRelease::Unclear;
-            item.note = Some("which is in a sibling directory, not a parent".into());
+        for line in &mut evidence {
+            line.upper_bound = None;
+            line.is_guess = false;
+            line.says = DeclaredRelease::Unclear;
+            line.note = Some("which is in a sibling directory, not a parent".into());
         }
+
         let detected =
             (!evidence.is_empty()).then(|| Arc::new(Detected { says: DeclaredRelease::Unclear, evidence }));
         self.sibling_cache.insert(top.to_owned(), detected.clone());
@@ -225,6 +243,7 @@ impl Detector {
             |this, directory, _| other_tools::read(directory, &mut this.files),
             |this, directory, _| images::read(directory, &mut this.files),
         ];
+
         let results = tools.iter().map(|read| Evidence::strongest(read(self, directory, top)));
         let mut evidence = Evidence::first_understood(results);
         if evidence.len() > MAX_RELEASES_PER_PROJECT {
@@ -241,13 +260,13 @@ impl Detector {
 impl Detected {
     fn of(evidence: Vec<Evidence>) -> Option<Self> {
         let declared =
-            evidence.iter().map(|item| if item.is_guess { DeclaredRelease::Unclear } else { item.says });
-        let declared = declared.reduce(|item, other| match (item, other) {
-            (DeclaredRelease::Releases(item), DeclaredRelease::Releases(other)) => {
-                DeclaredRelease::Releases(item.union(other))
+            evidence.iter().map(|line| if line.is_guess { DeclaredRelease::Unclear } else { line.says });
+        let declared = declared.reduce(|combined, next| match (combined, next) {
+            (DeclaredRelease::Releases(combined), DeclaredRelease::Releases(next)) => {
+                DeclaredRelease::Releases(combined.union(next))
             }
             (_, DeclaredRelease::Unclear) => DeclaredRelease::Unclear,
-            (item, _) => item,
+            (combined, _) => combined,
         })?;
         Some(Self { says: declared, evidence })
     }
@@ -255,11 +274,10 @@ impl Detected {
     /// Returns the most likely release if detection was inconclusive because the build tool may select
     /// another.
     pub(crate) fn guessed_release(&self) -> Option<Version> {
-        self.evidence
-            .iter()
-            .filter_map(Evidence::newest_release)
-            .max()
-            .filter(|_| self.says == DeclaredRelease::Unclear)
+        if self.says != DeclaredRelease::Unclear {
+            return None;
+        }
+        self.evidence.iter().filter_map(Evidence::newest_release).max()
     }
 
     /// Whether the build uses a release that is newer than any known one.
@@ -278,7 +296,7 @@ impl Detected {
 
     /// Whether the release comes from a Dockerfile.
     pub(crate) fn is_from_image(&self) -> bool {
-        self.evidence.iter().filter_map(|item| item.path.file_name()?.to_str()).any(is_dockerfile)
+        self.evidence.iter().filter_map(|line| line.path.file_name()?.to_str()).any(is_dockerfile)
     }
 
     /// Formats the lines that determined the release, as in `pom.xml:12: kafka.version is 3.9.1`. Paths are
@@ -288,9 +306,9 @@ impl Detected {
     }
 
     pub(crate) fn format_evidence(&self, file_system: &dyn FileSystem, working_dir: &Path) -> String {
-        let lines = self.evidence.iter().map(|item| {
-            let note = item.note.as_ref().map_or_else(String::new, |note| format!(" ({note})"));
-            format!("{}:{}{note}", display_path_in(file_system, &item.path, working_dir), item.reason())
+        let lines = self.evidence.iter().map(|line| {
+            let note = line.note.as_ref().map_or_else(String::new, |note| format!(" ({note})"));
+            format!("{}:{}{note}", display_path_in(file_system, &line.path, working_dir), line.reason())
         });
         lines.collect::<Vec<_>>().join("; ")
     }

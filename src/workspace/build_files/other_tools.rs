@@ -18,6 +18,7 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
     if !locked.is_empty() {
         return locked;
     }
+
     let project = directory.join("project");
     let groups = [
         (Comments::Slashes, files.find_by_suffix(directory, &[".sbt", "build.sc", "build.mill", "ivy.xml"])),
@@ -32,6 +33,7 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
         (Comments::Hash, files.find_by_suffix(directory, &["MODULE.bazel", "WORKSPACE", "WORKSPACE.bazel"])),
         (Comments::Semicolon, files.find_by_suffix(directory, &["project.clj", "deps.edn"])),
     ];
+
     let mut scripts = Scripts::default();
     for (comments, paths) in groups {
         for path in paths {
@@ -40,16 +42,17 @@ pub(super) fn read(directory: &Path, files: &mut BuildFileCache) -> Vec<Evidence
             }
         }
     }
+
     let indexes = 0..scripts.scripts.len();
     let declared: Vec<_> = indexes
         .clone()
         .flat_map(|index| scripts.coordinates(index))
         .map(|(_, dependency)| dependency)
         .collect();
-    let known = || declared.iter().filter_map(Coordinates::release_evidence);
-    let Some(highest) = Evidence::highest(known()) else {
+    let Some(highest) = Evidence::highest(declared.iter().filter_map(Coordinates::release_evidence)) else {
         return indexes.filter_map(|index| scripts.first_kafka_mention(index)).collect();
     };
+
     // Most of these tools select the highest version, but their projects, scopes and overrides are not read.
     let conflicting = declared.iter().find(|dependency| match dependency.release_evidence() {
         Some(other) => other.says != highest.says,

@@ -33,6 +33,7 @@ pub(super) fn parse(text: &str) -> ReleaseMatch {
         let note = Some(format!("{text} is Confluent's build of {apache}"));
         return if clients.is_empty() { ReleaseMatch::TooOld } else { ReleaseMatch::Releases(clients, note) };
     }
+
     if let Some(range) = text.strip_prefix(['[', '(', ']']) {
         return parse_range(text, range)
             .unwrap_or_else(|| ReleaseMatch::Unclear("unrecognised version range".into()));
@@ -43,6 +44,7 @@ pub(super) fn parse(text: &str) -> ReleaseMatch {
     if matches!(text, "latest.release" | "latest.milestone" | "latest.integration" | "RELEASE" | "LATEST") {
         return select_newest(text, VersionSet::ALL);
     }
+
     parse_exact(text)
 }
 
@@ -83,6 +85,7 @@ fn parse_exact(text: &str) -> ReleaseMatch {
     let Some(version) = Version::parse(&release) else {
         return ReleaseMatch::Unclear("not a Kafka version".into());
     };
+
     if version.is_newer_than_tables() {
         return ReleaseMatch::Newer;
     }
@@ -92,9 +95,11 @@ fn parse_exact(text: &str) -> ReleaseMatch {
             (release != text).then(|| format!("{text} read as {release}")),
         );
     }
+
     let nearest =
         if numbers.len() < expected_len { releases_beginning_with(&release).newest() } else { None };
-    let Some(nearest) = nearest.or_else(|| RELEASES.iter().rev().find(|known| **known <= version).copied())
+    let Some(nearest) =
+        nearest.or_else(|| RELEASES.iter().rev().find(|earlier| **earlier <= version).copied())
     else {
         return ReleaseMatch::TooOld;
     };
@@ -123,15 +128,17 @@ fn parse_range(text: &str, range: &str) -> Option<ReleaseMatch> {
     let inner = inner.rsplit(['[', '(']).next()?;
     let (low, high) = inner.split_once(',').unwrap_or((inner, inner));
     let (low, high) = (low.trim(), high.trim());
+
     // A missing bound includes the oldest or newest known release.
     let closed_below = low.is_empty() || text.starts_with('[');
-    let closed_above = high.is_empty() || range.ends_with(']') && !range.ends_with("[]");
+    let closed_above = high.is_empty() || (range.ends_with(']') && !range.ends_with("[]"));
     let bound = |text: &str, open: Version| if text.is_empty() { Some(open) } else { Version::parse(text) };
     let (low, high) = (bound(low, Version::OLDEST)?, bound(high, Version::NEWEST)?);
+
     let clients: VersionSet = RELEASES
         .iter()
-        .filter(|known| **known >= low && **known <= high)
-        .filter(|known| (closed_below || **known != low) && (closed_above || **known != high))
+        .filter(|release| **release >= low && **release <= high)
+        .filter(|release| (closed_below || **release != low) && (closed_above || **release != high))
         .copied()
         .collect();
     Some(if clients.is_empty() && high <= Version::OLDEST {

@@ -200,8 +200,8 @@ pub(crate) fn unstaged_files(directory: &Path) -> Result<Vec<PathBuf>, GitError>
 /// Whether `other` was in the last commit that had the missing file `old`, and so is not its new name.
 pub(crate) fn existed_together(directory: &Path, old: &Path, other: &Path) -> bool {
     let output = |arguments: &[&str], path: &Path| {
-        let all = arguments.iter().map(OsStr::new).chain(["--".as_ref(), path.as_os_str()]);
-        String::from_utf8_lossy(&run_git(directory, all).unwrap_or_default()).trim().to_owned()
+        let with_path = arguments.iter().map(OsStr::new).chain(["--".as_ref(), path.as_os_str()]);
+        String::from_utf8_lossy(&run_git(directory, with_path).unwrap_or_default()).trim().to_owned()
     };
     let has = |commit: &str, path| !output(&["ls-tree", commit], path).is_empty();
     let last = if has("HEAD", old) { "HEAD".into() } else { output(&["rev-list", "-1", "HEAD"], old) + "^" };

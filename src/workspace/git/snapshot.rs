@@ -142,6 +142,7 @@ impl Snapshot {
                 path = inside;
                 continue;
             };
+
             let mut node = &self.tree;
             let mut hides_disk = false;
             let mut names = relative.iter();
@@ -158,20 +159,20 @@ impl Snapshot {
             }
             return Location { path, node: Some(node), hides_disk };
         }
+
         Location { path, node: None, hides_disk: true }
     }
 
     fn read_with(&self, path: &Path, read: fn(&Disk, &Path) -> io::Result<Vec<u8>>) -> io::Result<Vec<u8>> {
         let Location { path, node, hides_disk } = self.locate(path);
-        match node.map(|node| &node.entry) {
-            Some(Entry::File(file)) => match file.content() {
+        if let Some(Node { entry: Entry::File(file), .. }) = node {
+            return match file.content() {
                 Ok(bytes) if bytes.len() as u64 > MAX_FILE_SIZE => Err(io::ErrorKind::FileTooLarge.into()),
                 Ok(bytes) => Ok(bytes.to_vec()),
                 Err(error) => Err(io::Error::other(self.failure.get_or_init(|| error.clone()).clone())),
-            },
-            _ if hides_disk => Err(io::ErrorKind::NotFound.into()),
-            _ => read(&Disk, &path),
+            };
         }
+        if hides_disk { Err(io::ErrorKind::NotFound.into()) } else { read(&Disk, &path) }
     }
 }
 
@@ -186,7 +187,8 @@ impl FileSystem for Snapshot {
 
     fn list(&self, directory: &Path) -> io::Result<Vec<DirEntry>> {
         let Location { path, node, hides_disk } = self.locate(directory);
-        let mut entries = match if hides_disk { Ok(Vec::new()) } else { Disk.list(&path) } {
+        let on_disk = if hides_disk { Ok(Vec::new()) } else { Disk.list(&path) };
+        let mut entries = match on_disk {
             Err(_) if node.is_some_and(|node| node.has_files) && !Disk.is_directory(&path) => Vec::new(),
             listed => listed?,
         };
@@ -195,6 +197,8 @@ impl FileSystem for Snapshot {
                 entry.path = directory.join(entry.path.file_name().unwrap_or_default());
             }
         }
+
+        // The snapshot's entries replace those of the same name on the disk.
         let Some(node) = node else { return Ok(entries) };
         entries.retain(|entry| !node.children.contains_key(entry.path.file_name().unwrap_or_default()));
         entries.extend(node.children.iter().filter_map(|(name, child)| {

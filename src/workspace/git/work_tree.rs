@@ -119,6 +119,7 @@ impl WorkTree {
 
     fn open(root: PathBuf) -> Result<Self, GitError> {
         let others = run_git(&root, ["ls-files", "-z", "--others", "--directory"])?;
+
         let mut tracked = Vec::new();
         let mut links = Vec::new();
         let mut submodules = Vec::new();
@@ -126,16 +127,16 @@ impl WorkTree {
         // The format is `<tag> <mode> <object> <stage>\t<path>`.
         for line in fields(&run_git(&root, ["ls-files", "-z", "-v", "--stage"])?) {
             let Some(([tag, mode, id], path)) = record(line) else { continue };
-            match mode {
-                LINK => links.push(path.clone()),
-                SUBMODULE if is_checked_out(&root.join(&path)) => {
-                    submodules.push((Self::open(normalize_path(root.join(&path)))?, id.to_owned()));
-                }
-                _ if matches!(tag, "S" | "s" | "h") => drop(unwatched.insert(path.clone(), id.to_owned())),
-                _ => {}
+            if mode == LINK {
+                links.push(path.clone());
+            } else if mode == SUBMODULE && is_checked_out(&root.join(&path)) {
+                submodules.push((Self::open(normalize_path(root.join(&path)))?, id.to_owned()));
+            } else if matches!(tag, "S" | "s" | "h") {
+                unwatched.insert(path.clone(), id.to_owned());
             }
             tracked.push(path);
         }
+
         let objects = Objects::new(&root, None);
         let untracked = fields(&others).map(to_path).collect();
         Ok(Self {
@@ -184,7 +185,7 @@ impl WorkTree {
     /// Whether git does not track the file or directory at an absolute path.
     pub(crate) fn is_untracked(&self, path: &Path) -> bool {
         path.strip_prefix(self.git.top())
-            .is_ok_and(|path| self.untracked.iter().any(|one| path.starts_with(one)))
+            .is_ok_and(|path| self.untracked.iter().any(|untracked| path.starts_with(untracked)))
     }
 
     /// Returns the files without the local state that git would not commit. An untracked path stays visible if
@@ -198,12 +199,16 @@ impl WorkTree {
         for (submodule, staged) in &self.submodules {
             submodule.restore(submodule.commit_or_head(staged), &mut revision)?;
         }
+
         for path in &revision.changed {
             drop(revision.files.read(path));
         }
         revision.files.verify()?;
+
         let missing = revision.missing.into_iter().map(|(path, _)| path);
-        requested.chain(missing).for_each(|path| revision.files.reveal(&path));
+        for path in requested.chain(missing) {
+            revision.files.reveal(&path);
+        }
         Ok(revision.files)
     }
 
@@ -317,6 +322,7 @@ impl WorkTree {
         let renames = self.revision(commit)?.renames;
         revision.replace(self.git.top().into(), Entry::Hidden);
         revision.files.mark_repository(old_root);
+
         let listing = run_git(self.git.top(), ["ls-tree", "-r", "-z", commit])?;
         for ([mode, _, id], path) in fields(&listing).filter_map(record) {
             if mode != SUBMODULE && !self.is_left_out(&path) {
@@ -324,7 +330,9 @@ impl WorkTree {
                 let current = self.absolute(&path);
                 revision.replace(old.clone(), stored(&objects, mode, id, &path, &old)?);
                 let current = renames.get(&current).cloned().unwrap_or(current);
-                revision.renames.extend(current.exists().then_some((old, current)));
+                if current.exists() {
+                    revision.renames.insert(old, current);
+                }
             }
         }
         self.restore_submodules(commit, old_root, revision)
@@ -355,6 +363,7 @@ impl WorkTree {
         let recorded = if self.submodules.is_empty() { Vec::new() } else { self.git.submodules(commit)? };
         let (kept, mut removed): (Vec<_>, Vec<_>) =
             recorded.iter().partition(|(path, _)| self.tracked.iter().any(|now| now == Path::new(path)));
+
         for (submodule, staged) in &self.submodules {
             let root = submodule.git.top();
             let in_place = kept.iter().copied().find(|(path, _)| self.git.top().join(path) == root);
@@ -363,6 +372,7 @@ impl WorkTree {
                 let index = same.or_else(|| removed.iter().position(|(_, old)| submodule.has_commit(old)))?;
                 Some(removed.remove(index))
             };
+
             match in_place.or_else(moved) {
                 Some((path, old)) if old == staged || submodule.has_commit(old) => {
                     let old = submodule.commit_or_head(old);

@@ -66,10 +66,10 @@ impl Settings {
             self.select.clone_from(&file.select);
             self.steps.clear();
         }
-        let is_same =
-            |one: &RuleToggle, other: &RuleToggle| one.rule == other.rule && one.applies == other.applies;
+
         for step in &file.steps {
-            if !self.steps.iter().any(|known| is_same(known, step)) {
+            let is_same = |earlier: &RuleToggle| earlier.rule == step.rule && earlier.applies == step.applies;
+            if !self.steps.iter().any(is_same) {
                 self.steps.push(step.clone());
             }
         }

@@ -213,12 +213,14 @@ pub(super) fn read_table<T: DeserializeOwned>(source: &Source, gate_keys: bool) 
     })?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let bom_len = source.bytes().len() - text.len();
+
     let read = DeTable::parse(text).and_then(|mut table| {
         if !gate_keys {
             remove_gate_keys(table.get_mut());
         }
         T::deserialize(toml::Deserializer::from(table))
     });
+
     read.map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start) + bom_len;
         let all_keys = format!("`pipeline`, `{}`", GATE_KEYS.join("`, `"));

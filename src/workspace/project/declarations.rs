@@ -76,63 +76,55 @@ impl Layer {
     ) -> Vec<Declaration> {
         let text = String::from_utf8_lossy(self.source.bytes());
         let text = text.trim_start_matches('\u{feff}');
-        let source = Source::new("", text.into());
-        let mut assignments = Vec::new();
-        if let Ok(table) = DeTable::parse(text) {
-            flatten(table.get_ref(), &Enclosure::default(), &source, &mut assignments);
+        let mut assignments = parse_assignments(text);
+        for assignment in &mut assignments {
+            if let Some(name) = assignment.key.strip_prefix("service.env.") {
+                assignment.is_public = is_public(&assignment.lines, name, &assignment.value);
+            }
         }
-        assignments.sort_by_key(|one| *one.lines.start());
-        for one in &mut assignments {
-            one.is_public = one
-                .key
-                .strip_prefix("service.env.")
-                .is_some_and(|name| is_public(&one.lines, name, &one.value));
-        }
-        let secrets: Vec<_> = assignments.iter().filter(|one| one.public_value() != one.value).collect();
+
         let lines: Vec<&str> = text.lines().collect();
-        // The comment on a hidden value may quote that value or a previous one.
-        let comment = |line: usize| {
-            comment_at(&lines, line).filter(|text| {
-                secrets.iter().all(|one| {
-                    !one.lines.contains(&line) && (one.value.len() < 4 || !text.contains(&one.value))
-                })
-            })
-        };
-        let has_comment = |line: usize| comment_at(&lines, line).is_some();
-        let mut all = Vec::<Declaration>::new();
-        let mut last_block = None;
+        let secrets: Vec<_> =
+            assignments.iter().filter(|assignment| assignment.public_value() != assignment.value).collect();
+
+        let mut declarations = Vec::<Declaration>::new();
+        let mut last_header = None;
         for assignment in &assignments {
             let Some(kind) = assignment.kind() else { continue };
-            let Assignment { key, lines, within, .. } = assignment;
-            let own = lines.clone().filter_map(comment).reduce(|a, b| format!("{a}; {b}"));
-            let reason = own.or_else(|| within.headers.iter().rev().copied().find_map(comment));
-            let reason = reason.or_else(|| lines.clone().any(has_comment).then(|| WITHHELD_REASON.into()));
-            let setting = format!(
-                "{} = {}",
-                key[within.block.len()..].trim_start_matches('.'),
-                assignment.public_value()
-            );
-            let block = within.headers.first();
+            let within = &assignment.within;
+            let key_in_block = assignment.key[within.block.len()..].trim_start_matches('.');
+            let setting = format!("{key_in_block} = {}", assignment.public_value());
+            let reason = assignment.reason(&lines, &secrets);
+
+            let header = within.headers.first();
+            let is_same_block = header.is_some() && header == last_header;
+            last_header = header;
+
+            // The requirements of a block form one declaration, even if their reasons differ.
             let is_requirement = kind == DeclarationKind::Requirement;
-            match all.last_mut().filter(|last| {
-                block.is_some() && block == last_block && last.kind == kind && last.scope == within.scope
-            }) {
-                Some(last) if is_requirement || last.reason == reason => last.settings.push(setting),
-                _ => {
-                    let line = *block.filter(|_| is_requirement).unwrap_or(lines.start());
-                    let place = Some((self.shown.to_string(), line));
-                    all.push(Declaration {
-                        kind,
-                        scope: within.scope.clone(),
-                        settings: vec![setting],
-                        place,
-                        reason,
-                    });
-                }
+            if is_same_block
+                && let Some(last) = declarations.last_mut()
+                && last.kind == kind
+                && last.scope == within.scope
+                && (is_requirement || last.reason == reason)
+            {
+                last.settings.push(setting);
+                continue;
             }
-            last_block = block;
+
+            let line = match header {
+                Some(header) if is_requirement => *header,
+                _ => *assignment.lines.start(),
+            };
+            declarations.push(Declaration {
+                kind,
+                scope: within.scope.clone(),
+                settings: vec![setting],
+                place: Some((self.shown.to_string(), line)),
+                reason,
+            });
         }
-        all
+        declarations
     }
 }
 
@@ -169,31 +161,75 @@ impl Assignment {
             HIDDEN.into()
         }
     }
+
+    /// Returns the comments on the assignment, or else the comment on the nearest table around it that has one.
+    fn reason(&self, file_lines: &[&str], secrets: &[&Self]) -> Option<String> {
+        // The comment on a hidden value may quote that value or a previous one.
+        let safe_comment = |line: usize| {
+            let comment = comment_at(file_lines, line)?;
+            let may_quote_secret = secrets.iter().any(|secret| {
+                secret.lines.contains(&line) || (secret.value.len() >= 4 && comment.contains(&secret.value))
+            });
+            if may_quote_secret { None } else { Some(comment) }
+        };
+
+        let comments: Vec<_> = self.lines.clone().filter_map(safe_comment).collect();
+        if !comments.is_empty() {
+            return Some(comments.join("; "));
+        }
+        if let Some(header_comment) = self.within.headers.iter().rev().copied().find_map(safe_comment) {
+            return Some(header_comment);
+        }
+
+        let has_withheld_comment = self.lines.clone().any(|line| comment_at(file_lines, line).is_some());
+        has_withheld_comment.then(|| WITHHELD_REASON.into())
+    }
 }
 
-fn flatten(table: &DeTable<'_>, within: &Enclosure, source: &Source, all: &mut Vec<Assignment>) {
+impl Enclosure {
+    /// Returns the enclosure of the keys in the table `key`, which starts on the line `header`.
+    fn enter(&self, key: &str, header: usize) -> Self {
+        let mut inner = self.clone();
+        inner.prefix = format!("{key}.");
+        inner.headers.push(header);
+        inner
+    }
+}
+
+/// Returns the assignments of a TOML text in the order of their lines. Invalid TOML has none.
+fn parse_assignments(text: &str) -> Vec<Assignment> {
+    let source = Source::new("", text.into());
+    let mut assignments = Vec::new();
+    if let Ok(table) = DeTable::parse(text) {
+        flatten(table.get_ref(), &Enclosure::default(), &source, &mut assignments);
+    }
+    assignments.sort_by_key(|assignment| *assignment.lines.start());
+    assignments
+}
+
+/// Adds the assignments of `table`, and of all tables in it, to `assignments`.
+fn flatten(table: &DeTable<'_>, within: &Enclosure, source: &Source, assignments: &mut Vec<Assignment>) {
     for (name, value) in table {
         let key = format!("{}{}", within.prefix, name.get_ref());
-        let enter = |table: &Spanned<DeValue<'_>>| {
-            let headers = [&within.headers[..], &[source.line_at(table.span().start)]].concat();
-            Enclosure { prefix: format!("{key}."), headers, ..within.clone() }
-        };
         match value.get_ref() {
-            DeValue::Table(inner) => flatten(inner, &enter(value), source, all),
+            DeValue::Table(inner) => {
+                let enclosure = within.enter(&key, source.line_at(value.span().start));
+                flatten(inner, &enclosure, source, assignments);
+            }
             DeValue::Array(blocks)
                 if key == "require" || blocks.iter().any(|block| block.get_ref().is_table()) =>
             {
-                for (block, inner) in
-                    blocks.iter().filter_map(|block| Some((block, block.get_ref().as_table()?)))
-                {
-                    let name = inner.get("name").map(|name| format!("{key} {}", format_value(name, source)));
-                    let scope = name.or_else(|| Some(format_value(inner.get("paths")?, source)));
-                    flatten(inner, &Enclosure { block: key.clone(), scope, ..enter(block) }, source, all);
+                for block in blocks {
+                    let Some(inner) = block.get_ref().as_table() else { continue };
+                    let mut enclosure = within.enter(&key, source.line_at(block.span().start));
+                    enclosure.block.clone_from(&key);
+                    enclosure.scope = block_scope(&key, inner, source);
+                    flatten(inner, &enclosure, source, assignments);
                 }
             }
             _ => {
                 let lines = source.line_at(name.span().start)..=source.line_at(value.span().end - 1);
-                all.push(Assignment {
+                assignments.push(Assignment {
                     key,
                     value: format_value(value, source),
                     lines,
@@ -203,6 +239,14 @@ fn flatten(table: &DeTable<'_>, within: &Enclosure, source: &Source, all: &mut V
             }
         }
     }
+}
+
+/// Describes a block of the array `key` by its name, as in `service orders`, or else by its paths.
+fn block_scope(key: &str, block: &DeTable<'_>, source: &Source) -> Option<String> {
+    if let Some(name) = block.get("name") {
+        return Some(format!("{key} {}", format_value(name, source)));
+    }
+    block.get("paths").map(|paths| format_value(paths, source))
 }
 
 fn format_value(value: &Spanned<DeValue<'_>>, source: &Source) -> String {
@@ -217,11 +261,25 @@ fn format_value(value: &Spanned<DeValue<'_>>, source: &Source) -> String {
 
 /// Returns the comment at the end of a line, or else the comment lines directly above it.
 fn comment_at(lines: &[&str], number: usize) -> Option<String> {
-    let line = lines.get(number - 1).filter(|line| !line.trim_start().starts_with('#'))?;
-    let above = lines[..number - 1].iter().rev().map_while(|line| line.trim_start().strip_prefix('#'));
-    let comments = trailing_comment(line).map_or_else(|| above.collect(), |comment| vec![comment]);
-    let prose: Vec<_> = comments.iter().rev().map(|text| text.trim()).filter(|text| is_prose(text)).collect();
+    let line = lines.get(number - 1)?;
+    if line.trim_start().starts_with('#') {
+        return None;
+    }
+
+    let comments = match trailing_comment(line) {
+        Some(comment) => vec![comment],
+        None => comments_at_end(&lines[..number - 1]),
+    };
+    let prose: Vec<_> = comments.into_iter().map(str::trim).filter(|comment| is_prose(comment)).collect();
     (!prose.is_empty()).then(|| redacted("", &prose.join(" ")).into())
+}
+
+/// Returns the text of the comment lines with which `lines` ends, from top to bottom.
+fn comments_at_end<'a>(lines: &[&'a str]) -> Vec<&'a str> {
+    let mut comments: Vec<_> =
+        lines.iter().rev().map_while(|line| line.trim_start().strip_prefix('#')).collect();
+    comments.reverse();
+    comments
 }
 
 fn trailing_comment(line: &str) -> Option<&str> {
@@ -232,7 +290,7 @@ fn trailing_comment(line: &str) -> Option<&str> {
             (None, '#') => return Some(&line[at + 1..]),
             (None, '"' | '\'') => quote = Some(c),
             (Some('"'), '\\') => drop(chars.next()),
-            _ if quote == Some(c) => quote = None,
+            (Some(opening), _) if opening == c => quote = None,
             _ => {}
         }
     }
@@ -241,12 +299,15 @@ fn trailing_comment(line: &str) -> Option<&str> {
 
 /// Whether a comment is not a directive or disabled TOML, and mentions no secret.
 fn is_prose(comment: &str) -> bool {
+    let is_directive_or_toml = comment.starts_with([':', '[', '"']) || comment.starts_with("ackward:");
+    if comment.is_empty() || is_directive_or_toml {
+        return false;
+    }
+
     let assigns_private_value = comment.match_indices('=').any(|(at, _)| {
-        !is_public_setting(comment[..at].rsplit([' ', '`']).next().unwrap_or_default(), &comment[at..])
+        let (before, from_equals_sign) = comment.split_at(at);
+        let name = before.rsplit([' ', '`']).next().unwrap_or_default();
+        !is_public_setting(name, from_equals_sign)
     });
-    !(comment.is_empty()
-        || comment.starts_with([':', '[', '"'])
-        || comment.starts_with("ackward:")
-        || assigns_private_value
-        || comment.split([' ', ':']).any(is_secret_key))
+    !assigns_private_value && !comment.split([' ', ':']).any(is_secret_key)
 }

@@ -105,15 +105,18 @@ impl Projects {
             let mut project = Project::read(&*self.file_system, &config, &self.working_dir)?;
             let is_root = project.layers[0].config.root.as_ref().is_some_and(|root| root.value)
                 || self.file_system.is_repository(directory);
-            let enclosing =
-                directory.parent().filter(|_| !is_root).map(|parent| self.search_cached(parent, cache));
-            // An invalid enclosing file may have requirements, so it is an error. Older presets never read that file,
-            // so they ignore the error.
-            project.layers[0].enclosing =
-                enclosing.filter(|found| found.is_ok() || project.has_strict_preset()).transpose()?;
+            if !is_root && let Some(parent) = directory.parent() {
+                let enclosing = self.search_cached(parent, cache);
+                // An invalid enclosing file may have requirements, so it is an error. Older presets never read that
+                // file, so they ignore the error.
+                if enclosing.is_ok() || project.has_strict_preset() {
+                    project.layers[0].enclosing = Some(enclosing?);
+                }
+            }
             project.reject_nested_blocks()?;
             return Ok(Arc::new(project));
         }
+
         match directory.parent() {
             Some(parent) if !self.file_system.is_repository(directory) => self.search_cached(parent, cache),
             _ => Ok(Arc::new(Project {

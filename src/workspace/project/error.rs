@@ -51,23 +51,24 @@ impl ProjectError {
 pub(super) fn reword_toml_error(message: &str) -> String {
     let first = message.lines().next().unwrap_or_default();
     let mut names = first.split('`').skip(1).step_by(2);
-    let Some(found) = names.next() else { return lowercase_first_char(first) };
-    let known: Vec<&str> = names.collect();
+    let Some(name) = names.next() else { return lowercase_first_char(first) };
+    let expected: Vec<&str> = names.collect();
     if first.starts_with("missing field") {
-        return format!("`{found}` is missing");
+        return format!("`{name}` is missing");
     }
     // A line that is appended to the file belongs to its last table.
-    if first.starts_with("unknown field") && matches!(found, "baseline" | "client" | "preset") {
-        return format!("unknown key `{found}` in this table; move it above the first table");
+    if first.starts_with("unknown field") && matches!(name, "baseline" | "client" | "preset") {
+        return format!("unknown key `{name}` in this table; move it above the first table");
     }
+
     let problem = if first.starts_with("unknown field") {
-        format!("unknown key `{found}`")
+        format!("unknown key `{name}`")
     } else if first.starts_with("unknown variant") {
-        format!("unknown value `{found}`")
+        format!("unknown value `{name}`")
     } else {
         return lowercase_first_char(first);
     };
-    format!("{problem}; {}", nearest::suggestion(found, known.iter().copied(), "here"))
+    format!("{problem}; {}", nearest::suggestion(name, expected.iter().copied(), "here"))
 }
 
 fn lowercase_first_char(text: &str) -> String {

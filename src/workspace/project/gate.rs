@@ -129,6 +129,7 @@ impl NamedService {
         let bom = if source.bytes().starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
         let span = |range: Range<usize>| Span::new(range.start + bom, range.end + bom);
         let error = |at, message: &str| Err(ProjectError::at(source, span(at).start, message.into()));
+
         if self.name.value.trim().is_empty() || self.paths.is_empty() {
             return error(self.name.span(), "a service needs a name and at least one path");
         }
@@ -142,6 +143,7 @@ impl NamedService {
         if let Some(name) = self.env.keys().find(|name| !is_name(name.get_ref())) {
             return error(name.span(), "expected the name of an environment variable");
         }
+
         let variables = self.env.iter().map(|(name, value)| {
             ParsedEntry::new(name.get_ref(), span(name.span()), &value.value, span(value.span()))
         });
@@ -180,14 +182,15 @@ pub(crate) fn config_schema() -> schemars::Schema {
     let gate = schemars::schema_for!(Gate);
     for section in ["properties", "$defs"] {
         let added = gate.get(section).and_then(|added| added.as_object()).cloned().unwrap_or_default();
-        schema
-            .get_mut(section)
-            .and_then(|existing| existing.as_object_mut())
-            .into_iter()
-            .for_each(|existing| existing.extend(added.clone()));
+        if let Some(existing) = schema.get_mut(section).and_then(|existing| existing.as_object_mut()) {
+            existing.extend(added);
+        }
     }
+
     let id = schemars::schema_for!(PipelineClient).pointer("/properties/id").cloned();
-    if let Some((pipeline, id)) = schema.pointer_mut("/$defs/Pipeline/properties").zip(id) {
+    if let Some(id) = id
+        && let Some(pipeline) = schema.pointer_mut("/$defs/Pipeline/properties")
+    {
         pipeline["id"] = id;
     }
     schema
@@ -281,11 +284,11 @@ impl Spanned<Require> {
                 "`guarantees` or `settings` is missing".into(),
             ));
         }
+
         let error = |at: &Spanned<String>, message| ProjectError::at(source, at.span().start, message);
         let guarantees = guarantees
             .iter()
             .map(|name| parse_guarantee(&name.value).map_err(|message| error(name, message)));
-        let names = |list: &[Spanned<String>]| list.iter().map(|name| name.value.clone()).collect();
         let (processing, settings): (Vec<_>, Vec<_>) =
             settings.iter().partition(|(name, _)| name.value == PROCESSING_GUARANTEE);
         let processing = processing
@@ -294,6 +297,8 @@ impl Spanned<Require> {
         let settings = settings.into_iter().map(|(name, values)| {
             parse_allowed_values(&name.value, values).map_err(|message| error(name, message))
         });
+
+        let names = |list: &[Spanned<String>]| list.iter().map(|name| name.value.clone()).collect();
         Ok(Arc::new(Requirement {
             origin: format!("{}:{}", source.name(), source.line_at(self.span().start)),
             offset: self.span().start,
@@ -349,8 +354,10 @@ fn parse_processing(values: &RequiredValues) -> Result<ValueConstraint, String> 
 }
 
 fn parse_constraint(name: &str, values: &RequiredValues) -> Result<ValueConstraint, String> {
+    if is_secret_key(name) {
+        return Err(format!("`{name}` is a secret, so its value cannot be required"));
+    }
     match values {
-        _ if is_secret_key(name) => Err(format!("`{name}` is a secret, so its value cannot be required")),
         RequiredValues::List(values) if values.is_empty() => Err(format!("`{name}` allows no value")),
         RequiredValues::Range { min: None, max: None } => Err(format!("`{name}` needs `min` or `max`")),
         RequiredValues::Range { min: Some(min), max: Some(max) } if min > max => {

@@ -23,17 +23,25 @@ pub(super) struct GlobIndex {
 impl GlobIndex {
     /// Indexes the `paths` of each block. A block without any is a candidate for every file.
     pub(super) fn new<'a>(paths: impl Iterator<Item = &'a [Spanned<String>]>) -> Option<Self> {
-        let paths = Some(paths.collect::<Vec<_>>()).filter(|paths| paths.len() >= MIN_BLOCKS)?;
-        let anchored = paths.iter().enumerate().flat_map(|(index, globs)| {
-            let all = globs.iter().map(|glob| &*glob.value).chain(globs.is_empty().then_some(""));
-            all.map(move |pattern| (index, anchor_leading_dot(pattern)))
-        });
-        let anchored: Vec<_> = anchored.collect();
+        let paths: Vec<_> = paths.collect();
+        if paths.len() < MIN_BLOCKS {
+            return None;
+        }
+
+        let mut anchored = Vec::new();
+        for (index, globs) in paths.into_iter().enumerate() {
+            if globs.is_empty() {
+                anchored.push((index, String::new()));
+            }
+            anchored.extend(globs.iter().map(|glob| (index, anchor_leading_dot(&glob.value))));
+        }
         let patterns = || anchored.iter().map(|(index, pattern)| (*index, pattern.as_str()));
+
         let mut counts = HashMap::<&str, usize>::new();
         for literal in patterns().flat_map(|(_, pattern)| required_literals(pattern)) {
             *counts.entry(literal).or_default() += 1;
         }
+
         let mut blocks = Vec::new();
         for (index, pattern) in patterns() {
             let rarest =
@@ -48,8 +56,8 @@ impl GlobIndex {
     /// Returns the indexes of the blocks that may match `file`, in ascending order.
     pub(super) fn candidates(&self, file: &Path) -> Vec<usize> {
         let path = slash_path(file);
-        let found = self.literals.find_overlapping_iter(&path).map(|found| found.pattern().as_usize());
-        sorted_unique(sorted_unique(found).into_iter().flat_map(|literal| &self.blocks[literal]).copied())
+        let literals = self.literals.find_overlapping_iter(&path).map(|hit| hit.pattern().as_usize());
+        sorted_unique(sorted_unique(literals).into_iter().flat_map(|literal| &self.blocks[literal]).copied())
     }
 }
 

@@ -45,8 +45,11 @@ impl Globs {
         }
         let relative =
             file.strip_prefix(self.matcher.path()).or_else(|_| file.strip_prefix(working_dir)).ok()?;
-        let found = self.matcher.matched_path_or_any_parents(relative, false);
-        let glob = if found.is_ignore() { found.inner() } else { None }?;
+        let matched = self.matcher.matched_path_or_any_parents(relative, false);
+        if !matched.is_ignore() {
+            return None;
+        }
+        let glob = matched.inner()?;
         self.patterns.iter().rev().find(|pattern| pattern.value == glob.original())
     }
 }

@@ -172,8 +172,8 @@ impl Project {
         if let Some(service) = requiring.find_map(|outer| outer.service(file)) {
             return Some(service);
         }
-        let mut all = self.layers.iter().flat_map(|layer| layer.services.iter());
-        all.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
+        let mut services = self.layers.iter().flat_map(|layer| layer.services.iter());
+        services.find(|(paths, _)| paths.matching(file, &self.here).is_some()).map(|(_, service)| service)
     }
 
     /// Returns the nearest `[config-server]` for a file. If the file inherits a requirement, the search starts at the
@@ -222,7 +222,9 @@ fn index_pipelines(pipelines: &[Spanned<Pipeline>], directory: &Path) -> HashMap
     for (index, pipeline) in pipelines.iter().enumerate() {
         for (_, path) in pipeline.value.files() {
             let indexes = by_file.entry(normalize_path(directory.join(path))).or_default();
-            indexes.extend((indexes.last() != Some(&index)).then_some(index));
+            if indexes.last() != Some(&index) {
+                indexes.push(index);
+            }
         }
     }
     by_file
@@ -242,57 +244,61 @@ impl Layer {
             _ => ProjectError::unreadable(&name, &error),
         })?;
         let source = Source::new(name, bytes);
+
         let mut config = Config::parse(&source)?;
         let directory = path.parent().unwrap_or(working_dir).to_owned();
         let exclude = Globs::new(&directory, &config.exclude, &source)?;
-        let overrides: Result<Vec<Globs>, ProjectError> = config
-            .overrides
-            .iter()
-            .map(|block| Globs::new(&directory, &block.value.paths, &source))
-            .collect();
         let mut gate = Gate::parse(&source)?;
+
         let case = DiskCase::default();
-        for path in config
-            .pipelines
-            .iter_mut()
-            .flat_map(|pipeline| pipeline.value.files_mut())
-            .chain(gate.paths_mut())
-        {
+        let pipeline_files = config.pipelines.iter_mut().flat_map(|pipeline| pipeline.value.files_mut());
+        for path in pipeline_files.chain(gate.paths_mut()) {
             *path = case.respell(file_system, &directory, path);
         }
-        let requirements = gate.require.iter().map(|block| {
-            Ok((Globs::new(&directory, &block.value.paths, &source)?, block.validate(&source)?))
-        });
-        let services = gate.service.iter().map(|block| {
-            Ok((
-                Globs::new(&directory, &block.paths, &source)?,
-                Arc::new(block.validate(&directory, &source)?),
-            ))
-        });
-        let services = services.collect::<Result<_, ProjectError>>()?;
-        let requirements: Vec<(_, Arc<Requirement>)> = requirements.collect::<Result<_, ProjectError>>()?;
-        let required = requirements.iter().flat_map(|(_, one)| &one.settings).map(|(key, _)| *key);
+
+        // Only the first invalid block is reported, so this order decides which error the user sees.
+        let mut services = Vec::new();
+        for block in &gate.service {
+            let paths = Globs::new(&directory, &block.paths, &source)?;
+            services.push((paths, Arc::new(block.validate(&directory, &source)?)));
+        }
+        let mut requirements = Vec::new();
+        for block in &gate.require {
+            let paths = Globs::new(&directory, &block.value.paths, &source)?;
+            requirements.push((paths, block.validate(&source)?));
+        }
+
+        let mut properties = Vec::new();
+        for block in &gate.properties {
+            let repository = repository_root_in(file_system, &directory);
+            let root = if repository.parent().is_some() { repository } else { &directory };
+            properties.push(block.validate(&source, &directory, root)?);
+        }
+        let config_server =
+            gate.config_server.map(|table| table.validate(file_system, path, &source)).transpose()?;
+        let overrides =
+            config.overrides.iter().map(|block| Globs::new(&directory, &block.value.paths, &source));
+        let overrides = overrides.collect::<Result<_, _>>()?;
+
+        let required = requirements.iter().flat_map(|(_, requirement)| &requirement.settings);
+        let mut checked_keys: Vec<_> = required.map(|(key, _)| *key).collect();
         let has_window = config.pipelines.iter().any(|pipeline| pipeline.value.transaction.is_some());
-        let properties = gate.properties.iter().map(|block| {
-            let root =
-                Some(repository_root_in(file_system, &directory)).filter(|root| root.parent().is_some());
-            block.validate(&source, &directory, root.unwrap_or(&directory))
-        });
+        if has_window {
+            checked_keys.push(key::TRANSACTION_TIMEOUT_MS);
+        }
+
         Ok(Self {
-            properties: properties.collect::<Result<_, _>>()?,
-            checked_keys: required.chain(has_window.then_some(key::TRANSACTION_TIMEOUT_MS)).collect(),
+            properties,
+            checked_keys,
             services: AssertUnwindSafe(services),
             requirements,
-            config_server: gate
-                .config_server
-                .map(|table| table.validate(file_system, path, &source))
-                .transpose()?,
+            config_server,
             fail_on_unchecked: gate.fail_on_unchecked,
             pipeline_index: index_pipelines(&config.pipelines, &directory),
             pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),
             exclude,
-            overrides: overrides?,
+            overrides,
             override_index: GlobIndex::new(config.overrides.iter().map(|block| &*block.value.paths)),
             requirement_index: GlobIndex::new(gate.require.iter().map(|block| block.value.index_terms())),
             requires_profiles: gate.require.iter().any(|block| !block.value.profiles.is_empty()),
@@ -322,8 +328,10 @@ impl Layer {
 
     /// Returns the indexes of the `[[override]]` blocks that match `file`, in order.
     pub(super) fn overrides_for(&self, file: &Path, working_dir: &Path) -> Vec<usize> {
-        let all = || (0..self.overrides.len()).collect();
-        let mut blocks = self.override_index.as_ref().map_or_else(all, |index| index.candidates(file));
+        let mut blocks = match &self.override_index {
+            Some(index) => index.candidates(file),
+            None => (0..self.overrides.len()).collect(),
+        };
         blocks.retain(|block| self.overrides[*block].matching(file, working_dir).is_some());
         blocks
     }
@@ -348,11 +356,14 @@ impl Layer {
 
     /// Returns the indexes of the `[[require]]` blocks that may apply to a file and, if it is given, a service.
     pub(super) fn requirement_candidates(&self, file: &Path, service: Option<&str>) -> Vec<usize> {
-        let index = self.requirement_index.as_ref().filter(|_| service.is_some() || !self.requires_services);
-        let all = || (0..self.requirements.len()).collect();
-        index.map_or_else(all, |index| {
-            index.candidates(&file.join(service.unwrap_or_default().trim_start_matches('/')))
-        })
+        // A block without paths is indexed by its services, so the index would miss it without a service's name.
+        let can_use_index = service.is_some() || !self.requires_services;
+        match &self.requirement_index {
+            Some(index) if can_use_index => {
+                index.candidates(&file.join(service.unwrap_or_default().trim_start_matches('/')))
+            }
+            _ => (0..self.requirements.len()).collect(),
+        }
     }
 
     /// Returns the 1-based line number of a value.

@@ -4,11 +4,11 @@
 pub use crate::compat::renamed::project_nearest::*;
 
 /// Returns the known name closest to a misspelled one, if the difference is small enough to be a typo.
-pub fn closest_name<'a>(misspelled: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_name<'a>(misspelled: &str, known_names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let normalise = |name: &str| name.to_lowercase().replace(['_', '.', ' '], "-");
     let misspelled = normalise(misspelled);
     let max_distance = (misspelled.chars().count() / 3).clamp(1, 4);
-    known
+    known_names
         .map(|name| {
             let candidate = normalise(name);
             let distance = strsim::damerau_levenshtein(&misspelled, &candidate);
@@ -24,13 +24,13 @@ pub fn closest_name<'a>(misspelled: &str, known: impl Iterator<Item = &'a str>) 
 /// Returns a hint for an unknown name: the closest known name, or else a list of all known names.
 pub fn suggestion<'a>(
     misspelled: &str,
-    known: impl Iterator<Item = &'a str> + Clone,
+    known_names: impl Iterator<Item = &'a str> + Clone,
     where_known: &str,
 ) -> String {
-    if let Some(name) = closest_name(misspelled, known.clone()) {
+    if let Some(name) = closest_name(misspelled, known_names.clone()) {
         return format!("did you mean `{name}`?");
     }
-    let names: Vec<String> = known.map(|name| format!("`{name}`")).collect();
+    let names: Vec<String> = known_names.map(|name| format!("`{name}`")).collect();
     format!("names known {where_known}: {}", names.join(", "))
 }
 

@@ -138,7 +138,7 @@ impl Preset {
             let (rule, severity) = line.split_once('\t')?;
             let severity = [Severity::Info, Severity::Warning, Severity::Error]
                 .into_iter()
-                .find(|known| known.name() == severity)?;
+                .find(|level| level.name() == severity)?;
             Some((rule, severity))
         });
         frozen.chain(stable.map(|rule| (rule.id, rule.severest)))

@@ -48,39 +48,49 @@ impl Spanned<Properties> {
                 "`files` needs at least one path".into(),
             ));
         }
-        let patterns = files.value.iter().map(|text| {
-            let error = |message| ProjectError::at(source, text.span().start, message);
-            let pattern = Some(Pattern::new(&text.value, directory).map_err(error)?);
-            pattern
-                .filter(|own| own.base.starts_with(root))
-                .ok_or_else(|| error(format!("`{}` is outside the project", text.value)))
-        });
-        let lists = prefixes.iter().flat_map(|all| &all.value).map(|one| match one {
+
+        let lists = prefixes.iter().flat_map(|clients| &clients.value).map(|client| match client {
             Prefixes::One(prefix) => vec![prefix.clone()],
             Prefixes::Stacked(prefixes) => prefixes.clone(),
         });
         let lists: Vec<_> = lists.collect();
-        let is_invalid = |own: &Vec<String>| {
-            own.is_empty() || own.iter().any(|prefix| prefix.ends_with(char::is_alphanumeric))
+        let is_invalid = |list: &Vec<String>| {
+            list.is_empty() || list.iter().any(|prefix| prefix.ends_with(char::is_alphanumeric))
         };
-        if let Some(at) = prefixes.as_ref().filter(|_| lists.is_empty() || lists.iter().any(is_invalid)) {
+        if let Some(at) = prefixes
+            && (lists.is_empty() || lists.iter().any(is_invalid))
+        {
             let message =
                 "each list needs at least one prefix, which ends with its separator, as in `kafka.`";
             return Err(ProjectError::at(source, at.span().start, message.into()));
         }
+
         let mut names = environments.as_ref().map(|list| list.value.clone()).unwrap_or_default();
         names.sort_by_key(|name| Reverse(name.len()));
         let has_invalid = names.iter().any(|name| name.is_empty() || name.contains(['/', '*', '{', ',']));
-        if let Some(at) = environments.as_ref().filter(|_| names.is_empty() || has_invalid) {
+        if let Some(at) = environments
+            && (names.is_empty() || has_invalid)
+        {
             let message = "`environments` needs one or more plain names, as in [\"dev\", \"prod\"]";
             return Err(ProjectError::at(source, at.span().start, message.into()));
         }
+
+        let mut patterns = Vec::new();
+        for text in &files.value {
+            let error = |message| ProjectError::at(source, text.span().start, message);
+            let pattern = Pattern::new(&text.value, directory).map_err(error)?;
+            if !pattern.base.starts_with(root) {
+                return Err(error(format!("`{}` is outside the project", text.value)));
+            }
+            patterns.push(pattern);
+        }
+
         let origin = format!("{}:{}", source.name(), source.line_at(self.span().start));
         Ok(Arc::new(DeclaredBlock {
             origin,
             directory: directory.into(),
             offset: self.span().start,
-            patterns: patterns.collect::<Result<_, _>>()?,
+            patterns,
             prefixes: lists,
             environments: names,
         }))

@@ -63,14 +63,17 @@ impl Project {
 
     /// Returns the configuration files of this project and of the enclosing ones.
     pub(crate) fn enclosing_layers(&self) -> impl Iterator<Item = (&Self, &Layer)> {
-        let all = std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
-        all.flat_map(|project| project.layers.iter().map(move |layer| (project, layer)))
+        let projects =
+            std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
+        projects.flat_map(|project| project.layers.iter().map(move |layer| (project, layer)))
     }
 
     /// Returns the profiles that the requirements of `file` name, or `None` if no file's requirements name any.
     pub(crate) fn required_profiles(&self, file: &Path) -> Option<Vec<String>> {
-        let has_any = self.enclosing_layers().any(|(_, layer)| layer.requires_profiles);
-        has_any.then(|| self.requirements(file).iter().flat_map(|one| one.profiles.clone()).collect())
+        if !self.enclosing_layers().any(|(_, layer)| layer.requires_profiles) {
+            return None;
+        }
+        Some(self.requirements(file).iter().flat_map(|requirement| requirement.profiles.clone()).collect())
     }
 
     /// Returns the settings that any requirement or saved window depends on, apart from those that decide guarantees.
@@ -101,7 +104,7 @@ impl Project {
                 outer
                     .requirements_of(file, Some(ServiceName::plain(&name)))
                     .iter()
-                    .any(|one| !one.covers_service(ServiceName::plain(declared)))
+                    .any(|requirement| !requirement.covers_service(ServiceName::plain(declared)))
             })
         })
     }
@@ -122,19 +125,20 @@ impl Project {
             settings.select = Some(Vec::new());
             settings.steps = vec![toggle(rule_id::NOT_CHECKED, false)];
         }
-        let own = Selection::of(settings);
+
+        let nested = Selection::of(settings);
         let enabled = Selection::of(&outer).rules;
         for rule in
             [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED].into_iter().filter_map(rule)
         {
-            if own.rules.contains(rule) != enabled.contains(rule) {
+            if nested.rules.contains(rule) != enabled.contains(rule) {
                 settings.steps.push(toggle(rule.id, enabled.contains(rule)));
             }
-            let restored =
-                own.rules_with_severity_override().contains(rule).then(|| Sourced::default(Severity::Error));
-            settings.severity.extend(
-                outer.severity.get(rule.id).cloned().or(restored).map(|level| (rule.id.into(), level)),
-            );
+            if let Some(level) = outer.severity.get(rule.id) {
+                settings.severity.insert(rule.id.into(), level.clone());
+            } else if nested.rules_with_severity_override().contains(rule) {
+                settings.severity.insert(rule.id.into(), Sourced::default(Severity::Error));
+            }
         }
     }
 
@@ -144,16 +148,15 @@ impl Project {
             return Ok(());
         };
         let mut blocks = self.layers.iter().flat_map(|layer| &layer.properties);
-        blocks.find(|block| outer.properties_blocks().all(|known| known.origin != block.origin)).map_or(
-            Ok(()),
-            |block| {
-                let message = format!(
-                    "[[properties]] could weaken an inherited requirement; move it to {}",
-                    outer.layers[0].shown
-                );
-                Err(ProjectError { place: block.origin.clone(), message })
-            },
-        )
+        let nested =
+            blocks.find(|block| outer.properties_blocks().all(|inherited| inherited.origin != block.origin));
+        let Some(nested) = nested else { return Ok(()) };
+
+        let message = format!(
+            "[[properties]] could weaken an inherited requirement; move it to {}",
+            outer.layers[0].shown
+        );
+        Err(ProjectError { place: nested.origin.clone(), message })
     }
 
     /// Returns the configuration files whose requirements apply in this project.
@@ -163,7 +166,8 @@ impl Project {
 
     /// Returns the enclosing projects whose requirements reach into this one.
     pub(super) fn binding_ancestors(&self) -> impl Iterator<Item = &Self> {
-        let all = std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
-        all.skip(1).filter(|project| project.has_strict_preset())
+        let projects =
+            std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
+        projects.skip(1).filter(|project| project.has_strict_preset())
     }
 }

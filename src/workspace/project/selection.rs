@@ -63,6 +63,7 @@ impl Selection {
         if settings.preview.value {
             available.add(rules().iter().filter(|rule| is_preview(rule)).collect());
         }
+
         let mut selected = if settings.select.is_some() { RuleSet::NONE } else { available };
         // These rules report only checks that the user enabled elsewhere, so every preset and selection
         // includes them.
@@ -72,6 +73,7 @@ impl Selection {
                 .filter_map(rule)
                 .collect(),
         );
+
         let mut by_former_id = Vec::new();
         let chosen = settings.select.iter().flatten().map(|name| (&name.value, true));
         for (name, enable) in chosen.chain(settings.steps.iter().map(|step| (&step.rule.value, step.applies)))
@@ -88,6 +90,7 @@ impl Selection {
                 None => {}
             }
         }
+
         let named = settings
             .severity
             .iter()
@@ -103,6 +106,7 @@ impl Selection {
             .iter()
             .filter_map(|(name, level)| Some((FormerId::find(name)?, level.value)))
             .collect();
+
         let enabled = by_former_id.iter().filter(|(_, enable)| *enable);
         let mut rules: RuleSet =
             enabled.flat_map(|(former, _)| former.successors).filter_map(|id| rule(id)).collect();
@@ -182,23 +186,20 @@ impl Layer {
         {
             return Err(self.error(name, Preset::unknown(&name.value)));
         }
+
         let is_unknown = |name: &&Spanned<String>| RuleSet::named(&name.value).is_none();
         let override_blocks = || overrides.iter().map(|block| &block.value);
         let mut selected = select.iter().flatten().chain(override_blocks().flat_map(|block| &block.select));
         if let Some(name) = selected.find(is_unknown) {
             return Err(self.error(name, unknown_rule(&name.value)));
         }
-        let keys = |severity: &std::collections::BTreeMap<Spanned<String>, Severity>| {
-            severity.keys().cloned().collect::<Vec<_>>()
-        };
-        let mut others: Vec<Spanned<String>> = ignore.clone();
-        others.extend(keys(severity));
+
+        let mut others: Vec<_> = ignore.iter().chain(severity.keys()).collect();
         for block in override_blocks() {
-            others.extend(block.ignore.iter().cloned());
-            others.extend(keys(&block.severity));
+            others.extend(block.ignore.iter().chain(block.severity.keys()));
         }
         Ok(others
-            .iter()
+            .into_iter()
             .filter(is_unknown)
             .map(|name| self.error(name, unknown_rule(&name.value)).to_string())
             .collect())

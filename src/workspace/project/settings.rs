@@ -128,6 +128,7 @@ impl Project {
             for (pipeline, id) in layer.pipelines_with(&file) {
                 settings.apply_pipeline(pipeline, id.is_none(), &file, layer);
             }
+
             for block in layer.overrides_for(&file, &self.here) {
                 let overrides = &layer.config.overrides[block].value;
                 override_if_set(&mut settings.client, overrides.client.as_ref(), layer, Clone::clone);
@@ -141,6 +142,7 @@ impl Project {
                 settings.apply_severities(&overrides.severity, layer);
             }
         }
+
         self.protect_inherited_requirements(&file, &mut settings);
         settings
     }
@@ -156,9 +158,11 @@ impl Project {
 
     /// Returns the `exclude` glob that matches `file`, unless an enclosing project has requirements for the file.
     pub fn excluded(&self, file: &Path) -> Option<Sourced<String>> {
-        self.exclusion(file)
-            .filter(|_| self.requiring_ancestor(file).is_none())
-            .map(|(layer, glob)| Sourced::from_layer(glob.value.clone(), glob, layer))
+        let (layer, glob) = self.exclusion(file)?;
+        if self.requiring_ancestor(file).is_some() {
+            return None;
+        }
+        Some(Sourced::from_layer(glob.value.clone(), glob, layer))
     }
 }
 
@@ -174,8 +178,10 @@ impl Settings {
         override_if_set(&mut self.complete, config.complete.as_ref(), layer, |complete| *complete);
         override_if_set(&mut self.fail_on, config.fail_on.as_ref(), layer, |fail_on| *fail_on);
         override_if_set(&mut self.preview, config.preview.as_ref(), layer, |preview| *preview);
-        let preset = config.preset.as_ref().and_then(|name| Some((name, Preset::named(&name.value)?)));
-        if let Some((name, preset)) = preset {
+
+        if let Some(name) = &config.preset
+            && let Some(preset) = Preset::named(&name.value)
+        {
             self.preset = Sourced::from_layer(preset, name, layer);
             self.select = None;
         }
@@ -184,6 +190,7 @@ impl Settings {
                 select.iter().map(|rule| Sourced::from_layer(rule.value.clone(), rule, layer)).collect(),
             );
         }
+
         self.toggle_rules(&config.ignore, false, layer);
         self.apply_severities(&config.severity, layer);
     }

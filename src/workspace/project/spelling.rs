@@ -41,14 +41,17 @@ impl PathSpeller {
 
     /// Replaces the first directory of `path` that leads into the project, or else the last that leads above it.
     fn through_root(&self, path: &Path) -> Option<PathBuf> {
-        let known = real_directories(&self.root);
+        let root_steps = real_directories(&self.root);
         let steps = real_directories(path);
-        let (root, real_root) = known.first()?;
+        let (root, real_root) = root_steps.first()?;
         let inside = steps
             .iter()
             .rev()
             .find_map(|(step, real)| Some((step, root.join(real.strip_prefix(real_root).ok()?))));
-        let spelling_of = |real: &Path| Some(known.iter().find(|(_, own)| own == real)?.0.to_owned());
+        let spelling_of = |real: &Path| {
+            let (spelling, _) = root_steps.iter().find(|(_, canonical)| canonical == real)?;
+            Some(spelling.to_path_buf())
+        };
         let (step, respelled) =
             inside.or_else(|| steps.iter().find_map(|(step, real)| Some((step, spelling_of(real)?))))?;
         Some(normalize_path(respelled.join(path.strip_prefix(step).ok()?)))

@@ -101,18 +101,22 @@ impl Layer {
                 if requirement.covers_service(*service)
                     && (paths.patterns.is_empty() || paths.matching(file, working_dir).is_some())
                 {
-                    selected[block].0.push(file);
-                    selected[block].1.insert(*service);
+                    let (files, services) = &mut selected[block];
+                    files.push(file);
+                    services.insert(*service);
                 }
             }
         }
-        let mut found = Vec::new();
+
+        let mut unmatched = Vec::new();
         for ((block, (paths, requirement)), (files, services)) in
             self.blocks.iter().zip(&self.requirements).zip(selected)
         {
-            let mut report = |at, message| found.push(Unmatched { at, message, affects_requirement: true });
-            for name in block.value.services.iter().filter(|_| is_complete) {
-                if !services.iter().any(|service| service.is(&name.value)) {
+            let mut report =
+                |at, message| unmatched.push(Unmatched { at, message, affects_requirement: true });
+
+            for name in &block.value.services {
+                if is_complete && !services.iter().any(|service| service.is(&name.value)) {
                     let hint = match closest_name(&name.value, profiles.keys().copied()) {
                         Some(similar) if similar == name.value => " in the requirement's scope".into(),
                         Some(similar) => format!("; did you mean `{}`?", escaped(similar)),
@@ -121,6 +125,7 @@ impl Layer {
                     report(name, format!("no service `{}` has a Kafka client{hint}", escaped(&name.value)));
                 }
             }
+
             if is_complete && (block.value.services.is_empty() || !services.is_empty()) {
                 for glob in self.unmatched_globs(paths, &files, working_dir) {
                     let root = roots.iter().find(|(root, below)| {
@@ -138,16 +143,16 @@ impl Layer {
                     report(glob, format!("`{}` matches {matched}", self.spelling(glob)));
                 }
             }
+
             for name in &block.value.profiles {
                 let similar = services.iter().find_map(|service| {
-                    let known = profiles.get(service.full).filter(|known| !known.contains(&*name.value))?;
-                    let mut unlisted =
-                        known.iter().filter(|known| requirement.profiles.iter().all(|own| own != *known));
-                    Some([
-                        service.full,
-                        name.value.as_str(),
-                        *unlisted.find(|known| resembles(&name.value, known))?,
-                    ])
+                    let mentioned =
+                        profiles.get(service.full).filter(|mentioned| !mentioned.contains(&*name.value))?;
+                    let mut unlisted = mentioned
+                        .iter()
+                        .filter(|profile| requirement.profiles.iter().all(|listed| listed != *profile));
+                    let similar = unlisted.find(|profile| resembles(&name.value, profile))?;
+                    Some([service.full, name.value.as_str(), *similar])
                 });
                 if let Some([service, written, similar]) = similar.map(|names| names.map(escaped)) {
                     report(
@@ -157,7 +162,7 @@ impl Layer {
                 }
             }
         }
-        found
+        unmatched
     }
 
     /// Checks the paths of the `[[service]]` blocks and, if `checks_overrides`, of the `[[override]]` blocks.
@@ -167,43 +172,46 @@ impl Layer {
         checks_overrides: bool,
         working_dir: &Path,
     ) -> Vec<Unmatched<'_>> {
+        let mut unmatched = Vec::new();
+        let describe = |glob| format!("`{}` matches no file that ackward reads", self.spelling(glob));
+
+        let all_files = Vec::from_iter(files);
+        for (index, (paths, _)) in self.services.iter().enumerate() {
+            for at in self.unmatched_globs(paths, &all_files, working_dir) {
+                let affects_requirement = self.has_requirement_on_service(index, &all_files, working_dir);
+                unmatched.push(Unmatched { at, message: describe(at), affects_requirement });
+            }
+        }
+        if !checks_overrides {
+            return unmatched;
+        }
+
         let mut overridden = vec![Vec::new(); self.overrides.len()];
-        for file in files.iter().filter(|_| checks_overrides) {
+        for file in files {
             for block in self.overrides_for(file, working_dir) {
                 overridden[block].push(file);
             }
         }
-        let all = Vec::from_iter(files);
-        let services = self.services.iter().map(|(paths, _)| (paths, &all, true));
-        let overrides = self
-            .overrides
-            .iter()
-            .zip(&overridden)
-            .filter(|_| checks_overrides)
-            .map(|(paths, files)| (paths, files, false));
-        let mut found = Vec::new();
-        for (index, (paths, files, is_service)) in services.chain(overrides).enumerate() {
-            found.extend(self.unmatched_globs(paths, files, working_dir).into_iter().map(|at| Unmatched {
-                at,
-                message: format!("`{}` matches no file that ackward reads", self.spelling(at)),
-                affects_requirement: is_service && self.has_requirement_on_service(index, files, working_dir),
-            }));
+        for (paths, files) in self.overrides.iter().zip(&overridden) {
+            for at in self.unmatched_globs(paths, files, working_dir) {
+                unmatched.push(Unmatched { at, message: describe(at), affects_requirement: false });
+            }
         }
-        found
+        unmatched
     }
 
     /// Whether a requirement applies to the `[[service]]` block at `index`. The requirement must name the service,
     /// cover every file, or cover one of the `files` that the block still matches.
     fn has_requirement_on_service(&self, index: usize, files: &[&PathBuf], working_dir: &Path) -> bool {
-        let (own, service) = &self.services[index];
-        let own: Vec<_> = files.iter().filter(|file| own.matching(file, working_dir).is_some()).collect();
-        self.requirements.iter().filter(|(_, one)| one.covers_service(ServiceName::plain(&service.name))).any(
-            |(paths, one)| {
-                !one.services.is_empty()
+        let (service_paths, service) = &self.services[index];
+        let matched: Vec<_> =
+            files.iter().filter(|file| service_paths.matching(file, working_dir).is_some()).collect();
+        self.requirements.iter().any(|(paths, requirement)| {
+            requirement.covers_service(ServiceName::plain(&service.name))
+                && (!requirement.services.is_empty()
                     || paths.patterns.is_empty()
-                    || own.iter().any(|file| paths.matching(file, working_dir).is_some())
-            },
-        )
+                    || matched.iter().any(|file| paths.matching(file, working_dir).is_some()))
+        })
     }
 
     fn unmatched_globs<'a>(
@@ -216,9 +224,10 @@ impl Layer {
             |globs: &Globs| files.iter().all(|file| globs.matching(file, working_dir).is_none());
         let positive: Vec<_> = paths.patterns.iter().filter(|glob| !glob.value.starts_with('!')).collect();
         if positive.len() < 2 {
-            return Vec::from_iter(
-                positive.first().copied().or(paths.patterns.first()).filter(|_| matches_none(paths)),
-            );
+            return match positive.first().copied().or(paths.patterns.first()) {
+                Some(glob) if matches_none(paths) => vec![glob],
+                _ => Vec::new(),
+            };
         }
         let alone = |glob| Globs::new(&self.folder, std::slice::from_ref(glob), &self.source);
         positive.into_iter().filter(|glob| alone(*glob).is_ok_and(|glob| matches_none(&glob))).collect()
@@ -229,9 +238,12 @@ impl Layer {
 fn resembles(name: &str, other: &str) -> bool {
     let name = name.to_lowercase();
     let other = other.to_lowercase();
+    let has_suffix =
+        name.len().min(other.len()) >= 3 && (name.starts_with(&other) || other.starts_with(&name));
     let letters = |text: &str| text.replace(char::is_numeric, "");
-    name == other
-        || name.len().min(other.len()) >= 3 && (name.starts_with(&other) || other.starts_with(&name))
-        || letters(&name) != letters(&other)
+    let is_typo = || {
+        letters(&name) != letters(&other)
             && spelling::distance(&name, &other) * 4 <= name.len().max(other.len())
+    };
+    name == other || has_suffix || is_typo()
 }

@@ -63,8 +63,8 @@ pub(crate) fn manifest_patterns() -> impl Iterator<Item = &'static str> {
 
 /// Returns the parser for the file at a `/`-separated path.
 pub(super) fn parser_for(path: &str) -> Option<ManifestParser> {
-    let found = PARSERS.iter().find(|(patterns, _)| patterns.iter().any(|pattern| matches(pattern, path)));
-    found.map(|(_, parser)| *parser).or(is_dockerfile(path).then_some(parse_inline_specifiers))
+    let entry = PARSERS.iter().find(|(patterns, _)| patterns.iter().any(|pattern| matches(pattern, path)));
+    entry.map(|(_, parser)| *parser).or(is_dockerfile(path).then_some(parse_inline_specifiers))
 }
 
 /// Extracts the ASCII characters of a file. This also handles UTF-16, in which PowerShell saves the output of
@@ -75,7 +75,7 @@ pub(super) fn decode(bytes: &[u8]) -> String {
 
 fn find_package(name: &str) -> Option<(&'static str, ClientLibrary)> {
     let name = name.to_ascii_lowercase().replace('_', "-");
-    Registry::PyPi.packages().chain(Registry::Cargo.packages()).find(|(known, _)| *known == name)
+    Registry::PyPi.packages().chain(Registry::Cargo.packages()).find(|(package, _)| *package == name)
 }
 
 /// Parses Python requirement specifiers, on their own lines or in quotes, and Poetry and Pipenv tables.
@@ -83,24 +83,25 @@ fn parse_requirements(text: &str) -> Vec<Dependency> {
     let lines = text.lines().filter_map(|line| line.split('#').next()).zip(1..);
     let relevant =
         lines.filter(|(line, _)| !["name", "keywords", "module"].iter().any(|key| line.starts_with(key)));
-    let found = relevant.flat_map(|(line, number)| {
+    let specified = relevant.flat_map(|(line, number)| {
         let starts = std::iter::once(0).chain(line.match_indices(['"', '\'']).map(|(at, _)| at + 1));
         starts.filter_map(move |start| parse_specifier(line[start..].trim_start(), number))
     });
+
     // kafka-python's former name is a common word, so it counts only as a line of its own.
     let former = text.lines().zip(1..).filter(|(line, _)| *line == "kafka" || line.starts_with("kafka==1."));
-    found
+    specified
         .chain(former.map(|(_, line)| Dependency::new(("kafka", ClientLibrary::KafkaPython), "", line)))
         .collect()
 }
 
 /// Parses requirement specifiers anywhere in a line, such as after `pip install` or in a conda or tox list.
 fn parse_inline_specifiers(text: &str) -> Vec<Dependency> {
-    let found = uncommented_words(text).filter_map(|(word, line)| {
+    let dependencies = uncommented_words(text).filter_map(|(word, line)| {
         let name = word.strip_prefix("python-").unwrap_or(word);
-        parse_specifier(name, line).filter(|one| !one.requirement.is_empty())
+        parse_specifier(name, line).filter(|dependency| !dependency.requirement.is_empty())
     });
-    found.collect()
+    dependencies.collect()
 }
 
 /// Parses the `version.py` of a copy of kafka-python.
@@ -147,7 +148,10 @@ fn parse_specifier(text: &str, line: usize) -> Option<Dependency> {
 fn parse_fork(name: &str, line: usize) -> Option<Dependency> {
     let (maintainer, library) = name.split_once(['-', '_'])?;
     let is_add_on = matches!(maintainer, "types" | "pytest" | "python" | "mock" | "fake");
-    let dependency = Dependency::new(find_package(library).filter(|_| !is_add_on)?, "", line);
+    if is_add_on {
+        return None;
+    }
+    let dependency = Dependency::new(find_package(library)?, "", line);
     Some(Dependency { is_fork: true, ..dependency })
 }
 
@@ -181,27 +185,33 @@ fn parse_pipfile_lock(text: &str) -> Vec<Dependency> {
 fn parse_go_mod(text: &str) -> Vec<Dependency> {
     let required = text.lines().zip(1..).filter_map(|(line, number)| {
         let code = line.split("//").next()?;
-        let known = |side: &str| {
+        let package_in = |side: &str| {
             let module = side.rsplit_once(" v").map_or(side, |(module, _)| module).trim_end();
             let module = module.trim_end_matches("/v2").trim_end_matches(".v1");
             Registry::Go.packages().find(|(path, _)| module.ends_with(path))
         };
+
         let target = code.rsplit("=>").next()?;
         // A fork's version does not identify the upstream release.
-        let ((path, library), version) = match known(target) {
+        let ((path, library), version) = match package_in(target) {
             Some(package) => (package, target.rsplit_once(" v")?.1),
-            None => (known(code.split_once("=>")?.0)?, ""),
+            None => (package_in(code.split_once("=>")?.0)?, ""),
         };
+
         // An indirect dependency is irrelevant to the project's configuration files.
-        (library.family().is_go() || !line.contains("// indirect")).then_some(())?;
+        if !library.family().is_go() && line.contains("// indirect") {
+            return None;
+        }
         let dependency = Dependency::new((path.rsplit('/').next()?, library), version, number);
         Some((line.contains("=>"), dependency))
     });
+
     let (replaced, mut required): (Vec<_>, Vec<_>) = required.partition(|(is_replaced, _)| *is_replaced);
     for (_, dependency) in &mut required {
-        if let Some((_, other)) = replaced.iter().find(|(_, other)| other.library == dependency.library) {
-            dependency.requirement = other.requirement.clone();
-            dependency.line = other.line;
+        if let Some((_, replacement)) = replaced.iter().find(|(_, other)| other.library == dependency.library)
+        {
+            dependency.requirement = replacement.requirement.clone();
+            dependency.line = replacement.line;
         }
     }
     required.into_iter().map(|(_, dependency)| dependency).collect()

@@ -43,32 +43,41 @@ pub(crate) struct SelectedRelease {
 pub(crate) fn release_of(library: ClientLibrary, directory: &Path, files: &Files) -> Option<SelectedRelease> {
     let is_any_binding = matches!(library, ClientLibrary::Librdkafka | ClientLibrary::LibrdkafkaOrJava);
     let provides = |dependency: &Dependency| {
-        dependency.library == library || is_any_binding && dependency.library.family() == library.family()
+        dependency.library == library || (is_any_binding && dependency.library.family() == library.family())
     };
+
     let mut nearest = None;
     for directory in files.ancestors(directory) {
         let declared = files.cached(directory, || read_directory(directory, files));
         // Above the project that declares the dependency, only a workspace's lock file applies.
         let is_declared = nearest.is_some();
-        let relevant =
-            declared.0.iter().filter(|(one, ..)| provides(one) && (one.is_central || !is_declared));
+        let relevant = declared
+            .0
+            .iter()
+            .filter(|(dependency, ..)| provides(dependency) && (dependency.is_central || !is_declared));
         for (dependency, location, priority) in relevant.clone() {
             let (version, explanation) = requirement::select_release(dependency);
             let fork = if dependency.is_fork { "a fork of " } else { "" };
             let because = format!("{location}: {fork}{}{explanation}", dependency.package);
             let release = DeclaredReleases { releases: VersionSet::one(version), because };
-            if let Some(exact) = requirement::exact_version(&dependency.requirement) {
-                let contradicts = |(other, _, rank): &&(Dependency, String, Priority)| {
-                    let pins_other_version = rank == priority
-                        && requirement::exact_version(&other.requirement).is_some_and(|one| one != exact);
-                    other.package == dependency.package
-                        && (pins_other_version || *priority == Priority::Development && rank < priority)
-                };
-                let Some((_, other, _)) = relevant.clone().find(contradicts) else {
-                    let is_newer = requirement::is_newer_than_tables(dependency);
-                    let source = if is_newer { ReleaseSource::Newer } else { ReleaseSource::Pinned };
-                    return Some(SelectedRelease { release, source, is_fork: false });
-                };
+
+            let Some(exact) = requirement::exact_version(&dependency.requirement) else {
+                nearest.get_or_insert(SelectedRelease {
+                    release,
+                    source: ReleaseSource::Allowed,
+                    is_fork: dependency.is_fork,
+                });
+                continue;
+            };
+
+            // An exact version ends the search. It is only a guess if another declaration contradicts it.
+            let contradicts = |(other, _, rank): &&(Dependency, String, Priority)| {
+                let pins_other_version = rank == priority
+                    && requirement::exact_version(&other.requirement).is_some_and(|pinned| pinned != exact);
+                let is_closer_to_production = *priority == Priority::Development && rank < priority;
+                other.package == dependency.package && (pins_other_version || is_closer_to_production)
+            };
+            if let Some((_, other, _)) = relevant.clone().find(contradicts) {
                 let because = format!("a guess from {} ({other} allows another version)", release.because);
                 return Some(SelectedRelease {
                     release: DeclaredReleases { because, ..release },
@@ -76,11 +85,10 @@ pub(crate) fn release_of(library: ClientLibrary, directory: &Path, files: &Files
                     is_fork: false,
                 });
             }
-            nearest.get_or_insert(SelectedRelease {
-                release,
-                source: ReleaseSource::Allowed,
-                is_fork: dependency.is_fork,
-            });
+
+            let is_newer = requirement::is_newer_than_tables(dependency);
+            let source = if is_newer { ReleaseSource::Newer } else { ReleaseSource::Pinned };
+            return Some(SelectedRelease { release, source, is_fork: false });
         }
     }
     nearest
@@ -99,6 +107,7 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
         paths.extend(files.list(&requirements).iter().map(|entry| entry.path.clone()));
     }
     paths.extend(project_references::transitive_references(&paths, files));
+
     let mut declared = Vec::new();
     let mut next = 0;
     let listed = paths.len();
@@ -108,14 +117,21 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
         let Some(parse) = manifests::parser_for(&name) else { continue };
         let Ok(source) = files.scan(&path) else { continue };
         let text = manifests::decode(source.bytes());
-        for other in manifests::referenced_files(&text).filter(|_| next <= listed) {
-            // In an image, the project is in a directory such as `/app`.
-            let suffixes =
-                [other].into_iter().chain(other.match_indices('/').map(|(at, _)| &other[at + 1..]));
-            let mut candidates = suffixes.map(|suffix| normalize_path(path.with_file_name(suffix)));
-            let found = candidates.find(|one| one.starts_with(directory) && files.file_system().is_file(one));
-            paths.extend(found.filter(|found| !paths.contains(found)));
+
+        let is_listed = next <= listed;
+        if is_listed {
+            for reference in manifests::referenced_files(&text) {
+                // In an image, the project is in a directory such as `/app`.
+                let suffixes = [reference]
+                    .into_iter()
+                    .chain(reference.match_indices('/').map(|(at, _)| &reference[at + 1..]));
+                let mut candidates = suffixes.map(|suffix| normalize_path(path.with_file_name(suffix)));
+                let target =
+                    candidates.find(|file| file.starts_with(directory) && files.file_system().is_file(file));
+                paths.extend(target.filter(|target| !paths.contains(target)));
+            }
         }
+
         for dependency in parse(&text) {
             let location = format!("{}:{}", source.name(), dependency.line);
             let priority = match dependency.is_central {
@@ -126,12 +142,14 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
             declared.push((dependency, location, priority));
         }
     }
+
     if let Some(source) = paths.iter().find_map(|path| kafka_python_version_file(path, files))
         && let Some(dependency) = manifests::parse_version_file(&manifests::decode(source.bytes()))
     {
         let location = format!("{}:{}", source.name(), dependency.line);
         declared.push((dependency, location, Priority::Vendored));
     }
+
     declared.sort_by_key(|(dependency, _, priority)| (dependency.is_fork, *priority));
     DeclaredDependencies(declared)
 }

@@ -17,13 +17,13 @@ const MAX_PROJECTS: usize = 500;
 pub(super) fn transitive_references(paths: &[PathBuf], files: &Files) -> Vec<PathBuf> {
     let mut level: Vec<PathBuf> = paths.iter().filter(|path| is_project(path)).cloned().collect();
     let mut seen: HashSet<PathBuf> = level.iter().cloned().collect();
-    let mut found = Vec::new();
-    while !level.is_empty() && found.len() < MAX_PROJECTS {
+    let mut referenced = Vec::new();
+    while !level.is_empty() && referenced.len() < MAX_PROJECTS {
         let next = level.iter().filter_map(|project| direct_references(project, files)).flatten();
         level = next.filter(|project| seen.insert(project.clone())).collect();
-        found.extend_from_slice(&level);
+        referenced.extend_from_slice(&level);
     }
-    found
+    referenced
 }
 
 fn is_project(path: &Path) -> bool {

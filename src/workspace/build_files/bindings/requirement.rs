@@ -30,6 +30,7 @@ pub(super) fn select_release(dependency: &Dependency) -> (Version, String) {
     let Dependency { package, library, requirement, .. } = dependency;
     let family = library.family();
     let parse = |number: &str| Version::parse_qualified(&format!("{family}-{number}"));
+
     if *package == "kafka-python-ng"
         && let Some(base) = parse("2.0.2")
     {
@@ -40,19 +41,23 @@ pub(super) fn select_release(dependency: &Dependency) -> (Version, String) {
     {
         return (last.nearest_release(), ", its name until 1.3.5; using the nearest measured release".into());
     }
+
     if let Some(number) = exact_version(requirement) {
         let bundled =
             BUNDLED.iter().find(|(binding, numbers, _)| binding == library && numbers.contains(&number));
         if let Some(version) = parse(bundled.map_or(number, |(.., library)| library)) {
             let nearest = version.nearest_release();
-            let note = match version {
-                _ if nearest == version => "",
-                _ if version.is_newer_than_tables() => " is newer than any known release",
-                _ => "; using the nearest measured release",
+            let note = if nearest == version {
+                ""
+            } else if version.is_newer_than_tables() {
+                " is newer than any known release"
+            } else {
+                "; using the nearest measured release"
             };
             return (nearest, format!(" {number}{note}"));
         }
     }
+
     let allowed =
         VersionSet::all_of(family).iter().rfind(|release| meets_upper_bounds(*release, requirement));
     let release =

@@ -21,21 +21,25 @@ pub(super) fn read(
     let prefix = file_name(path).split('.').next().unwrap_or_default();
     let entry = |(group, artifact): (String, String), value: &Spanned<Value>| {
         let version = version_of(catalog, value);
-        let evidence =
-            Coordinates::kind(&group, &artifact).zip(version.as_ref()).map(|(kind, (version, at, name))| {
-                let label = if artifact.is_empty() { &group } else { &artifact };
-                let guess_reason =
-                    name.is_some_and(&is_overridden).then_some("the settings script overrides it");
+        let evidence = if let Some(kind) = Coordinates::kind(&group, &artifact)
+            && let Some((version, at, name)) = &version
+        {
+            let label = if artifact.is_empty() { &group } else { &artifact };
+            let guess_reason = name.is_some_and(&is_overridden).then_some("the settings script overrides it");
+            Some(
                 Evidence::new(kind, label, version, path, line_of(text, *at), *name)
-                    .mark_as_guess(guess_reason)
-            });
+                    .mark_as_guess(guess_reason),
+            )
+        } else {
+            None
+        };
         Coordinates { group, artifact, has_version: version.is_some(), evidence }
     };
+
     let libraries = catalog.libraries().into_iter().map(|library| {
         (format!("{prefix}.{}", library.accessor), entry((library.group, library.artifact), library.entry))
     });
-    let mut found: Vec<_> = libraries.collect();
-    found.extend(catalog.plugins.iter().filter_map(|(name, plugin)| {
+    let plugins = catalog.plugins.iter().filter_map(|(name, plugin)| {
         let id = match plugin.get_ref() {
             Value::String(text) => text.split(':').next()?,
             table => table.get("id")?.as_str()?,
@@ -44,8 +48,8 @@ pub(super) fn read(
             format!("{prefix}.plugins.{}", Catalog::accessor(name)),
             entry((id.into(), String::new()), plugin),
         ))
-    }));
-    found
+    });
+    libraries.chain(plugins).collect()
 }
 
 /// Returns the line, accessor and value of each version in a catalogue. For example, the accessor of

@@ -86,7 +86,8 @@ pub(super) struct Declarations {
 
 impl Declarations {
     pub(super) fn of(sources: &GradleSources, files: &Files) -> Self {
-        let mut collector = GradleCollector { sources, found: Self::default() };
+        let mut collector = GradleCollector { sources, declarations: Self::default() };
+
         // Any project may apply the classes in `buildSrc`.
         let is_class = |script: &&VisibleScript| {
             script.owner.starts_with(&sources.root) && !sources.file_name(script).contains(".gradle")
@@ -94,6 +95,7 @@ impl Declarations {
         for class in sources.scripts.iter().rev().filter(is_class) {
             collector.visit(class, true, false);
         }
+
         let directories = sources.directory.ancestors().take_while(|above| above.starts_with(&sources.root));
         let mut before_management = 0;
         for applied in GradleProject::of(&sources.directory, directories, files).scripts {
@@ -104,31 +106,32 @@ impl Declarations {
             {
                 collector.visit(script, applied.is_own, !applied.is_conditional);
             }
-            if !applied.is_own && !collector.found.is_managed {
-                before_management = collector.found.all.len();
+            if !applied.is_own && !collector.declarations.is_managed {
+                before_management = collector.declarations.all.len();
             }
         }
+
         // Spring's dependency management is a resolution rule too, and may override the earlier rule of a parent script.
-        let Self { all, is_managed, .. } = &mut collector.found;
-        for rule in all[..before_management].iter_mut().filter(|item| item.usage == Usage::Substituted) {
+        let Self { all, is_managed, .. } = &mut collector.declarations;
+        for rule in all[..before_management].iter_mut().filter(|rule| rule.usage == Usage::Substituted) {
             rule.scope.is_certain &= !*is_managed;
         }
-        collector.found
+        collector.declarations
     }
 }
 
 struct GradleCollector<'a> {
     sources: &'a GradleSources,
-    found: Declarations,
+    declarations: Declarations,
 }
 
 impl GradleCollector<'_> {
     /// Collects the declarations of a script. `is_own` is true if its top level configures this project.
     fn visit(&mut self, script: &VisibleScript, is_own: bool, is_certain: bool) {
-        for (statement, own) in script.model.statements_for(&self.sources.directory, is_own) {
-            let is_certain = is_certain && !own.is_conditional;
-            let scope = GradleScope { is_runtime: !own.is_for_tests, is_certain, is_local: true };
-            self.add_statement(script, statement, &own.project_paths, scope);
+        for (statement, context) in script.model.statements_for(&self.sources.directory, is_own) {
+            let is_certain = is_certain && !context.is_conditional;
+            let scope = GradleScope { is_runtime: !context.is_for_tests, is_certain, is_local: true };
+            self.add_statement(script, statement, &context.project_paths, scope);
         }
     }
 
@@ -140,13 +143,17 @@ impl GradleCollector<'_> {
         mut scope: GradleScope,
     ) {
         let first = statement.identifiers().next().unwrap_or_default();
-        self.found.is_managed |= first == "dependencyManagement";
-        let usage = if first == "exclude" || statement.has_word(&["false"]) && statement.has_word(&["apply"])
-        {
+        self.declarations.is_managed |= first == "dependencyManagement";
+
+        let is_unapplied_plugin = statement.has_word(&["false"]) && statement.has_word(&["apply"]);
+        if first == "exclude" || is_unapplied_plugin {
             return;
-        } else if statement.has_word(&["useVersion", "dependencySet"]) {
+        }
+        if statement.has_word(&["useVersion", "dependencySet"]) {
             return self.add_group_rule(script, statement, scope);
-        } else if statement.has_word(&["force", "forcedModules", "setForcedModules"])
+        }
+
+        let usage = if statement.has_word(&["force", "forcedModules", "setForcedModules"])
             && !statement.has_word(&["true"])
         {
             Usage::Forced
@@ -169,6 +176,7 @@ impl GradleCollector<'_> {
                 || statement.has_word(&["platform", "enforcedPlatform"]);
             if is_constraint { Usage::Constraint } else { Usage::Dependency }
         };
+
         let declaration = Declaration {
             artifact: CLIENTS.into(),
             usage,
@@ -183,10 +191,13 @@ impl GradleCollector<'_> {
         for coordinates in self.sources.coordinates_in(script, statement) {
             self.add_coordinates(script, statement, coordinates, declaration.clone());
         }
+
         if !project_paths.is_empty() && !self.excludes_clients(script, statement) {
             let directories = project_paths.iter().map(|path| self.sources.root.join(path));
-            self.found.enforced_projects.extend(directories.clone().filter(|_| declaration.is_strict));
-            self.found.projects.extend(directories.map(|directory| (directory, scope)));
+            if declaration.is_strict {
+                self.declarations.enforced_projects.extend(directories.clone());
+            }
+            self.declarations.projects.extend(directories.map(|directory| (directory, scope)));
         }
     }
 
@@ -201,37 +212,44 @@ impl GradleCollector<'_> {
         if artifact.is_empty() {
             return self.add_plugin(group, declaration);
         }
+
         let is_bom = statement.has_word(&["platform", "enforcedPlatform", "mavenBom"]);
-        let has_release = evidence.as_ref().is_some_and(|one| one.newest_release().is_some());
+        let has_release = evidence.as_ref().and_then(Evidence::newest_release).is_some();
         let kind = ArtifactKind::of(group, artifact)
             .filter(|kind| has_release || !matches!(kind, ArtifactKind::Fork));
         if kind.is_none()
             && !self.excludes_clients(script, statement)
             && (is_bom || declaration.usage == Usage::Dependency)
         {
-            self.found.artifacts.push((artifact.clone(), declaration.scope));
+            self.declarations.artifacts.push((artifact.clone(), declaration.scope));
         }
-        declaration.version = match (kind, evidence) {
-            (Some(kind), _) if kind.is_bom() != is_bom => return,
-            (Some(kind), _) => {
+
+        declaration.version = match kind {
+            Some(kind) if kind.is_bom() != is_bom => return,
+            Some(kind) => {
                 let rich = ["strictly", "require", "prefer"].into_iter().find_map(|word| {
                     Some((word, statement.descendants().find_map(|inner| inner.offset_after(word))?))
                 });
                 let rich_evidence = rich.map(|(word, at)| {
                     let mut evidence = self.sources.variables.version_after(script.index, at, kind, artifact);
                     declaration.is_strict |= word == "strictly";
-                    evidence.version.insert_str(0, if word == "prefer" { "+!!" } else { "" });
+                    if word == "prefer" {
+                        evidence.version.insert_str(0, "+!!");
+                    }
                     evidence
                 });
                 rich_evidence
                     .or_else(|| evidence.clone())
                     .map_or(GradleVersion::Missing, GradleVersion::Known)
             }
-            _ if is_bom && may_manage_clients(group, artifact) => GradleVersion::Unlisted(artifact.clone()),
-            _ if is_bom || !may_depend_on_clients(group, artifact) => return,
-            _ if *has_version => GradleVersion::Unlisted(artifact.clone()),
-            _ => GradleVersion::Missing,
+            None if is_bom && may_manage_clients(group, artifact) => {
+                GradleVersion::Unlisted(artifact.clone())
+            }
+            None if is_bom || !may_depend_on_clients(group, artifact) => return,
+            None if *has_version => GradleVersion::Unlisted(artifact.clone()),
+            None => GradleVersion::Missing,
         };
+
         if let GradleVersion::Known(evidence) = &mut declaration.version {
             let is_forced = |inner: GradleStatement<'_>| {
                 inner.has_word(&["force", "isForce"]) && inner.has_word(&["true"])
@@ -242,6 +260,7 @@ impl GradleCollector<'_> {
                 self.apply_property(evidence);
             }
         }
+
         // A versionless Micronaut library implies that Micronaut's plugin is applied, perhaps by another
         // plugin.
         if artifact.ends_with("micronaut-kafka")
@@ -249,24 +268,29 @@ impl GradleCollector<'_> {
             && let Some(platform) = self.micronaut_platform()
         {
             let version = GradleVersion::Known(platform);
-            self.found.all.push(Declaration { usage: Usage::Constraint, version, ..declaration.clone() });
+            self.declarations.all.push(Declaration {
+                usage: Usage::Constraint,
+                version,
+                ..declaration.clone()
+            });
         }
+
         if !is_bom {
             declaration.artifact.clone_from(artifact);
             declaration.excludes_clients = artifact != CLIENTS && self.excludes_clients(script, statement);
         }
-        self.found.all.push(declaration);
+        self.declarations.all.push(declaration);
     }
 
     fn add_plugin(&mut self, id: &str, declaration: Declaration) {
-        self.found.is_managed |= id == MANAGEMENT_PLUGIN;
+        self.declarations.is_managed |= id == MANAGEMENT_PLUGIN;
         if id == SPRING_BOOT_PLUGIN {
             self.add_spring_boot_bom(&Declaration { usage: Usage::BootPlugin, ..declaration });
         } else if id.starts_with("io.micronaut.") {
             let version = self
                 .micronaut_platform()
                 .map_or_else(|| GradleVersion::Unlisted(id.into()), GradleVersion::Known);
-            self.found.all.push(Declaration { usage: Usage::Constraint, version, ..declaration });
+            self.declarations.all.push(Declaration { usage: Usage::Constraint, version, ..declaration });
         }
     }
 
@@ -280,40 +304,48 @@ impl GradleCollector<'_> {
     /// Adds Spring Boot's BOM with the version of its plugin, which any script may declare.
     fn add_spring_boot_bom(&mut self, declaration: &Declaration) {
         let GradleSources { scripts, aliases, boot_plugin, .. } = self.sources;
-        let inline = scripts.iter().flat_map(|script| &script.coordinates).map(|(_, one)| one);
-        let plugin = inline.chain(aliases.iter().map(|alias| &alias.coordinates)).find_map(|one| {
-            let is_plugin = one.group == SPRING_BOOT_PLUGIN
-                && (one.artifact.is_empty() || one.artifact.replace('.', "-").ends_with("-gradle-plugin"));
-            one.evidence.clone().filter(|_| is_plugin)
-        });
-        let plugin = boot_plugin.clone().or(plugin);
+        let inline =
+            scripts.iter().flat_map(|script| &script.coordinates).map(|(_, coordinates)| coordinates);
+        let is_plugin = |Coordinates { group, artifact, .. }: &&Coordinates| {
+            group == SPRING_BOOT_PLUGIN
+                && (artifact.is_empty() || artifact.replace('.', "-").ends_with("-gradle-plugin"))
+        };
+        let declared = inline
+            .chain(aliases.iter().map(|alias| &alias.coordinates))
+            .filter(is_plugin)
+            .find_map(|plugin| plugin.evidence.clone());
+        let plugin = boot_plugin.clone().or(declared);
+
         let version = plugin.map_or(GradleVersion::Unlisted(SPRING_BOOT_PLUGIN.into()), |mut evidence| {
             if declaration.usage != Usage::Constraint {
                 self.apply_property(&mut evidence);
             }
             GradleVersion::Known(evidence)
         });
-        self.found.all.push(Declaration { version, ..declaration.clone() });
+        self.declarations.all.push(Declaration { version, ..declaration.clone() });
     }
 
     /// Overrides a BOM's Kafka version with a project property, as Spring's dependency management does.
     fn apply_property(&self, bom: &mut Evidence) {
         let library = bom.framework.as_ref().and_then(|framework| Library::named(framework.library));
         let Some(name) = library.map_or(Some("kafka.version"), |library| library.property) else { return };
+
         let GradleSources { scripts, variables, .. } = self.sources;
         let assigned = scripts.iter().find_map(|script| {
             memchr::memmem::find(self.sources.script(script).text().as_bytes(), name.as_bytes())?;
             let literals = self.sources.script(script).literals();
-            let statement = |at| {
-                script.model.statements.innermost_at(at).filter(|one| one.has_word(&["ext", "extra", "set"]))
+            let is_in_assignment = |at| {
+                let statement = script.model.statements.innermost_at(at);
+                statement.is_some_and(|statement| statement.has_word(&["ext", "extra", "set"]))
             };
             let key =
-                literals.iter().find(|literal| literal.text == name && statement(literal.start).is_some())?;
+                literals.iter().find(|literal| literal.text == name && is_in_assignment(literal.start))?;
             Some(variables.version_after(script.index, key.end, ArtifactKind::Clients, CLIENTS))
         });
+
         let literal = variables
             .version_in_variable(name, ArtifactKind::Clients, CLIENTS)
-            .filter(|one| one.path.extension() != Some("toml".as_ref()));
+            .filter(|evidence| evidence.path.extension() != Some("toml".as_ref()));
         if let Some(evidence) = literal.or(assigned) {
             *bom = evidence;
         }
@@ -331,29 +363,25 @@ impl GradleCollector<'_> {
         let heads = || conditions.iter().chain([&statement]);
         let end = statement.offset_after("useVersion");
         let names: Vec<_> = heads()
-            .flat_map(|one| {
-                self.sources.literals(
-                    script,
-                    one.head_span().start..one.head_span().end.min(end.unwrap_or(usize::MAX)),
-                )
+            .flat_map(|head| {
+                let span = head.head_span();
+                self.sources.literals(script, span.start..span.end.min(end.unwrap_or(usize::MAX)))
             })
             .collect();
         if !names.iter().any(|name| name.starts_with(KAFKA_GROUP) || name.starts_with("kafka")) {
             return;
         }
+
         scope.is_certain &= end.is_some()
             && names.iter().all(|name| [KAFKA_GROUP, CLIENTS].contains(name))
-            && !heads().any(|one| one.head().contains('!'));
+            && !heads().any(|head| head.head().contains('!'));
+
         let at = end.or_else(|| statement.offset_after("version")).unwrap_or(statement.span().start);
-        self.found.all.push(Declaration {
+        let version = self.sources.variables.version_after(script.index, at, ArtifactKind::Clients, CLIENTS);
+        self.declarations.all.push(Declaration {
             artifact: CLIENTS.into(),
             usage: if end.is_some() { Usage::Substituted } else { Usage::Managed },
-            version: GradleVersion::Known(self.sources.variables.version_after(
-                script.index,
-                at,
-                ArtifactKind::Clients,
-                CLIENTS,
-            )),
+            version: GradleVersion::Known(version),
             is_strict: false,
             excludes_clients: false,
             scope,
@@ -362,11 +390,14 @@ impl GradleCollector<'_> {
 
     fn excludes_clients(&self, script: &VisibleScript, dependency: GradleStatement<'_>) -> bool {
         dependency.descendants().any(|inner| {
-            let names = || self.sources.literals(script, inner.head_span());
-            inner.has_word(&["transitive", "isTransitive"]) && inner.has_word(&["false"])
-                || inner.has_word(&["exclude"])
-                    && !names().is_empty()
-                    && names().iter().all(|name| [KAFKA_GROUP, CLIENTS, "*"].contains(name))
+            if inner.has_word(&["transitive", "isTransitive"]) && inner.has_word(&["false"]) {
+                return true;
+            }
+            if !inner.has_word(&["exclude"]) {
+                return false;
+            }
+            let names = self.sources.literals(script, inner.head_span());
+            !names.is_empty() && names.iter().all(|name| [KAFKA_GROUP, CLIENTS, "*"].contains(name))
         })
     }
 }

@@ -41,21 +41,25 @@ impl GradleProjects {
     /// then to any version in its files.
     pub(super) fn read(&mut self, directory: &Path, top: &Path, files: &mut BuildFileCache) -> Vec<Evidence> {
         let locked = locks::read_gradle(directory, files);
-        if !locked.is_empty()
-            || scripts_in(directory, files).is_empty() && catalogs_in(directory, files).is_empty()
-        {
+        if !locked.is_empty() {
             return locked;
         }
-        let own = Vec::from_iter(self.resolve_release(directory, top, files));
+        if scripts_in(directory, files).is_empty() && catalogs_in(directory, files).is_empty() {
+            return Vec::new();
+        }
+
+        let project_release = Vec::from_iter(self.resolve_release(directory, top, files));
         let subproject_releases = || {
             let directories = subprojects(directory, files);
             directories.iter().filter_map(|subproject| self.resolve_release(subproject, top, files)).collect()
         };
-        let found = Evidence::first_understood(iter::once(own).chain(iter::once_with(subproject_releases)));
-        if found.is_empty() {
+        let resolved = Evidence::first_understood(
+            iter::once(project_release).chain(iter::once_with(subproject_releases)),
+        );
+        if resolved.is_empty() {
             fallback_evidence(&GradleSources::read(directory, top, files, &mut self.directories))
         } else {
-            found
+            resolved
         }
     }
 
@@ -65,16 +69,20 @@ impl GradleProjects {
         top: &Path,
         files: &mut BuildFileCache,
     ) -> Option<Evidence> {
-        let own = self.declarations(directory, top, files);
-        let mut all = own.all.clone();
-        let mut pending = own.projects.clone();
+        let local = self.declarations(directory, top, files);
+        let mut applicable = local.all.clone();
+
+        let mut pending = local.projects.clone();
         let mut seen = HashSet::default();
-        while let Some((project, outer)) = pending.pop().filter(|_| seen.len() < MAX_PROJECTS) {
+        while seen.len() < MAX_PROJECTS
+            && let Some((project, outer)) = pending.pop()
+        {
             if !seen.insert((project.clone(), outer.is_runtime, outer.is_certain))
                 || !project.starts_with(top)
             {
                 continue;
             }
+
             let other = self.declarations(&project, top, files);
             let inherited = |scope: GradleScope| {
                 scope.is_runtime.then_some(GradleScope {
@@ -83,18 +91,22 @@ impl GradleProjects {
                     ..outer
                 })
             };
+
             // Resolution rules and Spring's management only apply to the project that has them.
-            let exported =
-                other.all.iter().filter(|item| matches!(item.usage, Usage::Dependency | Usage::Constraint));
-            all.extend(exported.filter_map(|item| {
-                let is_strict = item.is_strict || own.enforced_projects.contains(&project);
-                Some(Declaration { scope: inherited(item.scope)?, is_strict, ..item.clone() })
+            let exported = other
+                .all
+                .iter()
+                .filter(|declaration| matches!(declaration.usage, Usage::Dependency | Usage::Constraint));
+            applicable.extend(exported.filter_map(|declaration| {
+                let is_strict = declaration.is_strict || local.enforced_projects.contains(&project);
+                Some(Declaration { scope: inherited(declaration.scope)?, is_strict, ..declaration.clone() })
             }));
             pending.extend(
                 other.projects.iter().filter_map(|(next, scope)| Some((next.clone(), inherited(*scope)?))),
             );
         }
-        resolve::resolve_release(&all, own.is_managed)
+
+        resolve::resolve_release(&applicable, local.is_managed)
     }
 
     fn declarations(
@@ -105,17 +117,18 @@ impl GradleProjects {
     ) -> Arc<Declarations> {
         let read = || {
             let sources = GradleSources::read(directory, top, files, &mut self.directories);
-            let mut found = Declarations::of(&sources, &files.layout);
+            let mut declarations = Declarations::of(&sources, &files.layout);
+
             let included = self
                 .included
                 .entry(sources.root.clone())
                 .or_insert_with(|| included_projects(&sources.root, top, files));
-            let substituted = found
+            let substituted = declarations
                 .artifacts
                 .iter()
                 .filter_map(|(name, scope)| Some((included.get(name)?.clone(), *scope)));
-            found.projects.extend(substituted);
-            Arc::new(found)
+            declarations.projects.extend(substituted);
+            Arc::new(declarations)
         };
         Arc::clone(self.declarations.entry(directory.to_owned()).or_insert_with(read))
     }
@@ -129,12 +142,13 @@ impl GradleProjects {
         files: &mut BuildFileCache,
     ) -> Vec<Evidence> {
         let declarations = self.declarations(directory, top, files);
-        let applied = declarations.all.iter().filter_map(|item| match &item.version {
+        let applied = declarations.all.iter().filter_map(|declaration| match &declaration.version {
             GradleVersion::Known(evidence) => Some(evidence.clone()),
             _ => None,
         });
         let sources = GradleSources::read(directory, top, files, &mut self.directories);
-        applied.chain(declared_coordinates(&sources).filter_map(|item| item.evidence.clone())).collect()
+        let declared = declared_coordinates(&sources).filter_map(|coordinates| coordinates.evidence.clone());
+        applied.chain(declared).collect()
     }
 }
 
@@ -142,7 +156,7 @@ impl GradleProjects {
 fn declared_coordinates(sources: &GradleSources) -> impl DoubleEndedIterator<Item = &Coordinates> + Clone {
     let scripts = sources.scripts.iter().filter(|script| script.owner == sources.directory);
     let aliases = sources.aliases.iter().filter(|alias| alias.owner == sources.directory);
-    let inline = scripts.flat_map(|script| &script.coordinates).map(|(_, item)| item);
+    let inline = scripts.flat_map(|script| &script.coordinates).map(|(_, coordinates)| coordinates);
     inline.chain(aliases.map(|alias| &alias.coordinates))
 }
 
@@ -171,15 +185,16 @@ fn subprojects(directory: &Path, files: &mut BuildFileCache) -> Vec<PathBuf> {
 
 /// Maps the name of each project in a build added by `includeBuild` to its directory.
 fn included_projects(root: &Path, top: &Path, files: &mut BuildFileCache) -> HashMap<String, PathBuf> {
-    let mut found = HashMap::default();
+    let mut projects = HashMap::default();
     let builds =
         settings_values(root, "includeBuild", files).into_iter().map(|path| normalize_path(root.join(path)));
     for build in builds.filter(|build| build.starts_with(top)) {
-        found.extend(subprojects(&build, files).into_iter().map(|path| (file_name(&path).to_owned(), path)));
+        projects
+            .extend(subprojects(&build, files).into_iter().map(|path| (file_name(&path).to_owned(), path)));
         let name = settings_values(&build, "rootProject.name", files).pop();
-        found.insert(name.unwrap_or_else(|| file_name(&build).to_owned()), build);
+        projects.insert(name.unwrap_or_else(|| file_name(&build).to_owned()), build);
     }
-    found
+    projects
 }
 
 /// Returns the strings that a settings file passes to the function, or assigns to the property, called

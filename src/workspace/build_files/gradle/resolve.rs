@@ -7,17 +7,19 @@ use super::declarations::{Declaration, GradleVersion, Usage};
 use crate::workspace::build_files::{evidence::Evidence, libraries::CLIENTS};
 
 /// Resolves the kafka-clients release on the runtime class path, falling back to the other class paths.
-pub(super) fn resolve_release(all: &[Declaration], is_managed: bool) -> Option<Evidence> {
-    let is_used = |item: &Declaration| item.usage == Usage::Dependency && !item.excludes_clients;
-    let has_runtime = all.iter().any(|item| item.scope.is_runtime && is_used(item));
-    let visible: Vec<_> = all.iter().filter(|item| item.scope.is_runtime || !has_runtime).collect();
-    let certain: Vec<_> = visible.iter().copied().filter(|item| item.scope.is_certain).collect();
+pub(super) fn resolve_release(declarations: &[Declaration], is_managed: bool) -> Option<Evidence> {
+    let has_runtime =
+        declarations.iter().any(|declared| declared.scope.is_runtime && may_bring_clients(declared));
+    let visible: Vec<_> =
+        declarations.iter().filter(|declared| declared.scope.is_runtime || !has_runtime).collect();
+    let certain: Vec<_> = visible.iter().copied().filter(|declared| declared.scope.is_certain).collect();
+
     match (select_clients_version(&certain, is_managed), select_clients_version(&visible, is_managed)) {
         (Some(certain), Some(possible)) if certain.says == possible.says && !possible.is_guess => {
             Some(certain)
         }
         (certain, Some(possible)) if possible.is_guess => {
-            Some(certain.map_or(possible.clone(), |item| item.mark_as_guess(possible.note)))
+            Some(certain.map_or(possible.clone(), |certain| certain.mark_as_guess(possible.note)))
         }
         (certain, possible) => {
             Some(certain.or(possible)?.mark_as_guess(Some("the build may or may not apply a declaration")))
@@ -25,19 +27,29 @@ pub(super) fn resolve_release(all: &[Declaration], is_managed: bool) -> Option<E
     }
 }
 
-fn select_clients_version(all: &[&Declaration], is_managed: bool) -> Option<Evidence> {
-    let declarations_of =
-        |artifact: &str| all.iter().copied().filter(|item| item.artifact == artifact).collect::<Vec<_>>();
-    let used = all.iter().filter(|item| item.usage == Usage::Dependency && !item.excludes_clients);
+fn may_bring_clients(declared: &Declaration) -> bool {
+    declared.usage == Usage::Dependency && !declared.excludes_clients
+}
+
+fn select_clients_version(declarations: &[&Declaration], is_managed: bool) -> Option<Evidence> {
+    let declarations_of = |artifact: &str| {
+        declarations.iter().copied().filter(|declared| declared.artifact == artifact).collect::<Vec<_>>()
+    };
+    let used = declarations.iter().filter(|declared| may_bring_clients(declared));
     let libraries: BTreeSet<&str> =
-        used.map(|item| &*item.artifact).filter(|name| *name != CLIENTS).collect();
+        used.map(|declared| &*declared.artifact).filter(|name| *name != CLIENTS).collect();
     let transitive: Vec<_> =
         libraries.iter().filter_map(|name| select_version(&declarations_of(name), &[], is_managed)).collect();
     let selected = select_version(&declarations_of(CLIENTS), &transitive, is_managed);
+
     // A versionless dependency implies that an unread plugin applies Spring Boot's BOM.
-    let boot = all.iter().find(|item| item.usage == Usage::BootPlugin && !is_managed);
-    let has_platform = all.iter().any(|item| item.usage == Usage::Constraint && item.artifact == CLIENTS);
-    let needs_bom = !has_platform && all.iter().any(|item| matches!(item.version, GradleVersion::Missing));
+    let boot = declarations.iter().find(|declared| declared.usage == Usage::BootPlugin && !is_managed);
+    let has_platform = declarations
+        .iter()
+        .any(|declared| declared.usage == Usage::Constraint && declared.artifact == CLIENTS);
+    let needs_bom = !has_platform
+        && declarations.iter().any(|declared| matches!(declared.version, GradleVersion::Missing));
+
     match (selected, boot.map(|boot| &boot.version)) {
         (None, Some(GradleVersion::Known(boot))) => Some(boot.clone()),
         (Some(GradleVersion::Known(evidence)), Some(GradleVersion::Known(boot)))
@@ -57,44 +69,47 @@ fn select_version(
     is_managed: bool,
 ) -> Option<GradleVersion> {
     let versions = |accepts: &dyn Fn(&Declaration) -> bool| -> Vec<&GradleVersion> {
-        let accepted = declarations.iter().filter(|item| accepts(item));
+        let accepted = declarations.iter().filter(|declared| accepts(declared));
         accepted
-            .map(|item| &item.version)
+            .map(|declared| &declared.version)
             .filter(|version| !matches!(version, GradleVersion::Missing))
             .collect()
     };
-    let with_usage = |usage| versions(&|item| item.usage == usage);
-    let managed = || {
-        let direct = versions(&|item| item.usage == Usage::Dependency && item.scope.is_local);
+    let with_usage = |usage| versions(&|declared| declared.usage == usage);
+    let is_known = |version: &&GradleVersion| matches!(version, GradleVersion::Known(_));
+
+    // The levels are in order of precedence. All but the last one fix a version.
+    let mut levels = vec![with_usage(Usage::Substituted)];
+    if is_managed {
+        let direct = versions(&|declared| declared.usage == Usage::Dependency && declared.scope.is_local);
         // The last BOM wins, and the plugin imports Spring Boot's first.
         let boms = [with_usage(Usage::BootPlugin), with_usage(Usage::ImportedBom)].concat();
-        let last = boms.iter().rposition(|bom| matches!(bom, GradleVersion::Known(_))).unwrap_or(0);
-        [direct, with_usage(Usage::Managed), boms[last..].to_vec()]
-    };
-    let fixed = [with_usage(Usage::Substituted)]
-        .into_iter()
-        .chain(is_managed.then(managed).into_iter().flatten())
-        .chain([with_usage(Usage::Forced), versions(&|item| item.is_strict)])
-        .filter(|level| !level.is_empty());
-    let mut levels: Vec<_> = fixed.collect();
-    let mut requests = versions(&|item| matches!(item.usage, Usage::Dependency | Usage::Constraint));
+        let last = boms.iter().rposition(is_known).unwrap_or(0);
+        levels.extend([direct, with_usage(Usage::Managed), boms[last..].to_vec()]);
+    }
+    levels.extend([with_usage(Usage::Forced), versions(&|declared| declared.is_strict)]);
+    levels.retain(|level| !level.is_empty());
+    let is_fixed = levels.iter().flatten().any(is_known);
+
+    let mut requests = versions(&|declared| matches!(declared.usage, Usage::Dependency | Usage::Constraint));
     requests.extend(transitive);
-    let is_fixed = levels.iter().flatten().any(|version| matches!(version, GradleVersion::Known(_)));
     levels.push(requests);
+
     // An unlisted BOM may or may not manage the artifact, so it does not hide the levels below it.
-    let deciding =
-        levels.iter().position(|level| level.iter().any(|item| matches!(item, GradleVersion::Known(_))));
+    let deciding = levels.iter().position(|level| level.iter().any(is_known));
     let unlisted =
         levels[..=deciding.unwrap_or(levels.len() - 1)].iter().flatten().find_map(|version| match version {
             GradleVersion::Unlisted(name) => Some(name),
             _ => None,
         });
     let Some(deciding) = deciding else { return unlisted.cloned().map(GradleVersion::Unlisted) };
-    let known = levels[deciding].iter().filter_map(|version| match version {
+
+    let candidates = levels[deciding].iter().filter_map(|version| match version {
         GradleVersion::Known(evidence) => Some(evidence),
         _ => None,
     });
-    let highest = Evidence::highest(known.clone())?;
+    let highest = Evidence::highest(candidates.clone())?;
+
     let all_agree = |versions: &[&GradleVersion]| {
         versions
             .iter()
@@ -102,7 +117,7 @@ fn select_version(
     };
     let guess_reason = if let Some(name) = unlisted {
         Some(format!("{name} may bring another version"))
-    } else if known.clone().any(is_dynamic_version)
+    } else if candidates.clone().any(is_dynamic_version)
         && !levels[deciding..].iter().all(|level| all_agree(level))
     {
         Some("a range or a preference yields to other versions".into())

@@ -20,13 +20,18 @@ impl SettingsScript<'_> {
     /// Returns the version of Spring Boot's plugin in a rule such as `if (requested.id.id == "…") useVersion(v)`.
     pub(super) fn boot_plugin_version(&self) -> Option<Evidence> {
         let text = Some(self.model.text.text()).filter(|text| text.contains("eachPlugin"))?;
+
         let ids = self.model.text.literals_from(0).filter(|id| id.text == SPRING_BOOT_PLUGIN);
         let rules = ids.filter_map(|id| {
-            let statement =
-                self.model.statements.innermost_at(id.start).filter(|own| own.is_inside(&["eachPlugin"]))?;
+            let statement = self
+                .model
+                .statements
+                .innermost_at(id.start)
+                .filter(|statement| statement.is_inside(&["eachPlugin"]))?;
             let rest = text[id.end..]
                 .trim_start_matches(|next: char| next.is_whitespace() || "){->:".contains(next));
             let at = text.len() - rest.strip_prefix("useVersion")?.len();
+
             let condition = text[..id.start].rsplit(['\n', '{', '}']).next()?.replace([' ', '\t'], "");
             let is_switch = |block: GradleStatement<'_>| {
                 block.has_word(&["when", "switch"]) && block.head().contains("(requested.id.id)")
@@ -37,6 +42,7 @@ impl SettingsScript<'_> {
             let conditions = ["", "case", "if(requested.id.id==", "if(requested.id.id.startsWith("];
             let is_certain = conditions.contains(&condition.trim_start_matches("else"))
                 && statement.ancestors().all(is_plain);
+
             let version =
                 self.variables.version_after(self.index, at, Coordinates::kind(id.text, "")?, id.text);
             Some(version.mark_as_guess((!is_certain).then_some("its plugin rule has a condition")))
@@ -49,14 +55,14 @@ impl SettingsScript<'_> {
         if !self.model.text.text().contains("versionCatalogs") {
             return Vec::new();
         }
+
         let mut entries = Vec::new();
         let mut bundles = Vec::new();
         for statement in self.model.statements.iter() {
             let Some(catalog) = catalog_of(statement) else { continue };
-            let Some(name) = self.literals(catalog).first().map(|own| own.0).or(catalog.identifiers().next())
-            else {
-                continue;
-            };
+            let quoted_name = self.literals(catalog).first().map(|(text, _)| *text);
+            let Some(name) = quoted_name.or(catalog.identifiers().next()) else { continue };
+
             let accessor = |kind: &str, alias: &str| format!("{name}.{kind}{}", Catalog::accessor(alias));
             let literals = self.literals(statement);
             let (alias, group, artifact, end) = match (statement.identifiers().next(), &literals[..]) {
@@ -79,9 +85,11 @@ impl SettingsScript<'_> {
             };
             entries.push((alias, self.coordinates(catalog, group, artifact, end)));
         }
+
         for (bundle, member) in bundles {
-            let library = entries.iter().find(|(name, _)| *name == member).map(|(_, own)| own.clone());
-            entries.extend(library.map(|own| (bundle, own)));
+            if let Some((_, library)) = entries.iter().find(|(name, _)| *name == member) {
+                entries.push((bundle, library.clone()));
+            }
         }
         entries
     }
@@ -96,43 +104,49 @@ impl SettingsScript<'_> {
     ) -> Coordinates {
         let text = self.model.text.text();
         let call = text[end..].trim_start_matches(|next: char| next.is_whitespace() || "),.".contains(next));
+
         let definition = || {
             let name = self.model.text.literals_from(end).next()?.text;
-            let versions = catalog
-                .descendants()
-                .filter(|own| own.identifiers().next() == Some("version") && catalog_of(*own).is_some());
-            versions
-                .filter_map(|own| self.literals(own).first().copied())
-                .find(|own| own.0 == name)
-                .map(|own| own.1)
+            let versions = catalog.descendants().filter(|inner| {
+                inner.identifiers().next() == Some("version") && catalog_of(*inner).is_some()
+            });
+            let mut aliases = versions.filter_map(|version| self.literals(version).first().copied());
+            aliases.find(|(alias, _)| *alias == name).map(|(_, alias_end)| alias_end)
         };
         let at = if call.starts_with("versionRef") {
             definition()
         } else {
             call.strip_prefix("version").map(|rest| text.len() - rest.len())
         };
+
         // A block such as `{ strictly(…) }` changes how Gradle chooses between versions.
         let is_plain = at.is_some_and(|at| !text[at..].trim_start_matches([')', ' ']).starts_with('{'));
         let has_version = call.starts_with("version");
-        let evidence = Coordinates::kind(group, artifact).filter(|_| has_version).map(|kind| {
-            let label = if artifact.is_empty() { group } else { artifact };
-            self.variables
-                .version_after(self.index, at.unwrap_or(end), kind, label)
-                .mark_as_guess((!is_plain).then_some("its catalogue entry is not a plain version"))
-        });
+        let evidence = match Coordinates::kind(group, artifact) {
+            Some(kind) if has_version => {
+                let label = if artifact.is_empty() { group } else { artifact };
+                let version = self.variables.version_after(self.index, at.unwrap_or(end), kind, label);
+                Some(
+                    version
+                        .mark_as_guess((!is_plain).then_some("its catalogue entry is not a plain version")),
+                )
+            }
+            _ => None,
+        };
         Coordinates { group: group.into(), artifact: artifact.into(), has_version, evidence }
     }
 
     /// Returns the text and the end of each string before a statement's first block.
     fn literals(&self, statement: GradleStatement<'_>) -> Vec<(&str, usize)> {
         let head = statement.head_span();
-        let inside = self.model.text.literals_from(head.start).take_while(|own| own.start < head.end);
-        inside.map(|own| (own.text, own.end)).collect()
+        let inside = self.model.text.literals_from(head.start).take_while(|literal| literal.start < head.end);
+        inside.map(|literal| (literal.text, literal.end)).collect()
     }
 }
 
 /// Returns the block of the catalogue that directly contains a statement, so that no condition is between them.
 fn catalog_of(statement: GradleStatement<'_>) -> Option<GradleStatement<'_>> {
     let mut blocks = statement.ancestors();
-    blocks.next().filter(|_| blocks.next().is_some_and(|outer| outer.has_word(&["versionCatalogs"])))
+    let catalog = blocks.next()?;
+    blocks.next()?.has_word(&["versionCatalogs"]).then_some(catalog)
 }

@@ -79,17 +79,19 @@ struct ParsedScript {
 
 impl GradleDirectory {
     fn read(owner: &Path, files: &mut BuildFileCache) -> Self {
-        let Self { mut variables, mut aliases, .. } = Self::default();
+        let mut variables = Scripts::default();
         let paths = scripts_in(owner, files);
         let models: Vec<_> = paths.iter().map(|path| GradleScript::of(path, &files.layout)).collect();
         variables.scripts.extend(paths.into_iter().zip(models.iter().map(|model| Arc::clone(&model.text))));
         let parse =
             |(index, model)| ParsedScript { model, candidates: variables.candidate_offsets(index).into() };
         let scripts: Vec<_> = models.into_iter().enumerate().map(parse).collect();
+
         let mut settings = variables.scripts.clone();
         settings.retain(|(_, script)| script.text().contains("versionCatalogs"));
         let is_overridden =
             |name: &str| settings.iter().any(|(_, script)| script.assigned_literals(name).next().is_some());
+
         let mut assign = |path: &Path, rows: Vec<(usize, String, String)>| {
             variables.add_variables(path, rows.iter().map(|(line, name, value)| (*line, &**name, &**value)));
         };
@@ -97,27 +99,22 @@ impl GradleDirectory {
         if let Some(text) = files.text(&path) {
             assign(&path, parse_gradle_properties(&text));
         }
+
+        let mut aliases = Vec::new();
+        let to_alias = |(name, coordinates)| Alias { name, owner: owner.into(), coordinates };
         for path in catalogs_in(owner, files) {
             let Some(text) = files.text(&path) else { continue };
             let parsed = Catalog::of(&path, &files.layout);
             assign(&path, catalog::versions(&parsed, &text));
-            let entries = catalog::read(&parsed, &path, &text, is_overridden).into_iter();
-            aliases.extend(entries.map(|(name, coordinates)| Alias {
-                name,
-                owner: owner.into(),
-                coordinates,
-            }));
+            aliases.extend(catalog::read(&parsed, &path, &text, is_overridden).into_iter().map(to_alias));
         }
+
         let mut boot_plugin = None;
         for (index, ParsedScript { model, .. }) in scripts.iter().enumerate() {
             let script = SettingsScript { model, variables: &variables, index };
             let entries = script.catalog_entries();
             aliases.retain(|alias| entries.iter().all(|(name, _)| *name != alias.name));
-            aliases.extend(entries.into_iter().map(|(name, coordinates)| Alias {
-                name,
-                owner: owner.into(),
-                coordinates,
-            }));
+            aliases.extend(entries.into_iter().map(to_alias));
             boot_plugin = script.boot_plugin_version().or(boot_plugin);
         }
         Self { variables, scripts, aliases, boot_plugin }
@@ -135,37 +132,35 @@ impl GradleSources {
             || directory.ancestors().take_while(|parent| parent.starts_with(top) || *parent == directory);
         let root = parents()
             .find(|parent| GRADLE_SETTINGS.iter().any(|name| files.text(&parent.join(name)).is_some()));
+
         let mut variables = Scripts::default();
         let mut owners = Vec::new();
         let mut aliases = Vec::new();
         for owner in parents() {
             let parsed_directory =
                 cache.0.entry(owner.to_owned()).or_insert_with(|| GradleDirectory::read(owner, files));
-            let indices = variables.scripts.len()..;
-            owners.extend(
-                indices
-                    .zip(&parsed_directory.scripts)
-                    .map(|(index, one)| (index, owner.to_owned(), one.clone())),
-            );
+            for (index, script) in (variables.scripts.len()..).zip(&parsed_directory.scripts) {
+                owners.push((index, owner.to_owned(), script.clone()));
+            }
             variables.scripts.extend_from_slice(&parsed_directory.variables.scripts);
             aliases.extend_from_slice(&parsed_directory.aliases);
         }
-        let parse = |(index, owner, ParsedScript { model, candidates }): (usize, PathBuf, _)| {
-            let mut coordinates: Vec<_> = variables.coordinates_at(index, &candidates).collect();
-            coordinates.retain(|(at, found)| {
-                let name =
-                    model.statements.innermost_at(*at).and_then(|statement| assigned_name(statement, *at));
-                let alias = |name: &str| Alias {
-                    name: name.into(),
-                    owner: owner.clone(),
-                    coordinates: found.clone(),
-                };
-                aliases.extend(name.map(alias));
-                name.is_none()
-            });
-            VisibleScript { index, owner, model, coordinates }
-        };
-        let scripts = owners.into_iter().map(parse).collect();
+
+        // Coordinates that are assigned to a variable become an alias. The others stay with their script.
+        let mut scripts = Vec::new();
+        for (index, owner, ParsedScript { model, candidates }) in owners {
+            let mut inline = Vec::new();
+            for (at, coordinates) in variables.coordinates_at(index, &candidates) {
+                match model.statements.innermost_at(at).and_then(|statement| assigned_name(statement, at)) {
+                    Some(name) => {
+                        aliases.push(Alias { name: name.into(), owner: owner.clone(), coordinates });
+                    }
+                    None => inline.push((at, coordinates)),
+                }
+            }
+            scripts.push(VisibleScript { index, owner, model, coordinates: inline });
+        }
+
         let boot_plugin = root.and_then(|root| cache.0.get(root)?.boot_plugin.clone());
         Self {
             directory: directory.into(),
@@ -199,8 +194,12 @@ impl GradleSources {
         let span = statement.head_span();
         let first = script.coordinates.partition_point(|(at, _)| *at < span.start);
         let inline = script.coordinates[first..].iter().take_while(|(at, _)| *at < span.end);
-        let mut found: Vec<_> = inline.map(|(_, coordinates)| coordinates).collect();
-        for name in statement.dotted_names().skip(1).filter(|_| !statement.head().contains('=')) {
+        let mut mentioned: Vec<_> = inline.map(|(_, coordinates)| coordinates).collect();
+        if statement.head().contains('=') {
+            return mentioned;
+        }
+
+        for name in statement.dotted_names().skip(1) {
             let name = name.trim_end_matches(".get").trim_end_matches(".asProvider");
             let is_named = |alias: &&Alias| {
                 name.strip_suffix(&alias.name).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
@@ -211,22 +210,24 @@ impl GradleSources {
                 .aliases
                 .iter()
                 .filter(|alias| alias.name == nearest.name && alias.owner == nearest.owner);
-            found.extend(same.map(|alias| &alias.coordinates));
+            mentioned.extend(same.map(|alias| &alias.coordinates));
         }
-        found
+        mentioned
     }
 }
 
 /// Returns the name of the variable or map key to which the literal at offset `at` is assigned.
 fn assigned_name(statement: GradleStatement<'_>, at: usize) -> Option<&str> {
     let before = statement.head().get(..at - statement.span().start)?;
-    let names = before.rmatch_indices([':', '=']).filter_map(|(sign, _)| {
+    let mut names = before.rmatch_indices([':', '=']).filter_map(|(sign, _)| {
         before[..sign].trim_end_matches([' ', '+']).rsplit(|c: char| !c.is_alphanumeric() && c != '_').next()
     });
+
     // Skip type annotations and the names of arguments.
     let is_variable =
         |name: &&str| !["", "String", "group", "name", "version", "plugin", "module"].contains(name);
-    names.into_iter().find(is_variable).filter(|_| !statement.has_word(&["forcedModules"]))
+    let name = names.find(is_variable)?;
+    if statement.has_word(&["forcedModules"]) { None } else { Some(name) }
 }
 
 pub(super) fn catalogs_in(directory: &Path, files: &BuildFileCache) -> Vec<PathBuf> {
@@ -236,12 +237,12 @@ pub(super) fn catalogs_in(directory: &Path, files: &BuildFileCache) -> Vec<PathB
 /// Lists the build scripts in a directory and in its `gradle`, `buildSrc` and `build-logic` subdirectories.
 pub(super) fn scripts_in(directory: &Path, files: &BuildFileCache) -> Vec<PathBuf> {
     let endings = [".gradle", ".gradle.kts"];
-    let mut found = files.find_by_suffix(directory, &endings);
-    found.extend(files.find_by_suffix(&directory.join("gradle"), &endings));
+    let mut scripts = files.find_by_suffix(directory, &endings);
+    scripts.extend(files.find_by_suffix(&directory.join("gradle"), &endings));
     for source in PLUGIN_SOURCES {
-        let all = [".gradle", ".kts", ".kt", ".groovy", ".java"];
-        found.extend(files.find_by_suffix(&directory.join("buildSrc").join(source), &all));
-        found.extend(files.find_by_suffix(&directory.join("build-logic").join(source), &endings));
+        let source_endings = [".gradle", ".kts", ".kt", ".groovy", ".java"];
+        scripts.extend(files.find_by_suffix(&directory.join("buildSrc").join(source), &source_endings));
+        scripts.extend(files.find_by_suffix(&directory.join("build-logic").join(source), &endings));
     }
-    found
+    scripts
 }

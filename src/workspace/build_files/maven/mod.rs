@@ -63,27 +63,27 @@ fn modules_of(project: &MavenProject, directory: &Path, files: &Files) -> Vec<Ma
 /// depends on Maven's command line, which is unknown.
 fn releases_per_profile(project: &MavenProject, files: &Files) -> Vec<Evidence> {
     let variants = iter::once(project.with_default_profiles()).chain(project.with_each_profile());
-    let all: Vec<_> = variants.filter_map(|variant| resolve::resolve_release(&variant, files)).collect();
-    let guess_reason =
-        all.iter().any(|item| item.says == DeclaredRelease::Unclear).then_some("it depends on the profile");
-    all.into_iter().map(|item| item.mark_as_guess(guess_reason)).collect()
+    let releases: Vec<_> = variants.filter_map(|variant| resolve::resolve_release(&variant, files)).collect();
+    let is_any_unclear = releases.iter().any(|release| release.says == DeclaredRelease::Unclear);
+    let guess_reason = is_any_unclear.then_some("it depends on the profile");
+    releases.into_iter().map(|release| release.mark_as_guess(guess_reason)).collect()
 }
 
 /// Returns the framework versions that the POM in `directory` declares as dependencies, imports or parents.
 pub(super) fn frameworks(directory: &Path, files: &Files) -> Vec<Evidence> {
     let Some(project) = MavenProject::read(&directory.join(POM), files) else { return Vec::new() };
-    let mut found = Vec::new();
+    let mut versions = Vec::new();
     for pom in &project.chain {
         let dependencies = pom.dependencies.iter().chain(&pom.managed);
         let dependencies =
-            dependencies.filter_map(|item| Some((&item.group, &item.artifact, item.version.as_ref()?)));
+            dependencies.filter_map(|entry| Some((&entry.group, &entry.artifact, entry.version.as_ref()?)));
         let parent = pom.parent.iter().map(|parent| (&parent.group, &parent.artifact, &parent.version));
-        found.extend(dependencies.chain(parent).filter_map(|(group, artifact, version)| {
+        versions.extend(dependencies.chain(parent).filter_map(|(group, artifact, version)| {
             let library = Library::of(group, artifact).or_else(|| Library::binder_bom(group, artifact))?;
             Some(project.evidence(pom, version, artifact, ArtifactKind::Library(library)))
         }));
     }
-    found
+    versions
 }
 
 #[cfg(test)]

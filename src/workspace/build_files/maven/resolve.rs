@@ -17,27 +17,32 @@ use crate::{
 };
 
 pub(super) fn resolve_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
-    let direct = project.dependencies().find(|(_, item)| item.is_artifact(KAFKA_GROUP, CLIENTS));
-    if let Some(declared) =
-        direct.and_then(|(pom, item)| declared_version(project, pom, item, ArtifactKind::Clients))
+    let direct = project.dependencies().find(|(_, dependency)| dependency.is_artifact(KAFKA_GROUP, CLIENTS));
+    if let Some((pom, dependency)) = direct
+        && let Some(declared) = declared_version(project, pom, dependency, ArtifactKind::Clients)
     {
         return Some(declared);
     }
+
     // A version that is managed for Apache's artifact does not apply to a fork.
-    let mut forks =
-        project.dependencies().filter(|(_, item)| direct.is_none() && is_fork(project, item, files));
-    if let Some(fork) = forks.find_map(|(pom, item)| {
-        declared_version(project, pom, item, ArtifactKind::Fork)
-            .filter(|declared| declared.says != DeclaredRelease::Unclear)
-    }) {
-        return Some(fork);
+    if direct.is_none() {
+        for (pom, fork) in
+            project.dependencies().filter(|(_, dependency)| is_fork(project, dependency, files))
+        {
+            if let Some(declared) = declared_version(project, pom, fork, ArtifactKind::Fork)
+                && declared.says != DeclaredRelease::Unclear
+            {
+                return Some(declared);
+            }
+        }
     }
+
     let ManagedVersion { version, unread, spring_boot_1, .. } =
         ManagedVersion::of(project, KAFKA_GROUP, CLIENTS, files);
-    let found = version.or_else(|| nearest_transitive_release(project, files));
-    let is_unclear = found.as_ref().is_none_or(|item| item.says == DeclaredRelease::Unclear);
-    let found = spring_boot_1.filter(|_| is_unclear).or(found)?;
-    Some(found.mark_as_guess(unread.map(|name| format!("{name} may manage another version"))))
+    let resolved = version.or_else(|| nearest_transitive_release(project, files));
+    let is_unclear = resolved.as_ref().is_none_or(|evidence| evidence.says == DeclaredRelease::Unclear);
+    let release = if is_unclear { spring_boot_1.or(resolved) } else { resolved };
+    Some(release?.mark_as_guess(unread.map(|name| format!("{name} may manage another version"))))
 }
 
 /// Whether a dependency outside of tests may bring kafka-clients to a project. A managed version alone brings nothing.
@@ -60,10 +65,12 @@ fn declared_version(
     kind: ArtifactKind,
 ) -> Option<Evidence> {
     let is_inherited = |version: &&ElementText| {
+        if dependency.artifact != CLIENTS {
+            return false;
+        }
         let library =
-            project.external_parent().and_then(|(_, item)| Library::of(&item.group, &item.artifact));
-        let property =
-            library.and_then(|library| library.property).filter(|_| dependency.artifact == CLIENTS);
+            project.external_parent().and_then(|(_, parent)| Library::of(&parent.group, &parent.artifact));
+        let property = library.and_then(|library| library.property);
         property
             .is_some_and(|name| version.text == format!("${{{name}}}") && project.property(name).is_none())
     };
@@ -100,19 +107,22 @@ impl ManagedVersion {
         const MAX_BOMS: usize = 100;
         let (group, artifact, kind) = target;
         if let Some((pom, entry)) =
-            project.managed_dependencies().find(|(_, item)| item.is_artifact(group, artifact))
+            project.managed_dependencies().find(|(_, entry)| entry.is_artifact(group, artifact))
         {
             self.version = declared_version(project, pom, entry, kind);
             self.excludes_clients = entry.excludes(KAFKA_GROUP, CLIENTS);
         }
+
         let is_clients = artifact == CLIENTS;
-        if let Some((pom, parent)) =
-            project.external_parent().filter(|_| is_clients && self.version.is_none())
+        if is_clients
+            && self.version.is_none()
+            && let Some((pom, parent)) = project.external_parent()
         {
             self.add_external_bom(project, pom, &parent.group, &parent.artifact, &parent.version);
             self.apply_version_property(project, &parent.group, &parent.artifact, MavenProject::property);
         }
-        for (pom, import) in project.managed_dependencies().filter(|(_, item)| item.is_import) {
+
+        for (pom, import) in project.managed_dependencies().filter(|(_, entry)| entry.is_import) {
             if self.version.is_some() {
                 return;
             }
@@ -194,21 +204,26 @@ struct DependencyPath {
 /// Returns the release from the nearest dependency in the tree. At equal depth, the first one declared wins.
 fn nearest_transitive_release(project: &MavenProject, files: &Files) -> Option<Evidence> {
     let candidates = find_candidates(project, |_| true, files);
-    let known = || candidates.iter().filter_map(|item| Some((item, item.evidence.as_ref()?)));
-    let recognised = || known().filter(|(_, evidence)| evidence.says != DeclaredRelease::Unclear);
+    let with_evidence = || candidates.iter().filter_map(|path| Some((path, path.evidence.as_ref()?)));
+    let recognised = with_evidence().filter(|(_, evidence)| evidence.says != DeclaredRelease::Unclear);
     let (winner, evidence) =
-        recognised().min_by_key(|(item, _)| !item.is_direct).or_else(|| known().next())?;
+        recognised.min_by_key(|(path, _)| !path.is_direct).or_else(|| with_evidence().next())?;
+
     let differs =
         |other: &&DependencyPath| other.evidence.as_ref().is_none_or(|other| other.says != evidence.says);
     let competing = candidates.iter().take_while(|other| !(winner.is_direct && std::ptr::eq(*other, winner)));
+
     // Dependency management also applies to the intermediate artifacts of a longer path.
-    let between = project.managed_dependencies().map(|(_, item)| item).filter(|item| {
+    let between = project.managed_dependencies().map(|(_, entry)| entry).filter(|entry| {
         !winner.is_direct
-            && item.artifact != winner.artifact
-            && may_depend_on_clients(&item.group, &item.artifact)
+            && entry.artifact != winner.artifact
+            && may_depend_on_clients(&entry.group, &entry.artifact)
     });
-    let conflict =
-        competing.filter(differs).map(|item| &item.artifact).chain(between.map(|item| &item.artifact)).next();
+    let conflict = competing
+        .filter(differs)
+        .map(|path| &path.artifact)
+        .chain(between.map(|entry| &entry.artifact))
+        .next();
     Some(evidence.clone().mark_as_guess(conflict.map(|name| format!("{name} may bring another version"))))
 }
 
@@ -219,7 +234,7 @@ fn find_candidates(
     is_start: fn(&PomDependency) -> bool,
     files: &Files,
 ) -> Vec<DependencyPath> {
-    let mut found = Vec::new();
+    let mut candidates = Vec::new();
     let mut seen = HashSet::default();
     let mut pending = VecDeque::from([(root.clone(), Vec::new())]);
     while let Some((project, path)) = pending.pop_front() {
@@ -227,38 +242,42 @@ fn find_candidates(
         let level = path.len() + 1;
         let mut dependencies: Vec<_> = project
             .dependencies()
-            .filter(|(_, item)| if is_root { is_start(item) } else { item.is_exported })
+            .filter(|(_, dependency)| if is_root { is_start(dependency) } else { dependency.is_exported })
             .collect();
         // A variant of kafka-clients does not depend on the main artifact.
-        dependencies.retain(|(_, item)| !(item.is_variant && item.artifact == CLIENTS));
+        dependencies.retain(|(_, dependency)| !(dependency.is_variant && dependency.artifact == CLIENTS));
+
         for (index, (pom, dependency)) in dependencies.into_iter().enumerate() {
             let position = [&path[..], &[index]].concat();
             let PomDependency { group, artifact, .. } = dependency;
             if !seen.insert((group.clone(), artifact.clone(), dependency.is_variant)) {
                 continue;
             }
+
             let is_excluded = artifact != CLIENTS && dependency.excludes(KAFKA_GROUP, CLIENTS);
             let is_library = |kind: &ArtifactKind| match kind {
                 ArtifactKind::Fork => is_fork(&project, dependency, files),
                 _ => !kind.is_bom(),
             };
             let Some(kind) = ArtifactKind::of(group, artifact).filter(is_library) else {
-                match project.find_module(dependency, files) {
-                    _ if is_excluded => {}
-                    Some(module) => pending.push_back((module, position)),
-                    None if may_depend_on_clients(group, artifact) => {
-                        found.push(DependencyPath {
-                            artifact: artifact.clone(),
-                            evidence: None,
-                            is_direct: false,
-                            depth: level + 1,
-                            position,
-                        });
-                    }
-                    None => {}
+                let module = project.find_module(dependency, files);
+                if is_excluded {
+                    continue;
+                }
+                if let Some(module) = module {
+                    pending.push_back((module, position));
+                } else if may_depend_on_clients(group, artifact) {
+                    candidates.push(DependencyPath {
+                        artifact: artifact.clone(),
+                        evidence: None,
+                        is_direct: false,
+                        depth: level + 1,
+                        position,
+                    });
                 }
                 continue;
             };
+
             let management = ManagedVersion::of(&project, group, artifact, files);
             let overriding = if is_root {
                 ManagedVersion::default()
@@ -267,9 +286,11 @@ fn find_candidates(
             };
             // A dependency's own exclusions replace the managed ones.
             let inherits_exclusion = management.excludes_clients && dependency.exclusions.is_empty();
-            if is_excluded || artifact != CLIENTS && (inherits_exclusion || overriding.excludes_clients) {
+            let is_excluded_by_management = inherits_exclusion || overriding.excludes_clients;
+            if is_excluded || (artifact != CLIENTS && is_excluded_by_management) {
                 continue;
             }
+
             // Spring Boot 1 manages the spring-kafka that another module brings in.
             let from_boot = || {
                 (!is_root && artifact == "spring-kafka").then_some(())?;
@@ -281,9 +302,10 @@ fn find_candidates(
                 .or_else(from_boot)
                 .or_else(|| declared_version(&project, pom, dependency, kind))
                 .or(management.version);
+
             let missing =
                 || project.undefined_version(pom, dependency.line, format!("{artifact} has no version here"));
-            found.push(DependencyPath {
+            candidates.push(DependencyPath {
                 artifact: artifact.clone(),
                 evidence: Some(version.unwrap_or_else(missing)),
                 is_direct: depends_directly(group, artifact),
@@ -292,8 +314,9 @@ fn find_candidates(
             });
         }
     }
-    found.sort_by(|a, b| (a.depth, &a.position).cmp(&(b.depth, &b.position)));
-    found
+
+    candidates.sort_by(|a, b| (a.depth, &a.position).cmp(&(b.depth, &b.position)));
+    candidates
 }
 
 impl MavenProject {

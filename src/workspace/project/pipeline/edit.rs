@@ -26,23 +26,27 @@ impl PipelineEdit {
     }
 
     fn apply_to(&self, document: &mut DocumentMut, body: &str) -> String {
-        let is_own = |table: &dyn TableLike| table.get("name").and_then(Item::as_str) == Some(&self.name);
-        let is_updated = match document.get_mut("pipeline") {
-            Some(Item::ArrayOfTables(tables)) => tables
-                .iter_mut()
-                .find(|table| is_own(*table))
-                .map(|table| self.update(table, false))
-                .is_some(),
+        let has_name = |table: &dyn TableLike| table.get("name").and_then(Item::as_str) == Some(&self.name);
+
+        match document.get_mut("pipeline") {
+            Some(Item::ArrayOfTables(tables)) => {
+                let Some(table) = tables.iter_mut().find(|table| has_name(*table)) else {
+                    return self.append_to(body);
+                };
+                self.update(table, false);
+            }
             Some(Item::Value(Value::Array(values))) => {
-                if !values.iter().filter_map(Value::as_inline_table).any(|table| is_own(table)) {
+                if !values.iter().filter_map(Value::as_inline_table).any(|table| has_name(table)) {
                     values.push(InlineTable::from_iter([("name", &self.name)]));
                 }
                 let mut tables = values.iter_mut().filter_map(Value::as_inline_table_mut);
-                tables.find(|table| is_own(*table)).map(|table| self.update(table, true)).is_some()
+                let Some(table) = tables.find(|table| has_name(*table)) else { return self.append_to(body) };
+                self.update(table, true);
             }
-            _ => false,
-        };
-        if is_updated { document.to_string() } else { self.append_to(body) }
+            _ => return self.append_to(body),
+        }
+
+        document.to_string()
     }
 
     /// Appends the pipeline as text, because toml_edit would put it above the file's last comments.
@@ -51,10 +55,13 @@ impl PipelineEdit {
         self.update(&mut table, false);
         let mut added = DocumentMut::new();
         added.insert("pipeline", Item::ArrayOfTables(ArrayOfTables::from_iter([table])));
-        let separator = match text {
-            "" => "",
-            _ if text.ends_with('\n') => "\n",
-            _ => "\n\n",
+
+        let separator = if text.is_empty() {
+            ""
+        } else if text.ends_with('\n') {
+            "\n"
+        } else {
+            "\n\n"
         };
         format!("{text}{separator}{added}")
     }
@@ -114,7 +121,7 @@ pub(super) fn set(table: &mut dyn TableLike, key: &str, mut value: Value) {
 
 /// Removes a key. If it has a line of its own with comments, that line becomes a comment too.
 pub(super) fn remove(table: &mut dyn TableLike, name: &str, is_on_own_line: bool) {
-    if let Some((mut key, item)) = table.get_key_value_mut(name).filter(|_| is_on_own_line) {
+    if is_on_own_line && let Some((mut key, item)) = table.get_key_value_mut(name) {
         let above = key.leaf_decor().prefix().and_then(RawString::as_str).unwrap_or_default().to_owned();
         let value = item.to_string();
         if (above.contains('#') || value.contains('#')) && !value.contains('\n') {

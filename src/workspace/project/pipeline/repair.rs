@@ -43,11 +43,11 @@ pub(crate) fn comment_out(text: &str, name: &str) -> Result<String, String> {
     edit_document(text, |document, _| {
         let mut removed = DocumentMut::new();
         match (position(document, name), document.get_mut("pipeline")) {
-            (Some(index), Some(Item::ArrayOfTables(all))) => {
-                removed["pipeline"] = Item::ArrayOfTables([all.remove(index)].into_iter().collect());
+            (Some(index), Some(Item::ArrayOfTables(pipelines))) => {
+                removed["pipeline"] = Item::ArrayOfTables([pipelines.remove(index)].into_iter().collect());
             }
-            (Some(index), Some(Item::Value(Value::Array(all)))) => {
-                removed["pipeline"] = Item::Value(Value::from_iter([all.remove(index)]));
+            (Some(index), Some(Item::Value(Value::Array(pipelines)))) => {
+                removed["pipeline"] = Item::Value(Value::from_iter([pipelines.remove(index)]));
             }
             _ => {}
         }
@@ -60,6 +60,6 @@ pub(crate) fn comment_out(text: &str, name: &str) -> Result<String, String> {
 }
 
 fn position(document: &DocumentMut, name: &str) -> Option<usize> {
-    let mut all = (0..).map_while(|index: usize| document.get("pipeline")?.get(index));
-    all.position(|pipeline| pipeline.get("name").and_then(Item::as_str) == Some(name))
+    let mut pipelines = (0..).map_while(|index: usize| document.get("pipeline")?.get(index));
+    pipelines.position(|pipeline| pipeline.get("name").and_then(Item::as_str) == Some(name))
 }

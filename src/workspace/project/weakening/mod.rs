@@ -43,53 +43,66 @@ impl GovernedFile<'_> {
         if let Some(glob) = self.project.excluded(self.path) {
             return vec![format!("excluding `{}` disables all checks", glob.value)];
         }
-        let (old, new) = (before.project.settings(before.path), self.project.settings(self.path));
-        let mut found = self.dropped_demands(before);
+
+        let old = before.project.settings(before.path);
+        let new = self.project.settings(self.path);
+        let mut weakenings = self.dropped_demands(before);
         for role in
             before.roles.iter().filter(|role| old.role.value != new.role.value && **role != Role::Shared)
         {
-            if before.requirements(false).iter().any(|one| one.stops_checking(*role, self.roles)) {
-                found.push(format!("a changed `role` removes the {role} client from a requirement"));
+            if before
+                .requirements(false)
+                .iter()
+                .any(|requirement| requirement.stops_checking(*role, self.roles))
+            {
+                weakenings.push(format!("a changed `role` removes the {role} client from a requirement"));
             }
         }
-        found.extend(weaker_rules(&old, &new));
+
+        weakenings.extend(weaker_rules(&old, &new));
         if Selection::of(&old).rules.contains(Rule::of(FileRule::TransactionTimeoutDoesNotFit)) {
-            found.extend(saved_inputs::weakenings((before.project, before.path), (self.project, self.path)));
+            weakenings
+                .extend(saved_inputs::weakenings((before.project, before.path), (self.project, self.path)));
         }
+
         let old_level = old.fail_on.value;
         let level = new.fail_on.value;
         if old_level.min_severity().is_some_and(|old| level.min_severity().is_none_or(|new| new > old)) {
-            found.push(format!("`fail-on` is `{}` instead of `{}`", level.name(), old_level.name()));
+            weakenings.push(format!("`fail-on` is `{}` instead of `{}`", level.name(), old_level.name()));
         }
         let old_preset = old.preset.value;
         let preset = new.preset.value;
         if preset.edition < old_preset.edition {
-            found.push(format!("the preset is {} instead of {}", preset.name, old_preset.name));
+            weakenings.push(format!("the preset is {} instead of {}", preset.name, old_preset.name));
         }
         if before.project.fails_on_unchecked() && !self.project.fails_on_unchecked() {
-            found.push("`fail-on-unchecked` is no longer set".into());
+            weakenings.push("`fail-on-unchecked` is no longer set".into());
         }
+
         let is_kept = |old: &DeclaredBlock| self.project.properties_blocks().any(|new| new.continues(old));
         if before.project.properties_blocks().any(|old| old.matches(before.path) && !is_kept(old)) {
-            found.push("a [[properties]] block is removed or edited".into());
+            weakenings.push("a [[properties]] block is removed or edited".into());
         }
         if old.complete.value && !new.complete.value {
-            found.push("`complete` is no longer set".into());
+            weakenings.push("`complete` is no longer set".into());
         }
+
         let detected = Settings::default().client.value;
         let is_client_removed = old.client.value != detected && new.client.value == detected;
         if is_client_removed && self.is_release_assumed && !before.is_release_assumed {
-            found.push("`client` no longer names a release, so one is assumed".into());
+            weakenings.push("`client` no longer names a release, so one is assumed".into());
         }
-        found
+        weakenings
     }
 
     /// Returns the file's requirements. If its service is unknown, `keeps_undecided` says whether those for
     /// named services are included.
     fn requirements(self, keeps_undecided: bool) -> Vec<Arc<Requirement>> {
-        let mut all = self.project.requirements_of(self.path, self.service);
-        all.retain(|one| one.services.is_empty() || self.service.is_some() || keeps_undecided);
-        all
+        let mut requirements = self.project.requirements_of(self.path, self.service);
+        if self.service.is_none() && !keeps_undecided {
+            requirements.retain(|requirement| requirement.services.is_empty());
+        }
+        requirements
     }
 
     fn dropped_demands(self, before: Self) -> Vec<String> {
@@ -102,17 +115,24 @@ impl GovernedFile<'_> {
                     dropped.push(demand.describe_removal() + " with proof, but only as written");
                     continue;
                 }
+
                 // A new block that accepts less must not stand in for the old one in some profiles.
                 let kept: Vec<_> =
                     kept.into_iter().filter(|new| old.accepts_written || !new.accepts_written).collect();
+                if kept.iter().any(|new| new.profiles.is_empty()) {
+                    continue;
+                }
+
                 let is_kept = |name: &&String| kept.iter().any(|new| new.profiles.contains(name));
                 let lost: Vec<_> = old.profiles.iter().filter(|name| !is_kept(name)).collect();
-                let scope = match lost[..] {
-                    _ if kept.iter().any(|new| new.profiles.is_empty()) => continue,
-                    _ if kept.is_empty() => String::new(),
-                    [] if old.profiles.is_empty() => " in every profile".into(),
-                    [] => continue,
-                    _ => format!(" in {}", join_and(&lost)),
+                let scope = if kept.is_empty() {
+                    String::new()
+                } else if old.profiles.is_empty() {
+                    " in every profile".into()
+                } else if lost.is_empty() {
+                    continue;
+                } else {
+                    format!(" in {}", join_and(&lost))
                 };
                 dropped.push(demand.describe_removal() + &scope);
             }
@@ -165,9 +185,9 @@ impl<'a> Demand<'a> {
         let number = value.parse::<i64>().ok();
         match self {
             Self::Guarantee(_) => false,
-            Self::OneOf(own, allowed) => own == key && allowed.contains(key, value, Family::Java),
-            Self::AtLeast(own, min) => own == key && number.is_some_and(|number| number >= min),
-            Self::AtMost(own, max) => own == key && number.is_some_and(|number| number <= max),
+            Self::OneOf(demanded, allowed) => demanded == key && allowed.contains(key, value, Family::Java),
+            Self::AtLeast(demanded, min) => demanded == key && number.is_some_and(|number| number >= min),
+            Self::AtMost(demanded, max) => demanded == key && number.is_some_and(|number| number <= max),
         }
     }
 
@@ -215,9 +235,11 @@ fn ignored_former_ids(settings: &Settings) -> BTreeSet<&str> {
 }
 
 fn name_rules(ids: &[&str]) -> Option<String> {
+    if ids.is_empty() {
+        return None;
+    }
     let named: Vec<String> = ids.iter().take(MAX_NAMED_RULES).map(|id| format!("`{id}`")).collect();
     match ids.len() - named.len() {
-        _ if ids.is_empty() => None,
         0 => Some(join_and(&named)),
         others => Some(named.join(", ") + &and_more(others)),
     }

@@ -26,41 +26,50 @@ struct Saved<'a> {
 /// Describes the saved inputs of a file that were removed, or changed so that more timeouts pass. Each revision is a
 /// project and the file's absolute path in it.
 pub(super) fn weakenings(before: (&Project, &Path), now: (&Project, &Path)) -> Vec<String> {
+    let (_, old_path) = before;
+    let (project, path) = now;
     let mut current = saved_for(now);
-    let mut found = Vec::new();
     // A pipeline that still has the old name of a file is an error, so it lets nothing more pass.
-    current.extend(saved_for((now.0, before.1)).into_iter().filter(|_| before.1 != now.1));
+    if old_path != path {
+        current.extend(saved_for((project, old_path)));
+    }
+
+    let mut weakenings = Vec::new();
     for old in saved_for(before) {
         // The id of a pipeline changes with the name of its client.
-        let successors = current
-            .iter()
-            .filter(|new| new.id.is_none() || new.id == old.id || new.name == old.name && old.id.is_some());
+        let successors = current.iter().filter(|new| {
+            let may_be_renamed_client = new.name == old.name && old.id.is_some();
+            new.id.is_none() || new.id == old.id || may_be_renamed_client
+        });
         match successors.map(|new| looser_inputs(old.inputs, new.inputs)).min_by_key(Vec::len) {
             Some(changes) => {
-                found.extend(changes.iter().map(|change| format!("pipeline `{}` {change}", old.name)));
+                weakenings.extend(changes.iter().map(|change| format!("pipeline `{}` {change}", old.name)));
             }
             None if current.iter().any(|new| new.name == old.name) => {
-                found.push(format!("pipeline `{}` now checks only one client's timeout", old.name));
+                weakenings.push(format!("pipeline `{}` now checks only one client's timeout", old.name));
             }
             None => {
-                found
+                weakenings
                     .push(format!("pipeline `{}` no longer has saved inputs to check the timeout", old.name));
             }
         }
     }
-    found
+    weakenings
 }
 
 fn saved_for<'a>((project, file): (&'a Project, &Path)) -> Vec<Saved<'a>> {
-    let all = project.enclosing_layers().flat_map(|(_, layer)| {
-        layer.pipelines_with(file).filter_map(|(pipeline, id)| {
+    let mut saved = Vec::new();
+    for (_, layer) in project.enclosing_layers() {
+        for (pipeline, id) in layer.pipelines_with(file) {
             let Pipeline { name, transaction, .. } = &pipeline.value;
-            let is_own =
+            let is_writer =
                 pipeline.value.writers().any(|(_, path)| normalize_path(layer.folder.join(path)) == file);
-            Some(Saved { name, id, inputs: transaction.as_ref().filter(|_| is_own)? })
-        })
-    });
-    all.collect()
+            if is_writer && let Some(inputs) = transaction {
+                saved.push(Saved { name, id, inputs });
+            }
+        }
+    }
+    saved
 }
 
 fn looser_inputs(old: &Transaction, new: &Transaction) -> Vec<String> {
@@ -72,8 +81,10 @@ fn looser_inputs(old: &Transaction, new: &Transaction) -> Vec<String> {
             InputName::BrokerMax => Some(DEFAULT_BROKER_MAX),
             _ => None,
         };
-        let millis =
-            |value: Option<Duration>| -> Option<Millis> { value.map(|Duration(own)| own.millis).or(default) };
+        let millis = |value: Option<Duration>| -> Option<Millis> {
+            value.map(|Duration(saved)| saved.millis).or(default)
+        };
+
         let name = Driver::name_for(new.driver, input);
         match (millis(before), millis(now)) {
             (Some(_), None) if input == InputName::CommitLatency && new.latencies.is_some() => {}
@@ -84,9 +95,11 @@ fn looser_inputs(old: &Transaction, new: &Transaction) -> Vec<String> {
             _ => {}
         }
     }
+
     if old.latencies.is_some() && new.latencies.is_none() && new.commit_latency.is_none() {
         changes.push("no longer has `latencies`".into());
     }
+
     let [before, now] =
         [old, new].map(|inputs| inputs.headroom.map_or(Headroom::DEFAULT, |Factor(headroom)| headroom));
     if now < before {

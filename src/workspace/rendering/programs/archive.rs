@@ -18,8 +18,9 @@ pub(crate) fn packaged_templates(package: &Path, file_system: &dyn FileSystem) -
     let bytes = file_system.read(package).unwrap_or_default();
     // A package that cannot be unpacked has already failed the render.
     let _ = edit_texts(package, &bytes, 0, &mut ((MAX_INPUT_MIB as u64) << 20), &mut |path, text| {
-        templates
-            .extend((is_yaml(path) && path.iter().any(|name| name == "templates")).then(|| text.to_owned()));
+        if is_yaml(path) && path.iter().any(|name| name == "templates") {
+            templates.push(text.to_owned());
+        }
         None
     });
     templates
@@ -37,11 +38,13 @@ pub(super) fn edit_texts(
     if !path.with_file_name("").ends_with("charts") || path.extension().is_none_or(|end| end != "tgz") {
         return Ok(str::from_utf8(bytes).ok().and_then(|text| edit(path, text)).map(String::into_bytes));
     }
+
     let mut unpacked = Vec::new();
     *budget -= MultiGzDecoder::new(bytes).take(*budget).read_to_end(&mut unpacked)? as u64;
     if *budget == 0 || depth == MAX_DEPTH {
         return Err(io::ErrorKind::FileTooLarge.into());
     }
+
     let mut files = Vec::new();
     let mut is_changed = false;
     for entry in tar::Archive::new(unpacked.as_slice()).entries()? {
@@ -52,6 +55,7 @@ pub(super) fn edit_texts(
         } else if kind.is_dir() || kind.is_pax_global_extensions() {
             continue;
         }
+
         let name = entry.path()?.into_owned();
         let mut contents = Vec::new();
         entry.read_to_end(&mut contents)?;
@@ -62,6 +66,7 @@ pub(super) fn edit_texts(
     if !is_changed {
         return Ok(None);
     }
+
     let mut package = tar::Builder::new(GzEncoder::new(Vec::new(), Compression::none()));
     for (name, contents) in files {
         let mut header = tar::Header::new_gnu();

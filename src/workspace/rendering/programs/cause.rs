@@ -23,6 +23,7 @@ pub(super) fn describe(errors: &str, staged: &Staged<'_>, scratch: &Path, direct
     if errors.starts_with("Error: unknown flag: --skip-schema-validation") {
         return "Helm 3.16 or later is required".to_owned();
     }
+
     let mut message = error_message(errors);
     for (levels, path) in directory.ancestors().take_while(|path| path.starts_with(scratch)).enumerate() {
         let path = path.display().to_string();
@@ -36,6 +37,7 @@ pub(super) fn describe(errors: &str, staged: &Staged<'_>, scratch: &Path, direct
     for (index, path) in staged.unit.values.iter().enumerate() {
         message = message.replace(&values_file_name(index), file_name(path));
     }
+
     hide_dumps(&mut message);
     if let Some(start) = message.as_bytes().get(..MAX_SEARCHED_BYTES) {
         message.truncate(start.iter().rposition(u8::is_ascii_whitespace).unwrap_or(0));
@@ -44,6 +46,7 @@ pub(super) fn describe(errors: &str, staged: &Staged<'_>, scratch: &Path, direct
         Some((_, names)) => message = format!("run `helm dependency build` to get the charts {names}"),
         None => hide_values(&mut message, &staged.files),
     }
+
     let message = message.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut message = redacted("", &message).into_owned();
     if let Some((end, _)) = message.char_indices().nth(MAX_CAUSE_CHARS) {
@@ -129,6 +132,7 @@ fn private_values<'a>(file: &'a InputFile<'_>) -> Vec<&'a str> {
         return Vec::new();
     }
     let is_template = file.path.iter().any(|part| part == "templates") && file.text().contains("{{");
+
     let mut values = Vec::new();
     let mut follows_secret = false;
     let is_binary = file.text().is_empty() && file.bytes.contains(&0);
@@ -139,17 +143,21 @@ fn private_values<'a>(file: &'a InputFile<'_>) -> Vec<&'a str> {
             let (key, value) = piece.split_once([':', '=']).unwrap_or(("", piece));
             let key = trim(key);
             let value = trim(value);
-            let is_secret = is_secret_key(key)
-                || (follows_secret || announces_secret) && !is_template && matches!(key, "" | "value");
-            announces_secret |= is_secret && value.len() <= 2 || key == "name" && is_secret_key(value);
+            let is_announced =
+                (follows_secret || announces_secret) && !is_template && matches!(key, "" | "value");
+            let is_secret = is_secret_key(key) || is_announced;
+            announces_secret |= (is_secret && value.len() <= 2) || (key == "name" && is_secret_key(value));
+
             // Hiding a word such as `error` or `default` would garble the message.
             let is_harmless = is_template
-                || value.len() < 12 && value.chars().all(|char| char.is_ascii_lowercase())
+                || (value.len() < 12 && value.chars().all(|char| char.is_ascii_lowercase()))
                 || IDENTIFYING_KEYS.contains(&key)
                 || value.starts_with("../")
                 || FILE_ENDINGS.iter().any(|ending| value.ends_with(ending))
                 || is_public_setting(key, value);
-            values.extend((is_secret || !is_harmless).then_some(value));
+            if is_secret || !is_harmless {
+                values.push(value);
+            }
             values.extend(secret_parts(key, value).into_iter().map(|part| &value[part]));
         }
         follows_secret = announces_secret;

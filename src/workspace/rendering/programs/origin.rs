@@ -56,9 +56,11 @@ pub(super) fn trace(
             } else {
                 // The line count changed, so the value also decides whether other lines appear. Find the line by its
                 // key.
+                if output.matches(key).count() != text.matches(key).count() {
+                    return false;
+                }
                 let same = output.match_indices(key).take(occurrence).last();
-                same.filter(|_| output.matches(key).count() == text.matches(key).count())
-                    .map(|(start, _)| &output[line_around(&output, start + key.len())])
+                same.map(|(start, _)| &output[line_around(&output, start + key.len())])
             };
             line.map(unquoted) == Some(unquoted(&expected))
         })
@@ -79,8 +81,12 @@ fn mark(value: &str) -> Option<String> {
 /// Returns the index of the file and the range of each whole value that equals `value`, by precedence.
 fn candidates(staged: &Staged<'_>, value: &str) -> Vec<(usize, Range<usize>)> {
     // Helm prints 33554432 as 3.3554432e+07.
-    let decimal = value.parse::<f64>().ok().filter(|_| value.contains("e+")).map(|number| number.to_string());
-    let mut found = Vec::new();
+    let decimal = match value.parse::<f64>() {
+        Ok(number) if value.contains("e+") => Some(number.to_string()),
+        _ => None,
+    };
+
+    let mut candidates = Vec::new();
     for (index, file) in staged.files.iter().enumerate() {
         let text = file.text();
         let ranges = std::iter::once(value)
@@ -90,9 +96,9 @@ fn candidates(staged: &Staged<'_>, value: &str) -> Vec<(usize, Range<usize>)> {
             .filter(|range| is_whole_value(&text[..range.start], &text[range.end..]))
             .take(MAX_CANDIDATES_PER_FILE)
             .filter(|range| !text[line_around(text, range.start)].trim_start().starts_with('#'));
-        found.extend(ranges.map(|range| (index, range)));
+        candidates.extend(ranges.map(|range| (index, range)));
     }
-    found
+    candidates
 }
 
 fn is_whole_value(before: &str, after: &str) -> bool {

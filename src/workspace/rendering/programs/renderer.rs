@@ -68,6 +68,7 @@ impl Renderer {
         jobs: &[RenderJob<'_>],
     ) -> Result<Vec<Rendered>, MissingProgram> {
         let programs = jobs.iter().map(|job| program::find(job.unit.tool)).collect::<Result<Vec<_>, _>>()?;
+
         let done = Mutex::new(0);
         let advance = |count: usize| {
             let mut done = lock(&done);
@@ -77,6 +78,7 @@ impl Renderer {
             }
         };
         advance(0);
+
         let results = jobs.par_iter().zip(programs).with_max_len(1).map(|(job, program)| {
             let result = Staged::read(file_system, *job).and_then(|staged| {
                 slot(&self.results, staged.hash())
@@ -132,15 +134,20 @@ fn edit_templates<'a>(
     staged: &Staged<'a>,
     mut edit: impl FnMut(&Path, &str) -> Option<String>,
 ) -> Result<Staged<'a>, String> {
+    if staged.unit.tool != Tool::Helm {
+        return Ok(staged.clone());
+    }
+
     let mut edit = |path: &Path, text: &str| {
         let may_be_template = !path.ends_with("NOTES.txt")
             && path.extension().is_none_or(|extension| extension != "md")
             && !path.ancestors().any(|above| above.ends_with("templates/tests"));
         if may_be_template { edit(path, text) } else { None }
     };
+
     let mut copy = staged.clone();
     let mut budget = (MAX_INPUT_MIB as u64) << 20;
-    for file in copy.files.iter_mut().filter(|_| staged.unit.tool == Tool::Helm) {
+    for file in &mut copy.files {
         let edited =
             archive::edit_texts(file.path, &file.bytes, 0, &mut budget, &mut edit).map_err(|error| {
                 format!("cannot unpack `{}`: {}", escaped(file_name(file.path)), error.kind())
@@ -160,6 +167,7 @@ fn render_once(program: &Path, staged: &Staged<'_>, timeout: Duration) -> Render
         files.push((path.to_owned(), text.to_owned()));
         None
     })?;
+
     let texts: Vec<_> = files.iter().map(|(_, text)| text.as_str()).collect();
     let render = |edited: Vec<String>| {
         let is_changed = edited != texts;
@@ -170,6 +178,7 @@ fn render_once(program: &Path, staged: &Staged<'_>, timeout: Duration) -> Render
         run_in_scratch_directory(program, copy.as_ref().unwrap_or(staged), timeout)
             .map_err(|failure| format!("`{}` {failure}", program::command_name(staged.unit.tool)))
     };
+
     let masked = mask_varying_values(&texts);
     let output = render(masked.texts);
     if let Some((index, line)) = masked.first_choice

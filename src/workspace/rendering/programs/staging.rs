@@ -57,6 +57,7 @@ impl<'a> Staged<'a> {
         if inputs.len() > MAX_INPUT_FILES {
             return Err(format!("more than {MAX_INPUT_FILES} input files"));
         }
+
         let directories: Vec<_> = match unit.tool {
             Tool::Helm => chart_copies(unit.directory(), file_system)
                 .iter()
@@ -64,6 +65,7 @@ impl<'a> Staged<'a> {
                 .collect(),
             Tool::Kustomize => vec![(PathBuf::new(), PathBuf::new())],
         };
+
         let mut files = Vec::new();
         let mut seen = HashSet::new();
         let mut size = 0;
@@ -73,6 +75,7 @@ impl<'a> Staged<'a> {
             let name = escaped(file_name(path));
             let bytes =
                 file_system.read(path).map_err(|error| format!("cannot read `{name}`: {}", error.kind()))?;
+
             size += bytes.len() * copy_paths(path, &directories).count().max(1);
             if size > MAX_INPUT_MIB << 20 {
                 return Err(format!("more than {MAX_INPUT_MIB} MiB of input files"));
