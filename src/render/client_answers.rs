@@ -26,20 +26,26 @@ pub(crate) fn write(
     let mut answers = Vec::new();
     for ((id, _), rows) in group_by_key(branches) {
         let unread: Vec<_> = rows.iter().flat_map(|(row, _)| unread_statements(row, subjects)).collect();
-        let mut statements: Vec<_> = rows.iter().flat_map(|(_, found)| found).chain(&unread).collect();
+        let mut statements: Vec<_> =
+            rows.iter().flat_map(|(_, statements)| statements).chain(&unread).collect();
         statements.sort_by_key(|statement| (statement.exposure, !statement.is_written));
         let Some(worst) = statements.iter().find(|statement| subjects.contains(&statement.subject)) else {
             continue;
         };
+
         let row = &rows[0].0;
         let rank = (worst.exposure, !worst.is_written, row.role != Some(Role::Producer));
         answers.push(((rank, id, format_release(row), format_lines(&statements, subjects)), row));
     }
+
+    // The environments of a client share a section if they have the same answers.
     let mut printed = String::new();
     for ((_, _, release, lines), rows) in group_by_key(answers) {
         printed.push_str(&lines.concat());
         write_section(&format!("{} ({release})", format_name(&rows)), lines, style, out)?;
     }
+
+    // Explain only the kinds of answer that were printed.
     let coverage = Risk::ALL.into_iter().filter_map(|risk| {
         let question = format!("can {}: ", <&str>::from(risk));
         printed.contains(&format!("{question}no")).then(|| question + risk.coverage())
@@ -75,7 +81,11 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
     for subject in subjects {
         let mut shown: Vec<String> = Vec::new();
         let is_protected = about(*subject).all(|statement| statement.exposure >= Exposure::Assumed);
-        for statement in about(*subject).filter(|one| is_protected || one.exposure < Exposure::Assumed) {
+        for statement in about(*subject) {
+            if !is_protected && statement.exposure >= Exposure::Assumed {
+                continue;
+            }
+
             let text = spell_acks(&statement.text);
             // A default that protects the client has no line.
             let is_default = statement.exposure == Exposure::Protected && !statement.is_written;
@@ -84,6 +94,7 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
             } else {
                 format!("{}: {text}", statement.location)
             };
+
             if !shown.contains(&reason) && !lines.contains(&reason) {
                 lines.push(match format_verdict(statement) {
                     Some(verdict) if shown.is_empty() && statement.cites_default => {
@@ -97,9 +108,10 @@ fn format_lines(statements: &[&Statement], subjects: &[Subject]) -> Vec<String> 
             }
         }
     }
-    let others = Risk::ALL.into_iter().map(Subject::Risk).filter(|risk| !subjects.contains(risk));
-    let others = others.filter_map(|risk| format_verdict(about(risk).next()?));
-    lines.extend(others.reduce(|first, second| format!("{first}; {second}")));
+
+    let other_risks = Risk::ALL.into_iter().map(Subject::Risk).filter(|risk| !subjects.contains(risk));
+    let other_verdicts = other_risks.filter_map(|risk| format_verdict(about(risk).next()?));
+    lines.extend(other_verdicts.reduce(|first, second| format!("{first}; {second}")));
     lines
 }
 

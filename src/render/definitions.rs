@@ -29,19 +29,20 @@ pub(super) fn merge_rows<const N: usize>(
 /// heading.
 pub(super) fn write<'a, const N: usize>(
     heading: [&str; N],
-    all: impl Iterator<Item = (&'a str, Vec<[String; N]>)>,
+    rows_by_owner: impl Iterator<Item = (&'a str, Vec<[String; N]>)>,
     style: TextStyle,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let mut tables: Vec<(Vec<[String; N]>, Vec<&str>)> = Vec::new();
-    for (owner, rows) in all {
-        match tables.iter_mut().find(|(known, _)| *known == rows) {
-            Some((_, names)) => names.push(owner),
+    for (owner, rows) in rows_by_owner {
+        match tables.iter_mut().find(|(table_rows, _)| *table_rows == rows) {
+            Some((_, owners)) => owners.push(owner),
             None => tables.push((rows, vec![owner])),
         }
     }
-    for (rows, owner) in tables {
-        writeln!(out, "\n{}", join_and(&owner))?;
+
+    for (rows, owners) in tables {
+        writeln!(out, "\n{}", join_and(&owners))?;
         let changes = describe_changes(heading, &rows);
         writeln!(out, "{}", table(style, heading, rows))?;
         for change in changes {

@@ -27,6 +27,7 @@ pub fn write(name: &str, rules: &[&str], style: TextStyle, out: &mut dyn Write) 
     let frameworks = frameworks_with_key(name);
     let foreign = Foreign::named(name);
     let is_broker_key = BrokerSetting::all().iter().any(|setting| setting.name == name);
+
     let mut owners: Vec<&str> = frameworks.iter().map(|framework| framework.title()).collect();
     owners.extend(foreign.into_iter().flat_map(|foreign| other_owners(foreign, !frameworks.is_empty())));
     if owners.is_empty() && is_broker_key {
@@ -34,8 +35,10 @@ pub fn write(name: &str, rules: &[&str], style: TextStyle, out: &mut dyn Write) 
     }
     writeln!(out, "{}", style.fill(&format!("{name}: a setting of {}", join_and(&owners)), "", "  "))?;
     write_description(description_of(name), style, out)?;
-    let all = frameworks.into_iter().map(|framework| (framework.title(), definition_rows(name, framework)));
-    definitions::write(["releases", "type", "default", "values"], all, style, out)?;
+
+    let tables =
+        frameworks.into_iter().map(|framework| (framework.title(), definition_rows(name, framework)));
+    definitions::write(["releases", "type", "default", "values"], tables, style, out)?;
     if is_broker_key {
         let settings = BrokerSetting::all().iter().filter(|setting| setting.name == name);
         let rows = definitions::merge_rows(settings.map(|setting| {
@@ -43,6 +46,7 @@ pub fn write(name: &str, rules: &[&str], style: TextStyle, out: &mut dyn Write) 
         }));
         definitions::write(["releases", "type", "default"], std::iter::once((BROKER, rows)), style, out)?;
     }
+
     if let Some(replacement) = foreign.and_then(|foreign| foreign.meant) {
         writeln!(out, "\nthe Java clients use {} instead", replacement.name())?;
     }
@@ -83,13 +87,13 @@ const BROKER: &str = "brokers";
 
 /// Returns the frameworks that define the key `name`.
 fn frameworks_with_key(name: &str) -> Vec<Framework> {
-    let mut found: Vec<Framework> = Vec::new();
+    let mut frameworks: Vec<Framework> = Vec::new();
     for key in FrameworkKey::all().filter(|key| key.name == name) {
-        if !found.contains(&key.framework) {
-            found.push(key.framework);
+        if !frameworks.contains(&key.framework) {
+            frameworks.push(key.framework);
         }
     }
-    found
+    frameworks
 }
 
 fn definition_rows(name: &str, framework: Framework) -> Vec<[String; 4]> {

@@ -21,8 +21,9 @@ pub fn write(key: KeyId, rules: &[&str], style: TextStyle, out: &mut dyn Write) 
         clients.iter().map(|client| format!("{}s", role_name((*client).into()))).collect();
     writeln!(out, "{}", style.fill(&format!("{}: a setting of {}", key.name(), join_and(&names)), "", "  "))?;
     write_description(key.description(), style, out)?;
-    let all = clients.into_iter().map(|client| (client.name(), definition_rows(key, client)));
-    definitions::write(HEADING, all, style, out)?;
+
+    let tables = clients.into_iter().map(|client| (client.name(), definition_rows(key, client)));
+    definitions::write(HEADING, tables, style, out)?;
     for class in default_classes(key) {
         writeln!(out, "{}", style.fill(&format!("{} is {class}", simple_name(class)), "   ", "     "))?;
     }

@@ -54,16 +54,15 @@ impl TextStyle {
     /// Wraps text at spaces, so that anything a user might copy stays intact if it fits on a line. `first`
     /// and `rest` are the indents of the first and subsequent lines.
     pub fn fill(self, text: &str, first: &str, rest: &str) -> String {
+        let is_too_long = |word: &str| display_width(word) + rest.len() > self.width;
+        let must_overflow = text.split(' ').any(|word| is_too_long(word) && is_unbreakable(word));
+
         let options = textwrap::Options::new(self.width)
             .initial_indent(first)
             .subsequent_indent(rest)
             .word_separator(textwrap::WordSeparator::AsciiSpace)
             .word_splitter(textwrap::WordSplitter::NoHyphenation)
-            .break_words(
-                !text
-                    .split(' ')
-                    .any(|word| display_width(word) + rest.len() > self.width && is_unbreakable(word)),
-            );
+            .break_words(!must_overflow);
         textwrap::fill(text, options)
     }
 

@@ -28,6 +28,7 @@ pub fn write(rule: &Rule, style: TextStyle, out: &mut dyn Write) -> io::Result<(
     let color = severity_style(rule.severity, style);
     let title = style.fill(&format!("{}: {}", rule.id, rule.title), "", "  ");
     writeln!(out, "{color}{}{color:#}{}", rule.id, title.strip_prefix(rule.id).unwrap_or_default())?;
+
     let entry = RuleEntry::of(rule);
     for (label, text) in &entry.facts {
         writeln!(out, "{}", style.fill(text, &format!("  {label:<10}"), &" ".repeat(12)))?;
@@ -35,16 +36,19 @@ pub fn write(rule: &Rule, style: TextStyle, out: &mut dyn Write) -> io::Result<(
     for paragraph in rule.why.trim().split("\n\n") {
         writeln!(out, "\n{}", style.fill(&paragraph.replace('\n', " "), "", ""))?;
     }
+
     if !rule.is_native() {
         write_heading("when", style, out)?;
         writeln!(out, "{}", style.fill(&describe_condition(rule), "  ", "  "))?;
     }
+
     for listing in &entry.listings {
         write_listing(listing, style, out)?;
     }
     if let Some(code) = &entry.code {
         write_code(code, style, out)?;
     }
+
     write_heading("sources", style, out)?;
     for source in rule.sources {
         writeln!(out, "{}", style.fill(source, "  ", "    "))?;
@@ -119,6 +123,7 @@ pub fn write_list(rules: &[&Rule], style: TextStyle, out: &mut dyn Write) -> io:
         writeln!(out, "{gap}{bold}group:{category}{bold:#}")?;
         write_category(members, style, out)?;
     }
+
     for group in RuleGroup::ALL {
         let members: Vec<&str> = rules
             .iter()
@@ -187,19 +192,20 @@ fn describe_condition(rule: &Rule) -> String {
 /// Describes a test on a key, or its negation if `passes` is false.
 fn describe_test(key: KeyRef, test: &KeyTest, passes: bool) -> String {
     let name = describe_key(key);
-    let (is, not) = if passes { ("is", "is not") } else { ("is not", "is") };
+    let is = if passes { "is" } else { "is not" };
+    let not = if passes { "is not" } else { "is" };
+
     let mut parts = Vec::new();
     if let Some(is_set) = test.written {
         parts.push(format!("{} set", if is_set == passes { "is" } else { "is not" }));
     }
+
     if let Some(value) = &test.equals {
         parts.push(format!("{is} {}", format_literal(value)));
     }
     if !test.one_of.is_empty() {
-        parts.push(format!(
-            "{is} one of {}",
-            test.one_of.iter().map(format_literal).collect::<Vec<_>>().join(", ")
-        ));
+        let values: Vec<_> = test.one_of.iter().map(format_literal).collect();
+        parts.push(format!("{is} one of {}", values.join(", ")));
     }
     if let Some(value) = &test.differs {
         parts.push(format!("{not} {}", format_literal(value)));
@@ -209,12 +215,14 @@ fn describe_test(key: KeyRef, test: &KeyTest, passes: bool) -> String {
             test.text_one_of.iter().map(|text| if text.is_empty() { "\"\"" } else { text }).collect();
         parts.push(format!("{is} set to {}", join_or(&texts)));
     }
+
     if let Some(min) = test.at_least {
         parts.push(format!("is {} {}", if passes { "at least" } else { "below" }, format_quantity(min)));
     }
     if let Some(max) = test.at_most {
         parts.push(format!("is {} {}", if passes { "at most" } else { "above" }, format_quantity(max)));
     }
+
     format!("{name} {}", join_and(&parts))
 }
 

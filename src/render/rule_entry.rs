@@ -68,6 +68,7 @@ impl RuleEntry {
         let releases: Vec<String> =
             rule.releases().families().map(|family| describe_releases(rule.releases(), family)).collect();
         let groups: Vec<String> = rule.group_names().map(|group| format!("group:{group}")).collect();
+
         let mut facts = vec![
             ("severity", format_severity(rule)),
             ("outcome", describe_outcome(rule.outcome).into()),
@@ -75,9 +76,11 @@ impl RuleEntry {
             ("releases", releases.join("; ")),
             ("selector", join_or(&groups)),
         ];
-        facts.extend(rule.fix.map(|fix| {
-            ("fix", if fix.safe { "safe (--fix)" } else { "unsafe (--fix --unsafe-fixes)" }.into())
-        }));
+        if let Some(fix) = rule.fix {
+            let safety = if fix.safe { "safe (--fix)" } else { "unsafe (--fix --unsafe-fixes)" };
+            facts.push(("fix", safety.into()));
+        }
+
         let code = PolicyFlag::OffsetsInTransaction.is_set_on(rule).then_some(TRANSACTIONAL_LOOP);
         Self { facts, listings: rule.shown_example().into_iter().flat_map(listings).collect(), code }
     }
@@ -106,14 +109,19 @@ const fn describe_outcome(outcome: Outcome) -> &'static str {
 
 /// Describes the releases of one library, such as `kafka-clients 3.0.0 and later`.
 fn describe_releases(releases: VersionSet, family: Family) -> String {
-    let all = VersionSet::all_of(family);
-    let describe = |(first, last)| match (Some(first) == all.iter().next(), Some(last) == all.iter().last()) {
-        (true, true) => "(all)".to_owned(),
-        (false, true) => format!("{first} and later"),
-        _ if first == last => format!("{first}"),
-        (true, false) => format!("up to {last}"),
-        (false, false) => format!("{first} to {last}"),
+    let family_releases = VersionSet::all_of(family);
+    let describe = |(first, last)| {
+        let starts_at_oldest = Some(first) == family_releases.iter().next();
+        let ends_at_newest = Some(last) == family_releases.iter().last();
+        match (starts_at_oldest, ends_at_newest) {
+            (true, true) => "(all)".to_owned(),
+            (false, true) => format!("{first} and later"),
+            (_, false) if first == last => format!("{first}"),
+            (true, false) => format!("up to {last}"),
+            (false, false) => format!("{first} to {last}"),
+        }
     };
+
     let ranges: Vec<String> = releases.of_family(family).runs().into_iter().map(describe).collect();
     family.format_with_library(ranges.join(", "))
 }

@@ -30,6 +30,7 @@ fn write_entry(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     for (label, text) in facts.into_iter().chain([("sources", rule.sources.join("; "))]) {
         writeln!(out, "- {}: {}", capitalise(label), prose(&text))?;
     }
+
     for Listing { heading, files, output } in listings {
         writeln!(out, "\n**{}**", capitalise(&prose(&heading)))?;
         for (name, text) in files {

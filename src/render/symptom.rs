@@ -38,7 +38,8 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let everyone = Audience::default();
-    let steps = audience.unwrap_or(&everyone).remaining_steps(&symptom.effects);
+    let readers = audience.unwrap_or(&everyone);
+    let steps = readers.remaining_steps(&symptom.effects);
     let remedy = [vec![symptom.fix.clone()], steps].concat();
     for (heading, texts) in [
         ("what happened", std::slice::from_ref(&symptom.what)),
@@ -46,19 +47,18 @@ pub(crate) fn write(
         ("configuration is not the only possible cause", symptom.other_causes.as_slice()),
         ("what to change", &remedy),
     ] {
-        let selected = texts.iter().map(|text| audience.unwrap_or(&everyone).select(text));
+        let selected = texts.iter().map(|text| readers.select(text));
         write_section(heading, selected.filter(|text| !text.is_empty()), style, out)?;
     }
-    let rules = symptom.linked_rules().filter(|_| audience.is_none());
-    write_section(
-        "rules that find a cause (ackward explain RULE)",
-        rules.map(|rule| match format_releases_by_family(rule.clients) {
-            releases if releases.is_empty() => rule.id.into(),
-            releases => format!("{} ({releases})", rule.id),
-        }),
-        style,
-        out,
-    )?;
+
+    if audience.is_none() {
+        let rules = symptom.linked_rules().map(|rule| {
+            let releases = format_releases_by_family(rule.clients);
+            if releases.is_empty() { rule.id.into() } else { format!("{} ({releases})", rule.id) }
+        });
+        write_section("rules that find a cause (ackward explain RULE)", rules, style, out)?;
+    }
+
     write_section("error codes", symptom.error_codes().map(format_error_code), style, out)?;
     let others = others.iter().map(|other| format!("{}: {}", other.symptom.id, other.symptom.title));
     write_section("also recognised (ackward explain NAME)", others, style, out)
@@ -137,8 +137,8 @@ pub(crate) fn write_library_names(
     let lines =
         Family::ALL.iter().filter(|family| family.is_go() && families.contains(family)).flat_map(|family| {
             symptom.settings.iter().filter_map(move |name| {
-                let own = KeyId::named(name)?.counterpart(*family)?.name();
-                (own != name).then(|| format!("{name} is {own} in {family}"))
+                let counterpart = KeyId::named(name)?.counterpart(*family)?.name();
+                (counterpart != name).then(|| format!("{name} is {counterpart} in {family}"))
             })
         });
     write_section("the names in your library", lines, style, out)
@@ -175,12 +175,14 @@ pub(crate) fn written_settings(names: &[String], report: &Report) -> Vec<(String
             let Some(key) = names.iter().find(matches) else {
                 continue;
             };
+
             let is_plain = entry.known_value().is_some_and(|value| is_public_setting(entry.key, value));
             let setting =
                 if is_plain { format!("{key}={}", secrets.clean(entry.value)) } else { key.clone() };
             lines.push((entry.source().name(), entry.line, key, setting));
         }
     }
+
     lines.sort_by_key(|(path, line, key, _)| (*path, *line, *key));
     lines.dedup_by_key(|(path, line, key, _)| (*path, *line, *key));
     lines.into_iter().map(|(path, line, _, setting)| (format!("{path}:{line}"), setting)).collect()

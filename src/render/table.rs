@@ -19,37 +19,40 @@ pub fn table<const N: usize>(
         .into_iter()
         .map(|row| row.map(|text| text.split('\n').map(escaped).collect::<Vec<_>>().join("\n")))
         .collect();
+
     // Outside the first column, only single-word lines must stay unbroken.
     let longest = |rows: &[[String; N]], column: usize, max_width: usize| {
         let lines = rows.iter().flat_map(|row| row[column].split('\n'));
-        let whole = lines.filter(|line| column == 0 || !line.contains(' ')).map(display_width);
-        whole
-            .filter(|width| *width <= max_width)
-            .max()
-            .unwrap_or_default()
-            .max(display_width(heading[column]))
+        let widths = lines.filter(|line| column == 0 || !line.contains(' ')).map(display_width);
+        let widest = widths.filter(|width| *width <= max_width).max().unwrap_or_default();
+        widest.max(display_width(heading[column]))
     };
+
     // Do not wrap the first column, provided that it leaves room for the others.
-    let names = longest(&rows, 0, style.width * 11 / 20);
-    let others =
-        style.width.saturating_sub(names + N * PADDING + N.saturating_sub(2) * MIN_WIDTH).max(MIN_WIDTH);
-    let middle: usize = (1..N - 1).map(|column| longest(&rows, column, others)).sum();
-    let last = style.width.saturating_sub(names + middle + N * PADDING).clamp(MIN_WIDTH, others);
-    let max_width = |column: usize| match column {
-        0 => names,
-        _ if column == N - 1 => last,
-        _ => others,
+    let name_width = longest(&rows, 0, style.width * 11 / 20);
+    let reserved = name_width + N * PADDING + N.saturating_sub(2) * MIN_WIDTH;
+    let cell_limit = style.width.saturating_sub(reserved).max(MIN_WIDTH);
+    let middle_width: usize = (1..N - 1).map(|column| longest(&rows, column, cell_limit)).sum();
+    let last_limit =
+        style.width.saturating_sub(name_width + middle_width + N * PADDING).clamp(MIN_WIDTH, cell_limit);
+    let max_width = |column: usize| {
+        if column == 0 {
+            name_width
+        } else if column == N - 1 {
+            last_limit
+        } else {
+            cell_limit
+        }
     };
-    let mut long = Vec::new();
+
+    // Markers stand in for long words during the layout, so that those words are never broken.
+    let mut long_words = Vec::new();
     let rows: Vec<[String; N]> = rows
         .into_iter()
         .map(|row| {
             std::array::from_fn(|column| {
-                replace_long_words(
-                    row[column].clone(),
-                    if column == 0 { others } else { max_width(column) },
-                    &mut long,
-                )
+                let word_limit = if column == 0 { cell_limit } else { max_width(column) };
+                replace_long_words(row[column].clone(), word_limit, &mut long_words)
             })
         })
         .collect();
@@ -61,22 +64,27 @@ pub fn table<const N: usize>(
     #[cfg(feature = "system")]
     let cells = dim_header(&mut table, style, cells);
     table.set_header(cells);
+
+    // A cell that cannot wrap to fit its column moves to a line above or below its row.
     let mut overflow = Vec::new();
     for row in &rows {
-        let mut column = 0;
-        let mut long = Vec::new();
-        table.add_row(row.each_ref().map(|text| {
+        let mut moved_cells = Vec::new();
+        let cells: [String; N] = std::array::from_fn(|column| {
+            let text = &row[column];
             let fits =
                 text.split('\n').all(|line| line.contains(' ') || display_width(line) <= max_width(column));
-            column += 1;
             if fits {
                 return text.clone();
             }
-            long.push((column == 1, text.clone()));
+            moved_cells.push((column == 0, text.clone()));
             OVERFLOW_MARKER.to_string()
-        }));
-        overflow.extend((!long.is_empty()).then_some(long));
+        });
+        table.add_row(cells);
+        if !moved_cells.is_empty() {
+            overflow.push(moved_cells);
+        }
     }
+
     let widths: Vec<usize> =
         (0..N).map(|column| longest(&rows, column, max_width(column)) + PADDING).collect();
     let is_room = widths.iter().sum::<usize>() <= style.width;
@@ -88,7 +96,8 @@ pub fn table<const N: usize>(
             column.set_constraint(ColumnConstraint::LowerBoundary(width));
         }
     }
-    let lines = table.lines().map(|line| restore_long_words(line, &long));
+
+    let lines = table.lines().map(|line| restore_long_words(line, &long_words));
     insert_overflow_lines(lines, overflow)
 }
 
@@ -111,6 +120,7 @@ fn replace_long_words(text: String, max_width: usize, long: &mut Vec<String>) ->
     if !text.split('\n').any(|line| line.contains(' ') && line.split(' ').any(is_long)) {
         return text;
     }
+
     let mut lines = vec![String::new()];
     for line in text.split('\n') {
         for word in line.split(' ') {
@@ -130,6 +140,7 @@ fn replace_long_words(text: String, max_width: usize, long: &mut Vec<String>) ->
         }
         lines.push(String::new());
     }
+
     lines.retain(|line| !line.is_empty());
     lines.join("\n")
 }

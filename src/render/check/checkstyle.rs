@@ -12,6 +12,7 @@ use crate::{
 pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, r#"<?xml version="1.0" encoding="UTF-8"?>"#)?;
     writeln!(out, r#"<checkstyle version="{}">"#, env!("CARGO_PKG_VERSION"))?;
+
     let mut secrets = SecretsCache::new(report);
     for (file, findings) in report.files.iter().zip(report.by_file()) {
         writeln!(out, r#"  <file name="{}">"#, escape_xml(&source_path(report, file.source())))?;
@@ -21,6 +22,7 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             if let Some(start) = shown.start {
                 write!(out, r#" column="{}""#, start.column)?;
             }
+
             let help = shown.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
             writeln!(
                 out,

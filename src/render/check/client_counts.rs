@@ -35,9 +35,9 @@ fn describe_states(clients: &[&ListedClient], only_weaknesses: bool) -> String {
         clients.iter().filter_map(|client| Some((client_state(client, names_transactions)?, ()))),
     );
     states.retain(|((rank, _), _)| !only_weaknesses || *rank > IDEMPOTENT_RANK);
-    let counts = states.into_iter().rev().map(|((_, state), all)| {
-        let state = if all.len() > 1 { state.replace("fails", "fail") } else { state };
-        if all.len() == clients.len() { state } else { format!("{} {state}", all.len()) }
+    let counts = states.into_iter().rev().map(|((_, state), members)| {
+        let state = if members.len() > 1 { state.replace("fails", "fail") } else { state };
+        if members.len() == clients.len() { state } else { format!("{} {state}", members.len()) }
     });
     let counts: Vec<String> = counts.collect();
     if counts.is_empty() { String::new() } else { format!(" ({})", counts.join(", ")) }
@@ -49,6 +49,7 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
     if let Some(failure) = client.describe_failure() {
         return Some((5, failure));
     }
+
     let state = |rank, guarantee| Some((rank, client.describe_guarantee(guarantee)));
     if client.role != Some(Role::Producer) {
         let cell = client.cell(ManualCommit).filter(|cell| cell.as_written().answer.holds == Some(false))?;
@@ -56,6 +57,7 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
         let is_automatic = cell.answer.holds.is_some() && cell.answer.setting().is_some();
         return if is_automatic { Some((3, "auto-commit".into())) } else { state(3, ManualCommit) };
     }
+
     let acks = client.cell(AcksAll)?;
     // A framework's own weak value has no line.
     let of_framework = Some(acks).filter(|cell| {
@@ -68,11 +70,13 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
         let setting = weak.answer.assignment().unwrap_or_else(|| weak.answer.because.clone());
         return Some((4, format!("with {}", escaped(&setting))));
     }
+
+    if names_transactions && client.has_guarantee_as_written(Transactional) == Some(true) {
+        return state(0, Transactional);
+    }
+
     let lacking = client.releases_lacking(Idempotent);
     match client.has_guarantee_as_written(Idempotent) {
-        _ if names_transactions && client.has_guarantee_as_written(Transactional) == Some(true) => {
-            state(0, Transactional)
-        }
         None if lacking.overlaps(VersionSet::ALL) => {
             Some((3, format!("not idempotent on {}", text::format_releases(lacking, VersionSet::ALL))))
         }

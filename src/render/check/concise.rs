@@ -25,6 +25,7 @@ pub(super) fn write(report: &Report, style: TextStyle, out: &mut dyn Write) -> i
             writeln!(out, " {}", format_omitted(finding, count))?;
             continue;
         }
+
         if let Some(position) = report.position(finding) {
             write!(out, "{position}:")?;
         }

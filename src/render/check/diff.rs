@@ -36,6 +36,7 @@ pub(crate) fn write_patch(
     if old.source().bytes() == new.source().bytes() {
         return Ok(None);
     }
+
     let patch = Patch::new(old, new);
     let name = escaped(old.source().name());
     let bold = if style.color { Style::new().bold() } else { Style::new() };
@@ -44,6 +45,7 @@ pub(crate) fn write_patch(
     // `patch` ends a name at its first space, unless a tab follows the name.
     let end = if name.contains(' ') { "\t" } else { "" };
     writeln!(out, "{bold}--- {dot}{name}{bold:#}{end}\n{bold}+++ {dot}{name}{bold:#}{end}")?;
+
     let mut is_verbatim = true;
     let mut lacks_context = false;
     for hunk in patch.hunks() {
@@ -52,15 +54,15 @@ pub(crate) fn write_patch(
         is_verbatim &= rows.iter().all(|row| patch.is_verbatim(row));
         lacks_context |= hunk.end < patch.rows.len() && patch.rows[hunk.end - 1].tag != ChangeTag::Equal;
     }
-    Ok(if is_verbatim {
-        lacks_context.then(|| {
-            format!("{name}: context that may hold secrets is omitted; `git apply` needs --unidiff-zero")
-        })
-    } else {
-        Some(format!(
+
+    if !is_verbatim {
+        return Ok(Some(format!(
             "{name}: this diff cannot be applied, because a changed line has hidden or escaped text"
-        ))
-    })
+        )));
+    }
+    Ok(lacks_context.then(|| {
+        format!("{name}: context that may hold secrets is omitted; `git apply` needs --unidiff-zero")
+    }))
 }
 
 /// A line of the diff, from the old or the new file.
@@ -155,6 +157,7 @@ impl Patch {
         let (Some(first), Some(last)) = (rows.first(), rows.last()) else { return Ok(()) };
         let [cyan, red, green] = [AnsiColor::Cyan, AnsiColor::Red, AnsiColor::Green]
             .map(|color| if style.color { color.on_default() } else { Style::new() });
+
         let [from, to] =
             [0, 1].map(|side| format_hunk_range(first.position[side]..last.next_position()[side]));
         // Such a hunk would write `[hidden]` into the file; an invalid header makes tools reject it.
@@ -162,6 +165,7 @@ impl Patch {
             && !self.are_lines_verbatim(rows, ChangeTag::Insert);
         let to = if is_harmful { HIDDEN } else { &to };
         writeln!(out, "{cyan}@@ -{from} +{to} @@{cyan:#}")?;
+
         for row in rows {
             let (mark, line_style) = match row.tag {
                 ChangeTag::Equal => (' ', Style::new()),
@@ -217,7 +221,8 @@ fn line_spans(bytes: &[u8]) -> Vec<Span> {
     let mut lines = Vec::new();
     let mut start = 0;
     for (at, byte) in bytes.iter().enumerate() {
-        if *byte == b'\n' || *byte == b'\r' && bytes.get(at + 1) != Some(&b'\n') {
+        let is_lone_carriage_return = *byte == b'\r' && bytes.get(at + 1) != Some(&b'\n');
+        if *byte == b'\n' || is_lone_carriage_return {
             lines.push(Span::new(start, at + 1));
             start = at + 1;
         }

@@ -88,9 +88,11 @@ impl<'a> DisplayFinding<'a> {
             }
         };
         let related = finding.related.iter().map(|other| place(other, secrets)).collect();
+
         let fix = finding.fix.as_ref().filter(|fix| is_free_of_secrets(fix, secrets));
         let hidden = secrets.file(finding.file);
         let clean = |text: &str| hidden.clean(text).into_owned();
+
         Self {
             finding,
             path: source_path(report, file.source()),
@@ -119,32 +121,36 @@ impl<'a> DisplayFinding<'a> {
 /// Returns a suffix such as ` (for a producer, on 3.0.1 and 3.0.2)` if the finding applies to only some of
 /// its file's clients or releases.
 pub(super) fn scope_suffix(finding: &Finding, file: &ReportedFile) -> String {
-    let mut parts = Vec::new();
-    let others =
+    let other_clients =
         || file.roles.iter().filter(|role| !finding.roles.contains(role)).filter_map(|role| role.client());
+
     // Omit the role if the message or a role-specific key already identifies it.
-    let key = finding.span.and(finding.keys.first()).and_then(|key| KeyId::named(key));
+    let written_key = finding.span.and(finding.keys.first());
+    let key = written_key.and_then(|key| KeyId::named(key));
     let names_role = |role: Role| {
-        let written = finding.span.and(finding.keys.first());
         finding.message.contains(role.name())
-            || written.is_some_and(|key| key.to_lowercase().contains(role.name()))
+            || written_key.is_some_and(|key| key.to_lowercase().contains(role.name()))
     };
     let mentions_role = matches!(finding.roles[..], [role] if names_role(role));
+
+    let mut parts = Vec::new();
     if !finding.inner.is_empty() {
         parts.push(format!("for {}", framework_clients::describe_clients(&finding.inner)));
     } else if !mentions_role
         && finding.roles != [Role::Shared]
-        && others().any(|client| key.is_none_or(|key| key.is_known_to(client)))
+        && other_clients().any(|client| key.is_none_or(|key| key.is_known_to(client)))
     {
         let roles: Vec<String> = finding.roles.iter().map(|role| role_with_article(*role)).collect();
         parts.push(format!("for {}", join_or(&roles)));
     }
+
     if finding.clients != file.clients && !finding.clients.is_empty() {
         // A broker, or a service that loads a shared file, may have a release other than the file's.
         let checked =
             if finding.clients.difference(file.clients).is_empty() { file.clients } else { VersionSet::ALL };
         parts.push(format!("on {}", format_releases(finding.clients, checked)));
     }
+
     if parts.is_empty() { String::new() } else { format!(" ({})", parts.join(", ")) }
 }
 
@@ -184,10 +190,11 @@ pub(crate) fn path_to_uri(path: &str) -> String {
     const RESERVED: &AsciiSet =
         &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'/');
     let encode = |text| utf8_percent_encode(text, RESERVED);
-    match path.split_once('/').filter(|_| Path::new(path).has_root()) {
-        Some(("", rest)) => format!("file:///{}", encode(rest)),
-        Some((drive, rest)) => format!("file:///{drive}/{}", encode(rest)),
-        None => encode(path).to_string(),
+    let has_root = Path::new(path).has_root();
+    match path.split_once('/') {
+        Some(("", rest)) if has_root => format!("file:///{}", encode(rest)),
+        Some((drive, rest)) if has_root => format!("file:///{drive}/{}", encode(rest)),
+        _ => encode(path).to_string(),
     }
 }
 
@@ -206,13 +213,15 @@ pub(super) fn merge_edits(
 ) -> Option<(Span, String)> {
     let mut edits: Vec<&Edit> = fix.edits.iter().collect();
     edits.sort_by_key(|edit| edit.span);
-    let (first, last) = (edits.first()?, edits.last()?);
-    let whole = first.span.cover(last.span);
-    if edits.iter().any(|edit| edit.file != file)
-        || edits.len() > 1 && !redactions.file(file).hidden_within(whole).is_empty()
-    {
+    let whole = edits.first()?.span.cover(edits.last()?.span);
+
+    if edits.iter().any(|edit| edit.file != file) {
         return None;
     }
+    if edits.len() > 1 && !redactions.file(file).hidden_within(whole).is_empty() {
+        return None;
+    }
+
     let mut text = String::new();
     let mut from = whole.start;
     for edit in edits {

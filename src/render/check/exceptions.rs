@@ -9,7 +9,7 @@ use crate::base::wording::for_people;
 /// Counts the findings that would be shown without suppression comments.
 pub(super) fn count_suppressed(report: &Report) -> usize {
     let by_comment = report.suppressed.iter().filter(|suppressed| suppressed.by == SuppressedBy::Comment);
-    super::merge::count_merged(report, &by_comment.map(|one| &one.finding).collect::<Vec<_>>())
+    super::merge::count_merged(report, &by_comment.map(|suppressed| &suppressed.finding).collect::<Vec<_>>())
 }
 
 /// Returns the reason for an exception, with secrets hidden.

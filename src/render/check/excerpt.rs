@@ -79,10 +79,11 @@ impl Excerpt {
                 spans.iter().filter(|span| source.line_at(span.start) == number).copied().collect();
             excerpt.push_line(file, number, line, &on_line, room);
         }
+
         // Order the highlights like the input spans, not by line.
         let highlights = std::mem::take(&mut excerpt.highlights);
-        let found = spans.iter().map(|span| source.position(span.start));
-        excerpt.highlights = found
+        let positions = spans.iter().map(|span| source.position(span.start));
+        excerpt.highlights = positions
             .filter_map(|position| highlights.iter().find(|mark| mark.position == position).copied())
             .collect();
         excerpt
@@ -100,8 +101,8 @@ impl Excerpt {
     }
 
     /// Whether two highlights are in the same group of consecutive lines.
-    pub(super) fn are_in_same_group(&self, one: &Highlight, other: &Highlight) -> bool {
-        self.line_group(one.span.0) == self.line_group(other.span.0)
+    pub(super) fn are_in_same_group(&self, mark: &Highlight, other: &Highlight) -> bool {
+        self.line_group(mark.span.0) == self.line_group(other.span.0)
     }
 
     /// Returns the number of columns available for a label, which is attached to the middle of its highlight.
@@ -126,10 +127,12 @@ impl Excerpt {
     fn push_line(&mut self, file: &Redaction, number: usize, line: Span, marked: &[Span], room: usize) {
         let start = self.text.len();
         self.lines.push(ExcerptLine { number, start });
+
         let cells = split_into_cells(file, line, marked.first().copied(), room);
         let visible = extend_to_whole_names(&cells, visible_range(&cells, marked.first().copied(), room));
         let cut_before = visible.start > 0 || cells.first().is_some_and(|cell| cell.from > line.start);
         let cut_after = visible.end < cells.len() || cells.last().is_some_and(|cell| cell.to < line.end);
+
         if cut_before {
             self.text.push('…');
         }
@@ -143,6 +146,8 @@ impl Excerpt {
             self.text.push('…');
         }
         self.text.push('\n');
+
+        // Translate each span from offsets in the file to offsets in the excerpt.
         for mark in marked {
             let from = offsets.iter().find(|(_, to, _)| *to > mark.start).map_or(end, |(_, _, at)| *at);
             let to = offsets.iter().find(|(from, _, _)| *from >= mark.end).map_or(end, |(_, _, at)| *at);
@@ -183,9 +188,11 @@ impl SourceCode for Excerpt {
         if self.line_group(span.offset() + span.len().saturating_sub(1)) != (first, last) {
             return Err(MietteError::OutOfBounds);
         }
+
         let start = self.lines[first].start;
         let end = self.lines.get(last + 1).map_or(self.text.len(), |line| line.start);
         let data = &self.text.as_bytes()[start..end];
+
         // miette requests no context when it looks up a position, and context when it fetches the lines to
         // display.
         let mark = self
@@ -195,6 +202,7 @@ impl SourceCode for Excerpt {
         let (line, column) = mark.map_or((self.lines[first].number - 1, 0), |mark| {
             (mark.position.line - 1, mark.position.column - 1)
         });
+
         let contents = MietteSpanContents::new_named(
             self.name.clone(),
             data,
@@ -236,12 +244,15 @@ fn split_into_cells(file: &Redaction, line: Span, mark: Option<Span>, room: usiz
     let source = &file.source;
     let near = displayable_span(file, line, mark, room);
     let mut hidden = file.hidden_within(near).into_iter().peekable();
+
     let mut cells: Vec<Cell> = Vec::new();
     let mut offset = near.start;
     for char in source.text(near).chars() {
         let length = if source.encoding() == Encoding::Latin1 { 1 } else { char.len_utf8() };
-        let (from, to) = (offset, offset + length);
+        let from = offset;
+        let to = offset + length;
         offset = to;
+
         while hidden.peek().is_some_and(|secret| secret.end <= from) {
             hidden.next();
         }

@@ -19,8 +19,9 @@ pub(super) fn fingerprints(report: &Report) -> Vec<String> {
     let mut counts: HashMap<String, usize> = HashMap::new();
     let mut values = Values::of(report);
     let suppressed = report.suppressed.iter().map(|suppressed| &suppressed.finding);
-    let all = report.findings.iter().chain(suppressed);
-    all.map(|finding| {
+
+    let mut fingerprints = Vec::new();
+    for finding in report.findings.iter().chain(suppressed) {
         let document = &report.file(finding.file).document;
         let mut identity = format!(
             "{}\0{}\0{}",
@@ -31,14 +32,15 @@ pub(super) fn fingerprints(report: &Report) -> Vec<String> {
         for (key, value) in values.by_key(finding, |key, value| redacted(key, value).into_owned()) {
             let _ = write!(identity, "\0{key}\0{}", value.as_deref().unwrap_or("\u{1}"));
         }
+
         let number = counts.entry(identity.clone()).or_default();
         *number += 1;
         if *number > 1 {
             let _ = write!(identity, "\0{number}");
         }
-        hex(&Sha256::digest(identity.as_bytes())[..16])
-    })
-    .collect()
+        fingerprints.push(hex(&Sha256::digest(identity.as_bytes())[..16]));
+    }
+    fingerprints
 }
 
 /// Encodes bytes as hexadecimal digits.

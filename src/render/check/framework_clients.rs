@@ -9,12 +9,13 @@ type OwnerAndName<'a> = (&'a str, String);
 pub(super) fn describe_clients(clients: &[InnerClient]) -> String {
     let mut owners: Vec<(&str, Vec<String>)> = Vec::new();
     for (owner, name) in owners_and_names(clients) {
-        match owners.iter_mut().find(|(known, _)| *known == owner) {
+        match owners.iter_mut().find(|(listed_owner, _)| *listed_owner == owner) {
             Some((_, names)) if names.contains(&name) => {}
             Some((_, names)) => names.push(name),
             None => owners.push((owner, vec![name])),
         }
     }
+
     let phrases = owners.into_iter().map(|(owner, names)| match owner {
         "worker" => "the worker's own clients".to_owned(),
         "tasks" => format!("the tasks' {}", join_and(&names)),
@@ -32,10 +33,11 @@ fn owners_and_names(clients: &[InnerClient]) -> Vec<OwnerAndName<'_>> {
     let consumers = clients.iter().filter(|client| streams_consumer_name(client).is_some()).count();
     let name = |client: &InnerClient| {
         let name = if client.role == Role::Admin { "admin client" } else { client.role.name() };
-        let is_one =
-            matches!(client.of.as_str(), "connector") || client.of == STREAMS && client.role == Role::Admin;
-        if is_one { name.to_owned() } else { format!("{name}s") }
+        let is_streams_admin = client.of == STREAMS && client.role == Role::Admin;
+        let is_singular = client.of == "connector" || is_streams_admin;
+        if is_singular { name.to_owned() } else { format!("{name}s") }
     };
+
     let named = clients.iter().map(|client| match streams_consumer_name(client) {
         // The main, restore and global consumers are all included.
         Some(_) if consumers == 3 => (STREAMS, "consumers".to_owned()),

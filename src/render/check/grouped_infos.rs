@@ -46,6 +46,7 @@ impl<'a> GroupedInfos<'a> {
             if files.len() > MAX_LISTED_FILES {
                 locations.push(format!("{} more", files.len() - MAX_LISTED_FILES));
             }
+
             let title = rule(id).map_or(*id, |rule| rule.title);
             let text = format!(
                 "{color}info[{id}]{color:#}: {title}, in {} files: {}",

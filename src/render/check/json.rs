@@ -255,14 +255,17 @@ struct SummaryJson {
 /// Writes one JSON object and a line feed.
 pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io::Result<()> {
     let mut secrets = SecretsCache::new(report);
-    let exceptions =
-        review.exceptions.iter().map(|one| SuppressedJson::of(report, one, secrets.file(one.finding.file)));
+    let exceptions = review
+        .exceptions
+        .iter()
+        .map(|exception| SuppressedJson::of(report, exception, secrets.file(exception.finding.file)));
     let suppressed = review.lists_exceptions.then(|| exceptions.collect());
     let notices = review.notices.iter().map(|notice| NoticeJson {
         kind: notice.kind,
         path: notice.path.clone(),
         message: notice.message.clone(),
     });
+
     let files = report.files.iter().map(|file| CheckedFileJson {
         path: file.source().name(),
         role: file.role,
@@ -273,14 +276,16 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
         client_because: &file.client_because,
         construction_sites: construction_sites(&file.document),
     });
-    let findings = report.findings.iter().map(|found| {
-        let evidence = report.evidence(found);
+
+    let findings = report.findings.iter().map(|finding| {
+        let evidence = report.evidence(finding);
         FindingJson {
             evidence: Some(evidence.name()),
             evidence_because: evidence.reason(),
-            ..finding_to_json(report, found, &mut secrets)
+            ..finding_to_json(report, finding, &mut secrets)
         }
     });
+
     let summary = SummaryJson {
         files: report.files.len(),
         errors: report.count(Severity::Error),
@@ -294,18 +299,17 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
         kind: file.kind,
         because: &file.because,
     });
-    write_json(
-        &CheckJson {
-            version: 1,
-            files: LazySequence::new(files),
-            findings: LazySequence::new(findings),
-            not_checked: LazySequence::new(not_checked),
-            notices: (!review.notices.is_empty()).then(|| notices.collect()),
-            suppressed,
-            summary,
-        },
-        out,
-    )
+
+    let json = CheckJson {
+        version: 1,
+        files: LazySequence::new(files),
+        findings: LazySequence::new(findings),
+        not_checked: LazySequence::new(not_checked),
+        notices: (!review.notices.is_empty()).then(|| notices.collect()),
+        suppressed,
+        summary,
+    };
+    write_json(&json, out)
 }
 
 /// Converts a finding to its JSON form, with secrets hidden.
@@ -320,11 +324,20 @@ pub(crate) fn finding_to_json<'a>(
     let source = source.unwrap_or(document.source());
     let start = span.map(|span| source.position(span.start));
     let end = span.map(|span| source.position(span.end));
+
     let is_local = |fix: &&Fix| {
         fix.edits.iter().all(|edit| report.file(edit.file).document.locate(edit.span).1 == edit.span)
     };
     let shown_fix = finding.fix.as_ref().filter(is_local).filter(|fix| is_free_of_secrets(fix, secrets));
+
     let hidden = secrets.file(finding.file);
+    let related = finding.related.iter().map(|other| {
+        let (source, span) = report.file(other.file).document.locate(other.span);
+        let position = source.position(span.start);
+        let message = hidden.scrub(&other.message);
+        RelatedJson { path: source.name(), line: position.line, column: position.column, message }
+    });
+
     FindingJson {
         rule: finding.rule,
         severity: finding.severity.name(),
@@ -340,24 +353,15 @@ pub(crate) fn finding_to_json<'a>(
         role: finding.role().name(),
         roles: finding.roles.iter().map(|role| role.name()).collect(),
         client_of: ClientOfJson::of(finding),
-        source: report.file(finding.file).document.source_kind(finding.span),
-        profile: report.file(finding.file).document.profile(finding.span),
+        source: document.source_kind(finding.span),
+        profile: document.profile(finding.span),
         family: finding.clients.family().name(),
         clients: release_names(finding.clients),
         message: hidden.scrub(&finding.message),
         help: finding.help.as_deref().map(|help| hidden.scrub(help)),
         url: rule_url(finding.rule),
-        related: finding
-            .related
-            .iter()
-            .map(|other| {
-                let (source, span) = report.file(other.file).document.locate(other.span);
-                let position = source.position(span.start);
-                let message = hidden.scrub(&other.message);
-                RelatedJson { path: source.name(), line: position.line, column: position.column, message }
-            })
-            .collect(),
-        fix: shown_fix.map(|found| fix_to_json(report, found, hidden)),
+        related: related.collect(),
+        fix: shown_fix.map(|fix| fix_to_json(report, fix, hidden)),
     }
 }
 

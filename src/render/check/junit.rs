@@ -18,15 +18,18 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     let suites: Vec<Suite<'_>> = files
         .map(|(file, cases)| Suite { name: escape_xml(&source_path(report, file.source())), cases })
         .collect();
+
     writeln!(out, r#"<?xml version="1.0" encoding="UTF-8"?>"#)?;
     let gaps = report.gaps_without_finding();
     let tests: usize = suites.iter().map(Suite::test_count).sum::<usize>() + gaps.len();
     let failures: usize = suites.iter().map(Suite::failure_count).sum();
     writeln!(out, r#"<testsuites name="ackward" tests="{tests}" failures="{failures}" errors="0">"#)?;
+
     let mut secrets = SecretsCache::new(report);
     for suite in &suites {
         suite.write(report, &mut secrets, out)?;
     }
+
     if !gaps.is_empty() {
         let count = gaps.len();
         writeln!(
@@ -74,6 +77,7 @@ impl<'a> Suite<'a> {
         if self.cases.is_empty() {
             writeln!(out, r#"    <testcase name="nothing to report" classname="{name}" file="{name}"/>"#)?;
         }
+
         for finding in &self.cases {
             let case = DisplayFinding::of(report, finding, secrets);
             let severity = case.finding.severity;
@@ -87,20 +91,18 @@ impl<'a> Suite<'a> {
                 write!(out, r#" line="{}""#, start.line)?;
             }
             writeln!(out, ">")?;
+
             let place = case.start.map_or_else(|| name.clone(), |start| format!("{name}:{start}"));
             let help =
                 case.help.as_ref().map(|help| format!("\nhelp: {}", escape_xml(help))).unwrap_or_default();
             let message = escape_xml(&case.message);
+            let kind = severity.name();
+
             if severity > Severity::Info {
-                let kind = severity.name();
                 write!(out, r#"      <failure type="{kind}" message="{message}">"#)?;
                 writeln!(out, "{place}: {kind}[{rule}] {message}{help}</failure>")?;
             } else {
-                writeln!(
-                    out,
-                    "      <system-out>{place}: {}[{rule}] {message}{help}</system-out>",
-                    severity.name()
-                )?;
+                writeln!(out, "      <system-out>{place}: {kind}[{rule}] {message}{help}</system-out>")?;
             }
             writeln!(out, "    </testcase>")?;
         }

@@ -43,7 +43,8 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     let findings: Vec<_> = truncate_repeats(findings, |finding| finding).collect();
     write_table(["Where", "Severity", "Finding"], findings.iter().map(|item| rows.finding(item)), out)?;
 
-    let notices = review.shown_notices().map(|one| [file(&one.path), one.title(), prose(&one.message)]);
+    let notices =
+        review.shown_notices().map(|notice| [file(&notice.path), notice.title(), prose(&notice.message)]);
     write_table(["Where", "Notice", "Details"], notices.collect::<Vec<_>>().into_iter(), out)?;
 
     let (title, exceptions) = if review.lists_exceptions {
@@ -65,8 +66,11 @@ fn heading(report: &Report, review: &Review) -> String {
     let mut parts = vec![format_counts(report.findings.iter())];
     parts.extend(sorted_unique(review.shown_notices().map(GateNotice::title)));
     let exceptions = group_by_place(&review.new_exceptions).len();
-    parts.extend((exceptions > 0).then(|| pluralize(exceptions, "new exception")));
+    if exceptions > 0 {
+        parts.push(pluralize(exceptions, "new exception"));
+    }
     parts.retain(|part| !part.is_empty());
+
     match parts[..] {
         [] if !report.suppressed.is_empty() => "no new findings".into(),
         [] if report.not_checked.is_empty() && review.improvements.is_empty() => "nothing to report".into(),
@@ -79,10 +83,13 @@ fn heading(report: &Report, review: &Review) -> String {
 /// Groups the findings that are accepted at one place for one reason. A lost guarantee comes first.
 fn group_by_place(exceptions: &[Suppressed]) -> Vec<Vec<&Suppressed>> {
     let mut sorted: Vec<&Suppressed> = exceptions.iter().collect();
-    sorted.sort_by_key(|one| (one.finding.rule != rule_id::GUARANTEE_LOST, Reverse(one.finding.severity)));
-    let keyed = sorted
-        .into_iter()
-        .map(|one| ((one.finding.file, one.finding.span.map(|span| span.start), &one.reason), one));
+    sorted.sort_by_key(|Suppressed { finding, .. }| {
+        (finding.rule != rule_id::GUARANTEE_LOST, Reverse(finding.severity))
+    });
+    let keyed = sorted.into_iter().map(|exception| {
+        let start = exception.finding.span.map(|span| span.start);
+        ((exception.finding.file, start, &exception.reason), exception)
+    });
     group_by_key(keyed).into_iter().map(|(_, group)| group).collect()
 }
 
@@ -108,7 +115,7 @@ impl<'a> Rows<'a> {
 
     fn exception(&mut self, group: &[&'a Suppressed]) -> [String; 3] {
         let shown = DisplayFinding::of(self.report, &group[0].finding, &mut self.secrets);
-        let rules = sorted_unique(group.iter().map(|one| code_span(one.finding.rule))).join(", ");
+        let rules = sorted_unique(group.iter().map(|exception| code_span(exception.finding.rule))).join(", ");
         let reason = describe_reason(group[0], &mut self.secrets);
         [self.place(&shown), format!("{}<br>{rules}", prose(&for_people(&shown.message))), prose(&reason)]
     }

@@ -33,6 +33,7 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
     if mistakes.is_empty() {
         return None;
     }
+
     let mut findings: Vec<Option<Finding>> = report.findings.iter().cloned().map(Some).collect();
     for mistake in mistakes {
         for index in &mistake.indices {
@@ -40,6 +41,7 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
         }
         findings[mistake.indices[0]] = Some(mistake.to_finding(report));
     }
+
     let copy = |file: &ReportedFile| ReportedFile {
         document: Arc::clone(&file.document),
         roles: file.roles.clone(),
@@ -47,6 +49,7 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
         client_because: Arc::clone(&file.client_because),
         ..*file
     };
+
     let mut merged = Report {
         files: report.files.iter().map(copy).collect(),
         findings: findings.into_iter().flatten().collect(),
@@ -90,27 +93,32 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     let line_of = |finding: &Finding| {
         (finding.file, finding.span.map(|span| report.file(finding.file).source().line_at(span.start)))
     };
-    let mut by_line = HashMap::<_, Vec<Mistake<'_>>>::new();
-    let mut others = Vec::new();
+
+    // Index the failures that a shortfall can follow from.
     let mut failures = HashMap::<_, Vec<usize>>::new();
-    let mut by_failure = HashMap::new();
     // A shared line can stop declared clients whose requirements are reported in other files.
     let mut stopped_by = HashMap::new();
     for (index, finding) in findings.iter().enumerate() {
-        if finding.outcome == Outcome::RefusesToStart {
+        let prevents_start = finding.outcome == Outcome::RefusesToStart;
+        if prevents_start {
             stopped_by.extend(report.declared_clients(finding).into_iter().map(|client| (client, index)));
         }
-        if finding.rule == rule_id::BROKEN_SYNTAX
-            || finding.outcome == Outcome::RefusesToStart && !finding.related.is_empty()
-        {
+        let is_conflict = prevents_start && !finding.related.is_empty();
+        if finding.rule == rule_id::BROKEN_SYNTAX || is_conflict {
             failures.entry(finding.file).or_default().push(index);
         }
     }
+
+    // Group each shortfall with the failure that it follows from, or else with the others of its setting.
+    let mut by_failure = HashMap::new();
+    let mut by_line = HashMap::<_, Vec<Mistake<'_>>>::new();
+    let mut rule_findings = Vec::new();
     for (index, finding) in findings.iter().copied().enumerate() {
         let Some(shortfall) = report.shortfall(finding) else {
-            others.push((index, finding));
+            rule_findings.push((index, finding));
             continue;
         };
+
         let mut in_file = failures.get(&finding.file).into_iter().flatten().copied();
         let elsewhere = || {
             let clients = is_of_stopped_clients(&shortfall).then(|| report.declared_clients(finding))?;
@@ -130,6 +138,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
             mistake.shortfalls.sort_by_key(|(_, facts)| !facts.is_certain);
             continue;
         }
+
         // A key that is not set has no line of its own. With one configuration, the file identifies the client.
         let is_missing = !shortfall.is_set && shortfall.key.is_some();
         let is_file_wide = is_missing && report.file(finding.file).document.parts().is_empty();
@@ -144,7 +153,9 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
     if by_line.is_empty() {
         return by_failure.into_values().collect();
     }
-    for (index, finding) in others.into_iter().filter(|(index, _)| !by_failure.contains_key(index)) {
+
+    // Add each finding of an ordinary rule to the first mistake that it explains.
+    for (index, finding) in rule_findings.into_iter().filter(|(index, _)| !by_failure.contains_key(index)) {
         for line in [line_of(finding), (finding.file, None)] {
             let mut mistakes = by_line.get_mut(&line).into_iter().flatten();
             if let Some(mistake) = mistakes.find(|mistake| mistake.is_explained_by(finding)) {
@@ -154,6 +165,7 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
             }
         }
     }
+
     let mistakes = by_line.into_values().flatten().chain(by_failure.into_values());
     mistakes.filter(|mistake| mistake.indices.len() > mistake.losses().count().max(1)).collect()
 }
@@ -192,10 +204,10 @@ impl Mistake<'_> {
     fn shares_cause(&self, finding: &Finding, shortfall: &Shortfall) -> bool {
         let (first, facts) = &self.shortfalls[0];
         let is_compatible = |new: &UnmetRequirement| {
-            self.requirements().all(|(other, known)| {
+            self.requirements().all(|(other, unmet)| {
                 // No edit that provides one guarantee removes another.
                 let edits_agree = other.help == finding.help
-                    || demands_guarantee(&known.demands) && demands_guarantee(&new.demands);
+                    || (demands_guarantee(&unmet.demands) && demands_guarantee(&new.demands));
                 edits_agree && (other.clients, &other.inner) == (finding.clients, &finding.inner)
             })
         };
@@ -210,19 +222,20 @@ impl Mistake<'_> {
         self.shortfalls.iter().any(|(finding, facts)| {
             let has_same_fix =
                 rule.fix.as_ref().zip(finding.fix.as_ref()).is_some_and(|(a, b)| a.edits == b.edits);
+
             let is_about_key = if facts.is_set {
                 overlap(rule.span, finding.span)
             } else {
                 facts.key.is_some_and(|key| rule.keys.iter().any(|name| name == key.name()))
             };
+            let fails_in_late_client =
+                rule.outcome == Outcome::FailsLater && rule.inner.iter().any(|client| client.is_late);
             let reports_effect = is_about_key
                 && facts.is_certain
                 && demands_guarantee(facts.demands())
                 && (matches!(rule.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart)
-                    || rule.outcome == Outcome::FailsLater && rule.inner.iter().any(|client| client.is_late));
-            // A finding about a failure is merged only if it applies to exactly the same releases.
-            let has_same_releases = rule.clients == finding.clients
-                || rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients);
+                    || fails_in_late_client);
+
             let misspells_key = rule.span == finding.span
                 && !facts.is_set
                 && facts.key.is_some_and(|key| intended_key(rule).as_deref() == Some(key.name()));
@@ -231,41 +244,61 @@ impl Mistake<'_> {
                 && overlap(rule.span, finding.span)
                 && (!facts.is_set || rule.outcome == Outcome::SilentlyDifferent)
                 && rule.keys.iter().any(|name| DeliveryUse::Decisive.is_suggested_by(&name.to_lowercase()));
+
+            // A finding about a failure is merged only if it applies to exactly the same releases.
+            let has_same_releases = rule.clients == finding.clients
+                || (rule.outcome == Outcome::WeakerGuarantee && rule.clients.overlaps(finding.clients));
             (has_same_fix || reports_effect || misspells_key || causes_loss) && has_same_releases
         })
     }
 
     fn to_finding(&self, report: &Report) -> Finding {
         let required = self.requirements().map(|(finding, _)| finding);
-        let all: Vec<&Finding> = required.chain(self.losses()).chain(self.rules.iter().copied()).collect();
-        let worst =
-            all.iter().fold(all[0], |worst, next| if next.severity > worst.severity { next } else { worst });
+        let findings: Vec<&Finding> =
+            required.chain(self.losses()).chain(self.rules.iter().copied()).collect();
+        let first = findings[0];
+        let worst = findings
+            .iter()
+            .fold(first, |worst, next| if next.severity > worst.severity { next } else { worst });
+
         // If a rule's finding is the reason why the guarantees are unknown, use its location: that is the line to
         // edit.
-        let cause = self.rules.first().filter(|_| self.shortfalls.iter().all(|(_, facts)| !facts.is_certain));
+        let are_unknown = self.shortfalls.iter().all(|(_, facts)| !facts.is_certain);
+        let main = match self.rules.first() {
+            Some(&cause) if are_unknown => cause,
+            _ => first,
+        };
+
         let mut merged = Finding {
             rule: worst.rule,
             severity: worst.severity,
-            message: self.message(all[0], report),
-            ..cause.copied().unwrap_or(all[0]).clone()
+            message: self.message(first, report),
+            ..main.clone()
         };
-        let others = sorted_unique(all.iter().map(|finding| finding.rule).filter(|id| *id != worst.rule));
-        if !others.is_empty() {
-            merged.message = format!("{} (also {})", merged.message, others.join(", "));
+        let other_rules =
+            sorted_unique(findings.iter().map(|finding| finding.rule).filter(|id| *id != worst.rule));
+        if !other_rules.is_empty() {
+            merged.message = format!("{} (also {})", merged.message, other_rules.join(", "));
         }
+
         if let Some(rule) =
             self.rules.iter().find(|rule| rule.span == merged.span && self.suits_label_of(rule))
         {
             merged.label.clone_from(&rule.label);
         }
-        for related in all.iter().flat_map(|finding| &finding.related) {
-            if (merged.file, merged.span) != (related.file, Some(related.span))
-                && merged.related.iter().all(|known| (known.file, known.span) != (related.file, related.span))
+        for related in findings.iter().flat_map(|finding| &finding.related) {
+            let is_main_place = (merged.file, merged.span) == (related.file, Some(related.span));
+            if !is_main_place
+                && merged
+                    .related
+                    .iter()
+                    .all(|listed| (listed.file, listed.span) != (related.file, related.span))
             {
                 merged.related.push(related.clone());
             }
         }
-        let (mut advice, fixing) = self.choose_edit(cause.copied().unwrap_or(all[0]), report);
+
+        let (mut advice, fixing) = self.choose_edit(main, report);
         merged.fix.clone_from(&fixing.fix);
         for rule in &self.rules {
             advice.add_cautions_of(report.advice(rule), merged.fix.is_some());
@@ -276,7 +309,7 @@ impl Mistake<'_> {
             let note = note.map(Clause::Note).filter(|note| !advice.clauses.contains(note));
             advice.clauses.extend(note);
         }
-        if self.losses().next().is_some() && !others.is_empty() {
+        if self.losses().next().is_some() && !other_rules.is_empty() {
             // No comment makes a client start.
             let can_start = self.rules.iter().all(|rule| rule.outcome != Outcome::RefusesToStart);
             advice.remedy.get_or_insert_with(|| "restore the setting".into());
@@ -300,11 +333,14 @@ impl Mistake<'_> {
         let plain = self.losses().chain(self.rules.iter().copied()).map(|finding| finding.rule.to_owned());
         let items = sorted_unique(required.chain(plain));
         let items: Vec<_> = items.iter().map(String::as_str).collect();
+
         let document = &report.file(merged.file).document;
         let line = |finding: &Finding| finding.span.map(|span| document.source().line_at(span.start));
         // A comment above one line does not cover the findings of another.
-        let mut all = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
-        describe_comment(document, merged.span.filter(|_| all.all(|one| line(one) == line(merged))), &items)
+        let mut findings = self.shortfalls.iter().map(|(finding, _)| finding).chain(&self.rules);
+        let is_on_one_line = merged.span.is_some() && findings.all(|finding| line(finding) == line(merged));
+        let span = if is_on_one_line { merged.span } else { None };
+        describe_comment(document, span, &items)
     }
 
     /// Returns the advice for the mistake, and the finding whose fix goes with it. A requirement's remedy is preferred,
@@ -340,19 +376,20 @@ impl Mistake<'_> {
             None => self.losses().collect(),
         };
         let unmet: Vec<_> = self.requirements().map(|(_, unmet)| unmet).collect();
+
         let is_stopped = self.shortfalls.iter().all(|(_, facts)| is_of_stopped_clients(facts));
-        if let Some(error) = self
-            .rules
-            .iter()
-            .find(|rule| is_stopped || rule.rule == rule_id::BROKEN_SYNTAX && losses.is_empty())
-        {
+        let prevents_proof =
+            |rule: &&&Finding| is_stopped || (rule.rule == rule_id::BROKEN_SYNTAX && losses.is_empty());
+        if let Some(error) = self.rules.iter().find(prevents_proof) {
             return format!("{}; {}, which cannot be proved", error.message, describe_policy(unmet));
         }
+
         let mut clauses: Vec<String> =
             losses.iter().take(MAX_LOSSES).map(|loss| loss.message.clone()).collect();
         if losses.len() > MAX_LOSSES {
             clauses.push(format!("and {}", pluralize(losses.len() - MAX_LOSSES, "more such change")));
         }
+
         if losses.is_empty() {
             let by_client = self.shortfalls.iter().filter_map(|(_, facts)| {
                 let unmet = facts.requirement.as_ref()?;
@@ -369,8 +406,9 @@ impl Mistake<'_> {
         } else if !unmet.is_empty() {
             clauses.push(describe_policy(unmet));
         }
+
         let adds_facts = |rule: &&&Finding| {
-            rule.outcome != Outcome::WeakerGuarantee || losses.is_empty() && rule.clients == first.clients
+            rule.outcome != Outcome::WeakerGuarantee || (losses.is_empty() && rule.clients == first.clients)
         };
         let is_certain = self.shortfalls.iter().all(|(_, facts)| facts.is_certain);
         let mut message = clauses.join("; ");
@@ -379,20 +417,28 @@ impl Mistake<'_> {
             let environments = report.environments(rule);
             let is_repeated = self.shortfalls.iter().any(|(_, facts)| facts.environments == environments);
             let suffix = format!(", in {}", describe_environments(&environments));
-            let added = rule.message.strip_suffix(&suffix).filter(|_| is_repeated).unwrap_or(&rule.message);
+            let added = match rule.message.strip_suffix(&suffix) {
+                Some(without_environments) if is_repeated => without_environments,
+                _ => &rule.message,
+            };
             let mut scopes = self.shortfalls.iter().filter_map(|(_, facts)| facts.scope.as_ref());
             let added = scopes.find_map(|scope| added.strip_suffix(&format!(" ({scope})"))).unwrap_or(added);
+
             // Write `acks=1 disables …` instead of `acks=1; acks=1 disables …`.
             let (word, rest) = added.split_once(' ').unwrap_or_default();
             let is_cause = |text: &str| message.ends_with(&format!(": {text}"));
-            message = match rest.split_once(", ") {
-                _ if is_cause(word) => format!("{message} {rest}"),
-                Some((cause, effect)) if word == "with" && is_cause(cause) => {
-                    format!("{message}, so {effect}")
-                }
+            message = if is_cause(word) {
+                format!("{message} {rest}")
+            } else if word == "with"
+                && let Some((cause, effect)) = rest.split_once(", ")
+                && is_cause(cause)
+            {
+                format!("{message}, so {effect}")
+            } else if rule.outcome == Outcome::WeakerGuarantee && is_certain {
                 // A second sentence would give the same cause again, and the headline still names the rule.
-                _ if rule.outcome == Outcome::WeakerGuarantee && is_certain => message,
-                _ => format!("{message}; {added}"),
+                message
+            } else {
+                format!("{message}; {added}")
             };
         }
         message
@@ -413,6 +459,7 @@ fn demands_guarantee(demands: &[&str]) -> bool {
     demands.iter().all(|name| DeliveryGuarantee::named(name).is_some())
 }
 
-fn overlap(one: Option<Span>, other: Option<Span>) -> bool {
-    one.zip(other).is_some_and(|(one, other)| one.start < other.end && other.start < one.end)
+fn overlap(first: Option<Span>, second: Option<Span>) -> bool {
+    let (Some(first), Some(second)) = (first, second) else { return false };
+    first.start < second.end && second.start < first.end
 }

@@ -106,7 +106,7 @@ impl Format {
 
     /// Returns the report with one finding for each mistake, if this format is for people and any are merged.
     pub(crate) fn merged(self, report: &Report) -> Option<Report> {
-        self.is_for_people().then(|| merge::merge_mistakes(report)).flatten()
+        if self.is_for_people() { merge::merge_mistakes(report) } else { None }
     }
 
     /// Writes the report's findings in this format.
@@ -149,8 +149,8 @@ impl FromStr for Format {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let known = Self::ALL.into_iter().find(|format| format.name() == text);
-        known.ok_or_else(|| {
+        let format = Self::ALL.into_iter().find(|format| format.name() == text);
+        format.ok_or_else(|| {
             format!("unknown format `{text}`; use one of {}", Self::ALL.map(Self::name).join(", "))
         })
     }

@@ -87,10 +87,16 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             let (span, text) = merge_edits(fix.fix, finding.file, source, &mut redactions)?;
             Some(Suggestion { range: span_to_range(source, span), text })
         });
+
         let location = |file: FileId, path: &str, span: Option<Span>| RdjsonLocation {
             path: path.to_owned(),
             range: span.map(|span| span_to_range(report.file(file).source(), span)),
         };
+        let related = finding.related.iter().zip(&shown.related).map(|(other, place)| RdjsonRelated {
+            message: place.message.clone(),
+            location: location(other.file, &place.path, Some(other.span)),
+        });
+
         Diagnostic {
             location: location(finding.file, &shown.path, finding.span),
             severity: match finding.severity {
@@ -100,21 +106,14 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
             },
             code: Code { value: finding.rule, url: rule_url(finding.rule) },
             suggestions: suggestion.into_iter().collect(),
-            related_locations: finding
-                .related
-                .iter()
-                .zip(&shown.related)
-                .map(|(other, place)| RdjsonRelated {
-                    message: place.message.clone(),
-                    location: location(other.file, &place.path, Some(other.span)),
-                })
-                .collect(),
+            related_locations: related.collect(),
             message: match shown.help {
                 Some(help) => format!("{}\nhelp: {help}", shown.message),
                 None => shown.message,
             },
         }
     });
+
     let tool = Tool { name: "ackward", url: REPOSITORY_URL };
     write_json(&Diagnostics { diagnostics: LazySequence::new(diagnostics), source: tool }, out)
 }

@@ -24,30 +24,30 @@ pub(super) struct RiskStatement {
 }
 
 impl RiskStatement {
-    pub(super) fn of(found: &ReadersAtRisk, is_verbose: bool) -> Self {
+    pub(super) fn of(at_risk: &ReadersAtRisk, is_verbose: bool) -> Self {
         let limit = if is_verbose { usize::MAX } else { MAX_NAMED };
-        let has_one_writer = found.writers.len() == 1;
-        let verb = match (found.are_writers_proved, has_one_writer) {
+        let has_one_writer = at_risk.writers.len() == 1;
+        let verb = match (at_risk.are_writers_proved, has_one_writer) {
             (false, _) => "may write",
             (true, true) => "writes",
             (true, false) => "write",
         };
-        let writers = list_names(found.writers.iter(), limit);
-        let readers = list_names(found.readers.iter().map(|reader| &reader.service), limit);
+        let writers = list_names(at_risk.writers.iter(), limit);
+        let readers = list_names(at_risk.readers.iter().map(|reader| &reader.service), limit);
         let topics = if has_one_writer { "its topics" } else { "those topics" };
 
         // The advice is also for the readers that are only counted.
-        let all = || found.readers.iter();
-        let prefixes = sorted_unique(all().filter_map(|reader| reader.connect_prefix));
+        let all_readers = || at_risk.readers.iter();
+        let prefixes = sorted_unique(all_readers().filter_map(|reader| reader.connect_prefix));
         let prefix = if prefixes.is_empty() {
             String::new()
         } else {
             format!(" (in Connect, under {})", join_or(&prefixes))
         };
-        let commits = all().any(|reader| reader.commits_automatically);
+        let commits = all_readers().any(|reader| reader.commits_automatically);
         let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
-        let preset = if found.can_be_paired { "" } else { " under preset 2027.4" };
-        let places: Vec<_> = all().flat_map(|reader| &reader.places).collect();
+        let preset = if at_risk.can_be_paired { "" } else { " under preset 2027.4" };
+        let places: Vec<_> = all_readers().flat_map(|reader| &reader.places).collect();
 
         Self {
             places: is_verbose.then(|| list_names(places.into_iter(), limit)),
@@ -57,7 +57,9 @@ impl RiskStatement {
             steps: format!(
                 "they read {topics}, set isolation.level=read_committed{prefix}{auto_commit}, or pair them in a [[pipeline]]{preset}"
             ),
-            remaining: sorted_unique(all().flat_map(|reader| &reader.steps).map(|step| step.short_clause())),
+            remaining: sorted_unique(
+                all_readers().flat_map(|reader| &reader.steps).map(|step| step.short_clause()),
+            ),
         }
     }
 
@@ -81,6 +83,8 @@ impl RiskStatement {
 fn list_names<'a>(names: impl ExactSizeIterator<Item = &'a String>, limit: usize) -> String {
     let others = names.len().saturating_sub(limit);
     let mut shown: Vec<_> = names.take(limit).map(|name| escaped(name).to_string()).collect();
-    shown.extend((others > 0).then(|| format!("{others} more")));
+    if others > 0 {
+        shown.push(format!("{others} more"));
+    }
     join_and(&shown)
 }

@@ -24,28 +24,29 @@ pub(super) enum OutputItem<T> {
 
 /// Truncates repeated findings, preserving their order. `finding` extracts the finding from an item.
 pub(super) fn truncate_repeats<T>(
-    all: Vec<T>,
+    items: Vec<T>,
     finding: impl Fn(&T) -> &Finding,
 ) -> impl Iterator<Item = OutputItem<T>> {
     let group_key = move |item: &T| -> (FileId, &'static str) {
         let finding = finding(item);
         (finding.file, finding.rule)
     };
+
     // The total for each file and rule, and the number visited so far.
     let mut counts: HashMap<(FileId, &str), (usize, usize)> = HashMap::new();
-    for item in &all {
+    for item in &items {
         counts.entry(group_key(item)).or_default().0 += 1;
     }
-    all.into_iter().filter_map(move |item| {
+
+    items.into_iter().filter_map(move |item| {
         let (count, visited) = counts.get_mut(&group_key(&item))?;
         *visited += 1;
-        match *visited {
-            _ if *count <= MAX_REPEATS => Some(OutputItem::Finding(item)),
-            ..=TRUNCATED_LEN => Some(OutputItem::Finding(item)),
-            visited if visited == TRUNCATED_LEN + 1 => {
-                Some(OutputItem::Omitted(item, *count - TRUNCATED_LEN))
-            }
-            _ => None,
+        if *count <= MAX_REPEATS || *visited <= TRUNCATED_LEN {
+            Some(OutputItem::Finding(item))
+        } else if *visited == TRUNCATED_LEN + 1 {
+            Some(OutputItem::Omitted(item, *count - TRUNCATED_LEN))
+        } else {
+            None
         }
     })
 }

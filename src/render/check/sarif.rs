@@ -58,22 +58,23 @@ pub(super) fn write(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 #[cfg(feature = "system")]
 pub(crate) fn write_for_code_scanning(report: &Report, out: &mut dyn Write) -> io::Result<usize> {
     const MAX_RESULTS: usize = 5000;
-    let mut all: Vec<_> =
+    let mut findings: Vec<_> =
         report.findings.iter().map(|finding| (finding, None)).zip(fingerprints(report)).collect();
-    all.sort_by_key(|((finding, _), _)| std::cmp::Reverse(finding.severity));
-    all.truncate(MAX_RESULTS);
-    write_log(report, all, out)?;
+    findings.sort_by_key(|((finding, _), _)| std::cmp::Reverse(finding.severity));
+    findings.truncate(MAX_RESULTS);
+    write_log(report, findings, out)?;
     Ok(report.findings.len().saturating_sub(MAX_RESULTS))
 }
 
 /// A finding with its suppression, if any, and its fingerprint.
 type Fingerprinted<'a> = ((&'a Finding, Option<&'a Suppressed>), String);
 
-fn write_log(report: &Report, all: Vec<Fingerprinted<'_>>, out: &mut dyn Write) -> io::Result<()> {
-    let rules = sorted_unique(all.iter().map(|((finding, _), _)| finding.rule));
-    let has_suppressed = all.iter().any(|((_, suppressed), _)| suppressed.is_some());
+fn write_log(report: &Report, findings: Vec<Fingerprinted<'_>>, out: &mut dyn Write) -> io::Result<()> {
+    let rules = sorted_unique(findings.iter().map(|((finding, _), _)| finding.rule));
+    let has_suppressed = findings.iter().any(|((_, suppressed), _)| suppressed.is_some());
+
     let mut secrets = SecretsCache::new(report);
-    let results = all.into_iter().map(|((finding, suppressed), fingerprint)| {
+    let results = findings.into_iter().map(|((finding, suppressed), fingerprint)| {
         let shown = DisplayFinding::of(report, finding, &mut secrets);
         let mut result = finding_to_sarif(report, &shown);
         result["ruleIndex"] = rules.partition_point(|rule| *rule < finding.rule).into();
@@ -84,6 +85,7 @@ fn write_log(report: &Report, all: Vec<Fingerprinted<'_>>, out: &mut dyn Write) 
         }
         result
     });
+
     let log = Log {
         schema: "https://json.schemastore.org/sarif-2.1.0.json",
         version: "2.1.0",
@@ -130,6 +132,7 @@ fn finding_to_sarif(report: &Report, shown: &DisplayFinding<'_>) -> Value {
             "clients": release_names(finding.clients),
         },
     });
+
     if !shown.related.is_empty() {
         let place = |(id, place): (usize, &super::display::DisplayLocation)| {
             let mut location = location(&place.path, Some((place.start, place.end)));
@@ -171,6 +174,7 @@ fn fix_to_sarif(report: &Report, shown: &DisplayFix<'_>) -> Value {
             json!({ "deletedRegion": place(edit.span), "insertedContent": { "text": edit.text } });
         (edit.file, replacement)
     });
+
     let changes: Vec<Value> = group_by_key(replacements)
         .into_iter()
         .map(|(file, replacements)| {
@@ -179,6 +183,7 @@ fn fix_to_sarif(report: &Report, shown: &DisplayFix<'_>) -> Value {
             json!({ "artifactLocation": artifact, "replacements": replacements })
         })
         .collect();
+
     let properties = json!({ "safe": shown.fix.safe });
     json!({ "description": { "text": shown.title }, "artifactChanges": changes, "properties": properties })
 }
@@ -221,6 +226,7 @@ fn rule_descriptor(id: &str) -> Value {
     let why = paragraphs(rule.why);
     let sources: Vec<String> = rule.sources.iter().map(|source| format!("* {source}")).collect();
     let more = format!("`ackward explain {id}` shows examples.");
+
     let mut descriptor = json!({
         "id": id,
         "name": to_pascal_case(id),
@@ -241,6 +247,7 @@ fn rule_descriptor(id: &str) -> Value {
             },
         },
     });
+
     if let Some(url) = rule_url(id) {
         descriptor["helpUri"] = url.into();
     }

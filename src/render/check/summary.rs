@@ -27,17 +27,18 @@ pub(super) fn count_existing(report: &Report) -> usize {
 
 /// Counts the existing findings, the suppressed ones and the files that were not fully checked.
 pub(super) fn omission_clauses(report: &Report) -> Vec<String> {
-    let known = count_existing(report);
     let mut clauses = Vec::new();
-    if known > 0 {
-        clauses.push(format!("{} not shown", pluralize(known, "existing finding")));
+    let existing = count_existing(report);
+    if existing > 0 {
+        clauses.push(format!("{} not shown", pluralize(existing, "existing finding")));
     }
-    let excepted = count_suppressed(report);
-    clauses.extend((excepted > 0).then(|| format!("{} suppressed", pluralize(excepted, "finding"))));
-    clauses.extend(
-        summarize_gaps(report)
-            .map(|(files, state, kinds)| format!("{} {state}: {kinds}", pluralize(files, "file"))),
-    );
+    let suppressed = count_suppressed(report);
+    if suppressed > 0 {
+        clauses.push(format!("{} suppressed", pluralize(suppressed, "finding")));
+    }
+    for (files, state, kinds) in summarize_gaps(report) {
+        clauses.push(format!("{} {state}: {kinds}", pluralize(files, "file")));
+    }
     clauses
 }
 

@@ -41,19 +41,14 @@ pub(crate) fn write_findings<'a>(
     let mut files = Redactions::new(report);
     let mut explained = HashSet::new();
     let infos = GroupedInfos::of(report, findings);
-    for line in truncate_repeats(
-        findings.iter().copied().filter(|finding| !infos.contains(finding)).collect(),
-        |finding| finding,
-    ) {
+    let ungrouped = findings.iter().copied().filter(|finding| !infos.contains(finding)).collect();
+
+    for line in truncate_repeats(ungrouped, |finding| finding) {
         let finding = match line {
             OutputItem::Finding(finding) => finding,
             OutputItem::Omitted(finding, count) => {
-                writeln!(
-                    out,
-                    "{}: {}\n",
-                    escaped(report.file(finding.file).source().name()),
-                    format_omitted(finding, count)
-                )?;
+                let path = escaped(report.file(finding.file).source().name());
+                writeln!(out, "{path}: {}\n", format_omitted(finding, count))?;
                 continue;
             }
         };
@@ -95,26 +90,26 @@ impl FindingBlock<'_> {
             scope_suffix(finding, file)
         );
         writeln!(out, "{}", style.fill(&heading, "", "  "))?;
+
         // A setting that a file lacks has no line to underline.
-        let is_absent = finding.is_about_absent_key();
+        let is_absent_from_file = finding.is_about_absent_key() && file.document.parts().is_empty();
         let has_no_own_line = finding.rule == rule_id::GUARANTEE_LOST && finding.label.is_none();
-        if (has_no_own_line || is_absent && file.document.parts().is_empty())
+        if (has_no_own_line || is_absent_from_file)
             && finding.related.is_empty()
             && let Some(at) = report.position(finding)
         {
             writeln!(out, "   ──▶ {}:{}:{}", escaped(file.source().name()), at.line, at.column)?;
             return self.write_help(files, out);
         }
+
         if finding.span.is_none() && finding.related.iter().all(|related| related.file != finding.file) {
             writeln!(out, "   ──▶ {}", escaped(file.source().name()))?;
         }
         for (id, locations) in self.locations_by_file() {
-            for locations in self
-                .partition_by_distance(id, locations, files)
-                .iter()
-                .filter(|locations| !locations.is_empty())
-            {
-                out.write_all(self.render_snippet(id, locations, files).as_bytes())?;
+            for group in self.partition_by_distance(id, locations, files) {
+                if !group.is_empty() {
+                    out.write_all(self.render_snippet(id, &group, files).as_bytes())?;
+                }
             }
         }
         self.write_help(files, out)
@@ -137,7 +132,7 @@ impl FindingBlock<'_> {
         });
         let mut by_file: Vec<(FileId, Vec<LabelledLocation<'_>>)> = Vec::new();
         for (id, location) in primary.into_iter().chain(related) {
-            match by_file.iter_mut().find(|(known, _)| *known == id) {
+            match by_file.iter_mut().find(|(file, _)| *file == id) {
                 Some((_, locations)) => locations.push(location),
                 None => by_file.push((id, vec![location])),
             }
@@ -218,14 +213,17 @@ impl FindingBlock<'_> {
 
     /// Turns the file name in a snippet into a hyperlink, if the terminal supports that.
     fn add_hyperlink(&self, id: FileId, lines: &str) -> Option<String> {
-        let directory = self.report.links.as_ref().filter(|_| self.style.color)?;
+        let directory = self.report.links.as_ref()?;
         let name = self.report.file(id).source().name();
+        if !self.style.color || name == "<stdin>" {
+            return None;
+        }
+
         let (before, rest) = lines.split_once("╭─[")?;
         let (location, after) = rest.split_once("]\n")?;
         let path = slash_path(&directory.join(name));
         let uri = display::path_to_uri(&format!("/{}", path.trim_start_matches('/')));
-        (name != "<stdin>")
-            .then(|| format!("{before}╭─[\u{1b}]8;;{uri}\u{1b}\\{location}\u{1b}]8;;\u{1b}\\]\n{after}"))
+        Some(format!("{before}╭─[\u{1b}]8;;{uri}\u{1b}\\{location}\u{1b}]8;;\u{1b}\\]\n{after}"))
     }
 
     /// Builds a theme in which the primary span has the severity's colour and other spans are dimmed.
@@ -233,12 +231,14 @@ impl FindingBlock<'_> {
         if !self.style.color {
             return GraphicalTheme::unicode_nocolor();
         }
+
         let mut theme = GraphicalTheme::unicode();
         let primary = match self.finding.severity {
             Severity::Error => theme.styles.error,
             Severity::Warning => theme.styles.warning,
             Severity::Info => theme.styles.advice,
         };
+
         let mut sorted: Vec<&LabeledSpan> = labels.iter().collect();
         sorted.sort_by_key(|label| label.offset());
         theme.styles.highlights = sorted

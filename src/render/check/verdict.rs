@@ -77,18 +77,14 @@ impl RunVerdict<'_> {
     pub(crate) fn summarize(&self, style: Option<TextStyle>) -> Summary {
         let role = unknown_role_note(self.report);
         let risk = self.readers_at_risk.map(|risk| RiskStatement::of(risk, self.is_verbose));
-        let Some(style) = style.filter(|_| !self.report.files.is_empty()) else {
-            let has_result = style.is_some() && !self.report.not_checked.is_empty();
-            let gaps = gap_note(self.report).filter(|_| !self.is_verbose);
-            return Summary {
-                lines: has_result.then(|| NO_CLIENT.into()).into_iter().collect(),
-                notes: gaps
-                    .into_iter()
-                    .chain(role.map(|text| format!("the {text}")))
-                    .chain(risk.as_ref().map(RiskStatement::as_note))
-                    .collect(),
-            };
+        let Some(style) = style else {
+            return Summary { lines: Vec::new(), notes: self.collect_notes(role, risk.as_ref()) };
         };
+        if self.report.files.is_empty() {
+            let lines = if self.report.not_checked.is_empty() { Vec::new() } else { vec![NO_CLIENT.into()] };
+            return Summary { lines, notes: self.collect_notes(role, risk.as_ref()) };
+        }
+
         let role = role.map(|text| format!("The {text}."));
         let wrap = |text: String| style.fill(&text, "", "  ");
         let repairs: Vec<_> = self.fix_hint().into_iter().chain(self.exclusion_hint()).collect();
@@ -96,6 +92,7 @@ impl RunVerdict<'_> {
         let incomplete = self.is_incomplete.then(|| "The check is incomplete because of errors.".into());
         let omissions: Vec<_> =
             [self.count_omissions(names_role), incomplete].into_iter().flatten().collect();
+
         // A clean result stays on one line, and so does a command, so that it can be copied.
         let result = self.format_result();
         let steps = repairs.into_iter().chain(role).map(wrap).chain(self.sizing_hint());
@@ -103,11 +100,20 @@ impl RunVerdict<'_> {
         let mut lines = vec![if self.displayed.is_empty() { result } else { wrap(result) }];
         lines.extend(self.describe_duplicates().map(|text| style.fill(text, "  ", "  ")));
         lines.extend(self.describe_met_as_written().into_iter().chain(self.describe_unapplied()).map(wrap));
-        lines.extend((!omissions.is_empty()).then(|| wrap(omissions.join(" "))));
+        if !omissions.is_empty() {
+            lines.push(wrap(omissions.join(" ")));
+        }
         lines.extend(risk.iter().flat_map(RiskStatement::sentences).map(wrap));
         lines.extend(self.assumed_release());
         lines.extend(steps.take(if self.is_verbose { usize::MAX } else { 1 }));
         Summary { lines, notes: Vec::new() }
+    }
+
+    /// Returns the notes that stand in for a full summary.
+    fn collect_notes(&self, unknown_role: Option<String>, risk: Option<&RiskStatement>) -> Vec<String> {
+        let gaps = if self.is_verbose { None } else { gap_note(self.report) };
+        let role = unknown_role.map(|text| format!("the {text}"));
+        [gaps, role, risk.map(RiskStatement::as_note)].into_iter().flatten().collect()
     }
 
     /// Counts what was not checked or not shown. Files without a role are left out if the next step names them.
@@ -145,19 +151,21 @@ impl RunVerdict<'_> {
         let sentences = self.unapplied.iter().map(|(origin, role)| {
             format!("The requirement of {} applied to no {}.", escaped(origin), role.name())
         });
-        sentences.reduce(|all, next| format!("{all} {next}"))
+        sentences.reduce(|text, next| format!("{text} {next}"))
     }
 
     fn format_result(&self) -> String {
         let mut rows = borrowed_rows_to_show(self.clients.iter().map(Cow::Borrowed));
         rows.retain(|client| client.role.is_some() && client.evidence != EvidenceLevel::Test);
+
         let files = self.displayed.iter().map(|finding| finding.file).collect::<HashSet<_>>().len();
-        let found = match files {
+        let headline = match files {
             0 if count_existing(self.report) > 0 => "No new findings".into(),
             0 => "No findings".into(),
             _ => format!("Found {}", format_counts(self.displayed.iter().copied())),
         };
-        let Some(first) = rows.first() else { return self.format_result_without_clients(&found, files) };
+        let Some(first) = rows.first() else { return self.format_result_without_clients(&headline, files) };
+
         let is_unproved =
             self.displayed.iter().any(|finding| finding.rule == rule_id::REQUIREMENT_NOT_PROVED);
         let mut checked = describe_roles(&distinct_clients(rows.iter().map(Cow::as_ref)), is_unproved);
@@ -167,30 +175,32 @@ impl RunVerdict<'_> {
             checked = format!("{checked} on {}", first.releases.format_with_library());
         }
         match files {
-            0 => format!("{found} in {checked}."),
-            _ => format!("{found} in {}. Checked {checked}.", pluralize(files, "file")),
+            0 => format!("{headline} in {checked}."),
+            _ => format!("{headline} in {}. Checked {checked}.", pluralize(files, "file")),
         }
     }
 
     /// Words the result if no producer or consumer outside tests was checked.
-    fn format_result_without_clients(&self, found: &str, with_findings: usize) -> String {
-        let all = &self.report.files;
-        let mut files = pluralize(all.len(), "file");
-        if (1..all.len()).contains(&with_findings) {
+    fn format_result_without_clients(&self, headline: &str, with_findings: usize) -> String {
+        let file_count = self.report.files.len();
+        let mut files = pluralize(file_count, "file");
+        if (1..file_count).contains(&with_findings) {
             files = format!("{with_findings} of {files}");
         }
+
         let has_rows = self.clients.iter().any(|client| client.unread.is_none());
-        let mut of_clients =
-            all.iter().filter(|file| file.roles.iter().any(|role| *role != Role::Broker)).peekable();
-        if !has_rows && of_clients.peek().is_none() {
-            return format!("{NO_CLIENT} {found} in {files}.");
+        let is_for_client = |file: &&ReportedFile| file.roles.iter().any(|role| *role != Role::Broker);
+        let mut client_files = self.report.files.iter().filter(is_for_client).peekable();
+        if !has_rows && client_files.peek().is_none() {
+            return format!("{NO_CLIENT} {headline} in {files}.");
         }
         // Without a role, a file gets no check of delivery, so "No findings" alone would mislead.
-        if !has_rows && with_findings == 0 && of_clients.all(|file| file.role == Kind::Client.name()) {
-            return format!("{found} in {files}, but only connection settings were checked.");
+        if !has_rows && with_findings == 0 && client_files.all(|file| file.role == Kind::Client.name()) {
+            return format!("{headline} in {files}, but only connection settings were checked.");
         }
+
         let release = if self.assumed.is_empty() { release_clause(self.report) } else { String::new() };
-        format!("{found} in {files}{release}.")
+        format!("{headline} in {files}{release}.")
     }
 
     /// Returns the line about assumed releases. Verbose output has notes instead.
@@ -201,7 +211,7 @@ impl RunVerdict<'_> {
     /// Returns that line for output without a summary, if one of the `blocking` findings is for an assumed release.
     pub(crate) fn assumption_behind(&self, blocking: &[&Finding]) -> Option<String> {
         let rows = self.clients.iter().filter(|client| client.is_release_assumed);
-        let assumed = rows.fold(self.assumed, |all, client| all.union(client.releases));
+        let assumed = rows.fold(self.assumed, |releases, client| releases.union(client.releases));
         if !blocking.iter().any(|finding| finding.clients.overlaps(assumed)) {
             return None;
         }
@@ -236,11 +246,16 @@ impl RunVerdict<'_> {
 
     /// Returns the line that names the command to size the producers without a saved window.
     fn sizing_hint(&self) -> Option<String> {
+        if self.is_incomplete {
+            return None;
+        }
         let flags = self.steps.sizing.as_ref()?;
+
         let mut rows: Vec<_> =
             self.clients.iter().filter(|client| client.needs_window && !client.is_redundant).collect();
         rows.retain(|client| client.evidence != EvidenceLevel::Test && client.identity.rendered.is_none());
-        let first = rows.first().filter(|_| !self.is_incomplete)?;
+        let first = rows.first()?;
+
         let timeouts = sorted_unique(rows.iter().map(|client| client.transaction_timeout.map(Millis::new)));
         let state = match timeouts[..] {
             [None] => "The transaction timeout is unknown".into(),
@@ -248,6 +263,7 @@ impl RunVerdict<'_> {
             [Some(min), .., Some(max)] => format!("The transaction timeouts are {min} to {max}"),
             _ => "Some transaction timeouts are unknown".into(),
         };
+
         let common = Path::new(&first.path)
             .ancestors()
             .find(|above| rows.iter().all(|client| Path::new(&client.path).starts_with(above)));
@@ -261,6 +277,10 @@ impl RunVerdict<'_> {
 
     /// Describes how many displayed findings can be fixed, and with which flags.
     fn fix_hint(&self) -> Option<String> {
+        if !self.steps.fix {
+            return None;
+        }
+
         let count = |safe| {
             self.displayed
                 .iter()
@@ -268,8 +288,8 @@ impl RunVerdict<'_> {
                 .count()
         };
         let fixable = |count, flags| format!("{} can be fixed with {flags}", pluralize(count, "finding"));
+
         match (count(true), count(false)) {
-            _ if !self.steps.fix => None,
             (0, 0) => None,
             (safe, 0) => Some(fixable(safe, "--fix.")),
             (0, risky) => Some(fixable(risky, "--fix --unsafe-fixes.")),
@@ -322,7 +342,7 @@ fn gap_note(report: &Report) -> Option<String> {
     let clause = |(files, state, kinds)| format!("{} {state} ({kinds})", pluralize_with_verb(files, "file"));
     let clauses: Vec<_> = summarize_gaps(report).map(clause).collect();
     match &report.not_checked[..] {
-        all if all.iter().all(NotChecked::is_limit) => None,
+        gaps if gaps.iter().all(NotChecked::is_limit) => None,
         [only] => Some(only.describe()),
         _ => Some(format!("{}; use {}", join_and(&clauses), gap_options(report))),
     }
@@ -330,10 +350,10 @@ fn gap_note(report: &Report) -> Option<String> {
 
 fn describe_releases(sets: impl Iterator<Item = VersionSet>) -> Option<String> {
     let sets: Vec<_> = sets.filter(|set| !set.is_empty()).collect();
-    let all = sets.iter().copied().reduce(VersionSet::union)?;
-    if all.len() <= MAX_NAMED || sets.iter().all(|own| *own == all) {
-        return Some(all.format_with_library());
+    let releases = sets.iter().copied().reduce(VersionSet::union)?;
+    if releases.len() <= MAX_NAMED || sets.iter().all(|set| *set == releases) {
+        return Some(releases.format_with_library());
     }
-    let libraries: Vec<String> = all.families().map(|family| family.to_string()).collect();
-    Some(format!("{} of {}", pluralize(all.len(), "release"), join_and(&libraries)))
+    let libraries: Vec<String> = releases.families().map(|family| family.to_string()).collect();
+    Some(format!("{} of {}", pluralize(releases.len(), "release"), join_and(&libraries)))
 }

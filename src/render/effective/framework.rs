@@ -38,17 +38,20 @@ pub(super) fn write<'a>(
     let runs = || clients.iter().flat_map(|client| client.runs.iter().map(move |run| (client, run)));
     let starts: Vec<String> = runs().map(|(client, run)| start_warning(client, run)).collect();
     let shared_start = starts.iter().all(|start| *start == starts[0]).then(|| starts[0].clone());
+
     let releases = runs().fold(None, |span, (_, run)| match span {
         None => Some((run.first, run.last)),
         Some((from, to)) => Some((run.first.min(from), run.last.max(to))),
     });
     let Some((from, to)) = releases else { return Ok(()) };
-    let mut blocks: Vec<ClientGroupBlock> = Vec::new();
+
     let bases = base
         .into_iter()
         .flatten()
         .flat_map(|client| client.runs.iter().map(move |run| ComparisonBase { client, run }));
     let bases: Vec<ComparisonBase<'_, 'a>> = bases.collect();
+
+    let mut blocks: Vec<ClientGroupBlock> = Vec::new();
     for (index, ((client, run), start)) in runs().zip(&starts).enumerate() {
         let on = if run.first == run.last {
             run.first.to_string()
@@ -57,6 +60,7 @@ pub(super) fn write<'a>(
         };
         let name = client.inner.map_or_else(|| client.name(), |inner| inner.name.to_owned());
         let name = if client.runs.len() == 1 { name } else { format!("{name} ({on})") };
+
         let start = if shared_start.is_some() { String::new() } else { start.clone() };
         let rows = setting_rows(client, run, bases.get(index).copied());
         let has_same_start =
@@ -64,25 +68,15 @@ pub(super) fn write<'a>(
         if rows.is_empty() && bases.get(index).is_some_and(has_same_start) {
             continue;
         }
+
         match blocks.iter_mut().find(|block| (&block.start, &block.rows) == (&start, &rows)) {
             Some(block) => block.names.push(name),
             None => blocks.push(ClientGroupBlock { names: vec![name], start, rows }),
         }
     }
+
     let releases = if from == to { from.to_string() } else { format!("{from} to {to}") };
-    let summary = match &shared_start {
-        Some(start) if start.is_empty() => "All of them start.".to_owned(),
-        Some(_) if runs().all(|(_, run)| run.effective.may_fail_only_on_unread_settings()) => {
-            "They were only partly read.".into()
-        }
-        Some(start) => start
-            .replacen("It ", "None of them ", 1)
-            .replace("None of them does not start", "None of them starts"),
-        None if runs().all(|(_, run)| run.effective.construction().verdict != StartupVerdict::Refuses) => {
-            "Some of them may not start.".into()
-        }
-        None => "Not all of them start.".into(),
-    };
+    let summary = summarize_starts(clients, shared_start.as_deref());
     let of = first
         .inner
         .and_then(|inner| inner.among)
@@ -90,12 +84,48 @@ pub(super) fn write<'a>(
         .unwrap_or_default();
     let counted = pluralize(clients.len(), "client");
     let title = format!("{}: {counted}{of} on kafka-clients {releases}. {summary}", escaped(&first.title()));
+
     let bold = if style.color { Style::new().bold() } else { Style::new() };
     writeln!(out, "{bold}{}{bold:#}\n", style.fill(&title, "", "  "))?;
     if let Some(base) = bases.first() {
         writeln!(out, "{}", style.fill(&base.caption(first, !blocks.is_empty()), " ", "  "))?;
     }
-    let has_every_client = blocks.iter().map(|block| block.names.len()).sum::<usize>() == starts.len();
+
+    write_blocks(blocks, starts.len(), style, out)?;
+    writeln!(out)?;
+    for text in messages::uncertainty_note(first).into_iter().chain(messages::unmeasured_note(first)) {
+        writeln!(out, "{}", style.fill(&text, " ", "  "))?;
+    }
+    writeln!(out, " (use --all to show the other settings)")
+}
+
+/// Returns a sentence that states whether the clients start. `shared_start` is their warning, if all have the same.
+fn summarize_starts(clients: &[ClientOfFile<'_>], shared_start: Option<&str>) -> String {
+    let mut runs = clients.iter().flat_map(|client| &client.runs);
+    match shared_start {
+        Some("") => "All of them start.".to_owned(),
+        Some(_) if runs.all(|run| run.effective.may_fail_only_on_unread_settings()) => {
+            "They were only partly read.".into()
+        }
+        Some(start) => start
+            .replacen("It ", "None of them ", 1)
+            .replace("None of them does not start", "None of them starts"),
+        None if runs.all(|run| run.effective.construction().verdict != StartupVerdict::Refuses) => {
+            "Some of them may not start.".into()
+        }
+        None => "Not all of them start.".into(),
+    }
+}
+
+/// Writes the rows that every client has, and then the other rows of each block. `run_count` is the number of release
+/// ranges of all clients, including those without a block.
+fn write_blocks(
+    blocks: Vec<ClientGroupBlock>,
+    run_count: usize,
+    style: TextStyle,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let has_every_client = blocks.iter().map(|block| block.names.len()).sum::<usize>() == run_count;
     let shared_rows: Vec<ExplicitSettingRow> = match blocks.as_slice() {
         [first, rest @ ..] if has_every_client && !rest.is_empty() => first
             .rows
@@ -108,6 +138,7 @@ pub(super) fn write<'a>(
     if !shared_rows.is_empty() {
         write_block("every client", &shared_rows, style, out)?;
     }
+
     for mut block in blocks {
         block.rows.retain(|row| !shared_rows.contains(row));
         if block.rows.is_empty() && block.start.is_empty() && !shared_rows.is_empty() {
@@ -123,11 +154,7 @@ pub(super) fn write<'a>(
         };
         write_block(&format!("{}{start}", block.names.join(", ")), &block.rows, style, out)?;
     }
-    writeln!(out)?;
-    for text in messages::uncertainty_note(first).into_iter().chain(messages::unmeasured_note(first)) {
-        writeln!(out, "{}", style.fill(&text, " ", "  "))?;
-    }
-    writeln!(out, " (use --all to show the other settings)")
+    Ok(())
 }
 
 /// Writes a heading followed by aligned rows.
@@ -179,6 +206,7 @@ fn setting_rows<'a>(
             messages::short_origin(client, &run.effective, setting),
         ]
     });
+
     let filter = KeyFilter::new(client.document);
     let ignored = client.ignored.iter().map(|Ignored { entry, because }| {
         let key = escaped(&filter.redact_key(client.document.entry(*entry).key)).into_owned();

@@ -209,6 +209,7 @@ pub(crate) fn construction_json(document: &Document, effective: &Effective<'_>) 
     let construction = effective.construction();
     let refusal = construction.refusal.as_ref();
     let thrown = refusal.filter(|refusal| !refusal.exception.is_empty());
+
     ConstructionJson {
         outcome: construction.verdict.name(),
         exception: thrown.map(|refusal| refusal.exception),
@@ -232,11 +233,13 @@ fn setting_json(
 ) -> SettingJson {
     let key = setting.definition.key.name();
     let entry = setting.entry().map(|entry| client.document.entry(entry));
+    // In the other families, `null` is a string like any other.
+    let shows_value = setting.value != Value::Null || client.document.family() == Family::Java;
+    let fallback = if setting.is_unread() { effective.provisional_setting(setting) } else { None };
+
     SettingJson {
         key,
-        // In the other families, `null` is a string like any other.
-        value: redacted_value(setting)
-            .filter(|_| setting.value != Value::Null || client.document.family() == Family::Java),
+        value: if shows_value { redacted_value(setting) } else { None },
         origin: if setting.is_unread() { "unknown" } else { setting.origin.name() },
         declared: redacted_declared_value(setting),
         line: setting.entry().map(|entry| client.line(entry)),
@@ -245,10 +248,7 @@ fn setting_json(
         path: entry.map(|entry| entry.source().name().to_owned()),
         written: entry.map(|entry| filter.redact_key(entry.raw_key())),
         may_change: effective.certainty(setting.definition.key) == Certainty::Overridable,
-        fallback: effective
-            .provisional_setting(setting)
-            .filter(|_| setting.is_unread())
-            .and_then(redacted_value),
+        fallback: fallback.and_then(redacted_value),
         overrides: overridden_values(client.document, setting, effective.version)
             .into_iter()
             .map(Into::into)

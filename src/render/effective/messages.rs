@@ -25,6 +25,7 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
     if effective.may_fail_only_on_unread_settings() {
         return "It was only partly read.".into();
     }
+
     let construction = effective.construction();
     let Some(refusal) = construction.refusal else {
         return match describe_dns_requirement(effective) {
@@ -33,6 +34,7 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
             None => "It starts.".into(),
         };
     };
+
     let key = KeyFilter::new(client.document).refusal_key(effective, &refusal);
     let key = key.as_deref().map(escaped);
     let about = key.as_ref().map(|key| format!(" for {key}")).unwrap_or_default();
@@ -44,12 +46,14 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
     let rule = refusal_rule(&refusal, effective, client.document);
     let reason = effective.cause(&refusal).description();
     let more = rule.map(|rule| format!(" (ackward explain {})", rule.id));
+
     if construction.verdict == StartupVerdict::Refuses {
         return format!(
             "It does not start: {thrown}{about}{}.",
             more.unwrap_or_else(|| format!(" ({reason})"))
         );
     }
+
     // A class of the application or of another library is no defect.
     let is_unknown_class = matches!(refusal.reason, Reason::ClassNotFound | Reason::ClassNotFoundLate);
     if is_unknown_class && rule.is_none() {
@@ -65,7 +69,7 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
 fn describe_dns_requirement(effective: &Effective<'_>) -> Option<String> {
     match bootstrap_hosts(effective).as_slice() {
         [] => None,
-        [one] => Some(format!("{one} resolves")),
+        [host] => Some(format!("{host} resolves")),
         [first, rest @ ..] => Some(format!("one of its {} hosts, such as {first}, resolves", rest.len() + 1)),
     }
 }
@@ -75,13 +79,13 @@ pub(super) fn format_value(setting: &Setting<'_>) -> String {
     const LONG: usize = 32;
     let shown = redacted_value(setting).unwrap_or_else(|| "?".into());
     let list = shown.strip_prefix('[').and_then(|list| list.strip_suffix(']'));
-    match list {
-        Some(list) if shown.len() > LONG && matches!(setting.value, Value::List(_)) => {
-            list.replace(", ", ",\n")
-        }
-        _ if setting.definition.key == key::ACKS && shown == "-1" => "all".into(),
-        _ => shown,
+    if let Some(list) = list
+        && shown.len() > LONG
+        && matches!(setting.value, Value::List(_))
+    {
+        return list.replace(", ", ",\n");
     }
+    if setting.definition.key == key::ACKS && shown == "-1" { "all".into() } else { shown }
 }
 
 /// Describes where a value comes from: `line 4`, `default since 3.0.0`, or the reason the client overrides
@@ -110,31 +114,34 @@ fn origin_relative_to(
     if setting.is_unread() {
         return Setting::NOT_READ.into();
     }
+
     let version = effective.version;
-    let declared = redacted_declared_value(setting).map(|declared| match declared.as_str() {
-        "" => "; the start-up log shows an empty value".into(),
-        declared => format!("; the start-up log says {declared}"),
-    });
     let place = match (setting.origin, setting.entry()) {
         (ValueOrigin::Default, _) => describe_default(setting.definition, version),
         (_, Some(entry)) => without_directory(&client.document.entry(entry).describe(), directory),
         (_, None) => String::new(),
     };
-    let known = match value_reason(setting) {
+    let origin = match value_reason(setting) {
         Some(why) if place.is_empty() || place.starts_with("default") => why.to_owned(),
         Some(why) => format!("{place}: {why}"),
         None => place,
     };
+
     let is_overridable = effective.certainty(setting.definition.key) == Certainty::Overridable;
-    let known = known + if is_overridable { "; may differ at run time" } else { "" };
+    let origin = origin + if is_overridable { "; may differ at run time" } else { "" };
     let note = setting.entry().and_then(|entry| client.document.entry(entry).setting()?.declaration_note());
-    let known = known
+    let origin = origin
         + &note.unwrap_or_default()
         + &placeholder_suffix(client, setting).unwrap_or_default()
         + &overrides_suffix(directory, client, version, setting);
+
+    let declared = redacted_declared_value(setting).map(|declared| match declared.as_str() {
+        "" => "; the start-up log shows an empty value".into(),
+        declared => format!("; the start-up log says {declared}"),
+    });
     match declared {
-        Some(declared) if !known.contains("start-up log") => known + &declared,
-        _ => known,
+        Some(declared) if !origin.contains("start-up log") => origin + &declared,
+        _ => origin,
     }
 }
 
@@ -160,13 +167,14 @@ fn describe_default(definition: &Definition, version: Version) -> String {
         .iter()
         .filter(|other| other.default == definition.default)
         .collect();
-    let has = |version: Version| same.iter().any(|other| other.releases.contains(version));
+    let has_same_default = |version: Version| same.iter().any(|other| other.releases.contains(version));
+
     let family = VersionSet::all_of(version.family());
-    let before =
-        family.iter().rev().skip_while(|release| *release > version).take_while(|release| has(*release));
-    let first = before.last().unwrap_or(version);
-    let known_first = definition.key.releases(definition.client).intersection(family).iter().next();
-    if definition.default == Default::Null || known_first == Some(first) {
+    let newest_first = family.iter().rev().skip_while(|release| *release > version);
+    let first = newest_first.take_while(|release| has_same_default(*release)).last().unwrap_or(version);
+    let key_added_in = definition.key.releases(definition.client).intersection(family).iter().next();
+
+    if definition.default == Default::Null || key_added_in == Some(first) {
         "default".into()
     } else {
         format!("default since {first}")
@@ -214,7 +222,10 @@ pub(super) fn uncertainty_note(client: &ClientOfFile<'_>) -> Option<String> {
 /// Returns the longest key prefix that the application is assumed to strip. Applies only to plain files, for
 /// which no framework is known to strip it.
 fn assumed_prefix<'a>(client: &ClientOfFile<'a>) -> Option<&'a str> {
-    let run = client.runs.last().filter(|_| client.inner.is_none() && client.document.is_whole_file())?;
+    if client.inner.is_some() || !client.document.is_whole_file() {
+        return None;
+    }
+    let run = client.runs.last()?;
     Some(section_prefix(client.document, &run.effective)).filter(|prefix| !prefix.is_empty())
 }
 

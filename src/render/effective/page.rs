@@ -45,6 +45,7 @@ impl ClientValues {
             origin: messages::origin(client, &run.effective, setting),
             notable: is_notable(client, run, setting),
         });
+
         Some(Self {
             title: title(client),
             release: run.last.family().format_with_library(run.last),
@@ -96,6 +97,7 @@ impl ReleaseStrip {
                 _ => ranges.push(ReleaseRange { releases: releases.collect(), status, reason }),
             }
         }
+
         let conditional =
             client.runs.iter().filter(|run| run.effective.construction().verdict == StartupVerdict::Depends);
         let caveats = conditional

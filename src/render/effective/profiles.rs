@@ -31,6 +31,7 @@ pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a D
         (identity(document, role), document.profile(None).is_some())
     };
     let described: Vec<_> = items.iter().map(describe).collect();
+
     let mut order: Vec<usize> = (0..items.len()).collect();
     order.sort_by_key(|index| described[*index].1);
     let mut bases = std::collections::HashMap::new();
@@ -40,6 +41,7 @@ pub(crate) fn sort_by_client<'a, T>(items: Vec<T>, client: impl Fn(&T) -> (&'a D
         let base = identity.map_or(index, |identity| *bases.entry(identity).or_insert(index));
         keys[index] = (if has_profile { base } else { index }, has_profile);
     }
+
     let mut keyed: Vec<_> = keys.into_iter().zip(items).collect();
     keyed.sort_by_key(|(key, _)| *key);
     keyed.into_iter().map(|(_, item)| item).collect()

@@ -45,12 +45,14 @@ fn write_block(
         client.role,
         run.first.family().format_with_library(releases)
     )?;
+
     // librdkafka warns about deprecated properties, and about those of the other role.
     let is_pinnable = |setting: &&Setting<'_>| {
         let definition = setting.definition;
         let is_used = client.role.client().is_none_or(|client| definition.is_used_by(client));
-        setting.by.is_some()
-            || is_used && !definition.has_trait(Trait::Deprecated) && !definition.has_trait(Trait::Hidden)
+        let is_deprecated_or_hidden =
+            definition.has_trait(Trait::Deprecated) || definition.has_trait(Trait::Hidden);
+        setting.by.is_some() || (is_used && !is_deprecated_or_hidden)
     };
     let lines: Vec<(&Setting<'_>, PropertyLine)> = run
         .settings(keys)
@@ -59,6 +61,7 @@ fn write_block(
         .filter_map(|setting| Some((setting, property_line(setting)?)))
         .collect();
     let rejected = keys_rejected_if_set(&run.effective, &lines);
+
     for (setting, line) in &lines {
         let key = setting.definition.key.name();
         match line {
@@ -121,7 +124,7 @@ fn keys_rejected_if_set(effective: &Effective<'_>, lines: &[(&Setting<'_>, Prope
         let Some(pinned) = resolve(effective.role, effective.version, &explicit, false) else {
             return rejected;
         };
-        let is_new = |key: &KeyId| !effective.refusals.iter().any(|known| known.key == Some(*key));
+        let is_new = |key: &KeyId| !effective.refusals.iter().any(|refusal| refusal.key == Some(*key));
         let more: Vec<KeyId> =
             pinned.refusals.iter().filter_map(|refusal| refusal.key).filter(is_new).collect();
         let before = explicit.len();

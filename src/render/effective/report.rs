@@ -137,19 +137,20 @@ fn has_same_output<'a>(a: &Effective<'a>, b: &Effective<'a>, keys: Option<&[KeyI
 /// Returns the names of the differences between two releases: shared keys with different values,
 /// `construction` or `guarantees`.
 pub fn differences<'a>(a: &Effective<'a>, b: &Effective<'a>, keys: Option<&[KeyId]>) -> Vec<&'static str> {
-    let differs = |one: &&Setting<'a>| {
-        let other = b.setting(one.definition.key);
-        other.is_some_and(|other| (&one.value, &one.declared) != (&other.value, &other.declared))
+    let differs = |setting: &&Setting<'a>| {
+        let other = b.setting(setting.definition.key);
+        other.is_some_and(|other| (&setting.value, &setting.declared) != (&other.value, &other.declared))
     };
-    let mut found: Vec<&str> =
+
+    let mut names: Vec<&str> =
         selected_settings(a, keys).filter(differs).map(|setting| setting.definition.key.name()).collect();
     if a.construction() != b.construction() {
-        found.push("construction");
+        names.push("construction");
     }
-    if found.is_empty() && a.guarantees != b.guarantees {
-        found.push("guarantees");
+    if names.is_empty() && a.guarantees != b.guarantees {
+        names.push("guarantees");
     }
-    found
+    names
 }
 
 fn is_same_setting<'a>(a: &Setting<'a>, b: &Setting<'a>) -> bool {
@@ -206,9 +207,11 @@ pub(super) fn refusal_rule(
     effective: &Effective<'_>,
     document: &Document,
 ) -> Option<&'static Rule> {
-    let client = document.client().filter(|_| refusal.reason == Reason::FrameworkValueRefused);
-    match client.and_then(|client| fatal_problem(client, effective.version)) {
-        Some(problem) => rule(problem.rule),
-        None => rule_for_refusal(refusal, effective, document),
+    if refusal.reason == Reason::FrameworkValueRefused
+        && let Some(client) = document.client()
+        && let Some(problem) = fatal_problem(client, effective.version)
+    {
+        return rule(problem.rule);
     }
+    rule_for_refusal(refusal, effective, document)
 }

@@ -17,6 +17,7 @@ impl<'a> ClientOfFile<'a> {
     ) -> Vec<Self> {
         let mut clients: Vec<Self> = Vec::new();
         let presumed = releases.iter().filter(|version| !config.is_measured(*version)).collect();
+
         for version in releases.iter() {
             for ResolvedClient { inner, ignored, effective, .. } in config.resolve(version) {
                 let index = clients.iter().position(|client| client.inner == inner).unwrap_or_else(|| {
@@ -32,8 +33,12 @@ impl<'a> ClientOfFile<'a> {
                     });
                     clients.len() - 1
                 });
+
                 let client = &mut clients[index];
-                let new = ignored.into_iter().filter(|one| !client.ignored.contains(one)).collect::<Vec<_>>();
+                let new = ignored
+                    .into_iter()
+                    .filter(|setting| !client.ignored.contains(setting))
+                    .collect::<Vec<_>>();
                 client.ignored.extend(new);
                 ReleaseRun::add(&mut client.runs, effective, keys);
             }

@@ -13,7 +13,8 @@ use crate::{
 
 pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
-    let names = [
+
+    let identity_headings = [
         "path",
         "line",
         "name",
@@ -25,24 +26,25 @@ pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()
         "evidence",
         "group",
     ];
-    let written = DeliveryGuarantee::ALL.map(|one| format!("{}-as-written", one.name()));
-    let names = names.into_iter().chain(DeliveryGuarantee::ALL.map(DeliveryGuarantee::name)).chain([
-        "because",
-        "service",
-        "id",
-        "environments",
-        "policy",
-        "assumed",
-        "fails-to-start",
-    ]);
-    csv.write_record(names.chain(written.iter().map(String::as_str)).chain(["outside-sources"]))?;
+    let detail_headings = ["because", "service", "id", "environments", "policy", "assumed", "fails-to-start"];
+    let written_headings = DeliveryGuarantee::ALL.map(|guarantee| format!("{}-as-written", guarantee.name()));
+
+    let headings = identity_headings
+        .into_iter()
+        .chain(DeliveryGuarantee::ALL.map(DeliveryGuarantee::name))
+        .chain(detail_headings)
+        .chain(written_headings.iter().map(String::as_str))
+        .chain(["outside-sources"]);
+    csv.write_record(headings)?;
+
     for row @ Row { client, standing, .. } in report.shown() {
+        let role = client.role.or(client.unread_role);
         let (library, release) = library_and_release(client.releases).unzip();
         let identity = [
             Some(client.path.clone()),
             client.line.map(|line| line.to_string()),
             client.name.clone(),
-            client.role.or(client.unread_role).map(|role| role.name().into()),
+            role.map(|role| role.name().into()),
             Some(client.profiles.join(", ")),
             library,
             release,
@@ -50,33 +52,36 @@ pub(super) fn write(report: &ClientReport, out: &mut dyn Write) -> io::Result<()
             Some(client.evidence.name().into()),
             client.group.clone(),
         ];
-        let applies =
-            |one: DeliveryGuarantee| client.role.or(client.unread_role).is_none_or(|role| role == one.role());
-        let answers = DeliveryGuarantee::ALL
-            .map(|one| applies(one).then(|| yes_no_unknown(client.has_guarantee(one)).into()));
-        let reason = client.unread.clone().unwrap_or_else(|| {
-            row.describe_outside_sources()
-                .into_iter()
-                .chain(row.describe_causes())
-                .collect::<Vec<_>>()
-                .join("; ")
+
+        let applies = |guarantee: DeliveryGuarantee| role.is_none_or(|role| role == guarantee.role());
+        let answers = DeliveryGuarantee::ALL.map(|guarantee| {
+            applies(guarantee).then(|| yes_no_unknown(client.has_guarantee(guarantee)).into())
         });
-        let assumed: Vec<_> = standing.assumed.iter().map(|one| one.name()).collect();
-        let cells = identity.into_iter().chain(answers).chain(
-            [
-                reason,
-                client.identity.service.clone(),
-                client.id(),
-                row.environments(),
-                standing.status.name().into(),
-                assumed.join(", "),
-                yes_no_unknown(Some(!client.failing_on.is_empty())).into(),
-            ]
-            .map(Some),
-        );
-        let written = DeliveryGuarantee::ALL
-            .map(|one| applies(one).then(|| yes_no_unknown(client.has_guarantee_as_written(one)).into()));
-        let cells = cells.chain(written).chain([Some(client.outside_sources.join("; "))]);
+        let written_answers = DeliveryGuarantee::ALL.map(|guarantee| {
+            applies(guarantee).then(|| yes_no_unknown(client.has_guarantee_as_written(guarantee)).into())
+        });
+
+        let reason = client.unread.clone().unwrap_or_else(|| {
+            let causes = row.describe_outside_sources().into_iter().chain(row.describe_causes());
+            causes.collect::<Vec<_>>().join("; ")
+        });
+        let assumed: Vec<_> = standing.assumed.iter().map(|guarantee| guarantee.name()).collect();
+        let details = [
+            reason,
+            client.identity.service.clone(),
+            client.id(),
+            row.environments(),
+            standing.status.name().into(),
+            assumed.join(", "),
+            yes_no_unknown(Some(!client.failing_on.is_empty())).into(),
+        ];
+
+        let cells = identity
+            .into_iter()
+            .chain(answers)
+            .chain(details.map(Some))
+            .chain(written_answers)
+            .chain([Some(client.outside_sources.join("; "))]);
         csv.write_record(cells.map(|cell| escape_formula(&cell.unwrap_or_default())))?;
     }
     csv.flush()

@@ -32,19 +32,25 @@ impl DecidingLines {
             for Cause { guarantees, because, line } in row.evidence() {
                 count += 1;
                 let mut parts = Vec::new();
-                for one in guarantees {
-                    numbers.entry((std::ptr::from_ref(row), one.name())).or_insert(count);
-                    parts.push(Mark(report.tone(row, one), format!("{}: {}", one.name(), answer(row, one))));
+                for guarantee in guarantees {
+                    numbers.entry((std::ptr::from_ref(row), guarantee.name())).or_insert(count);
+                    let text = format!("{}: {}", guarantee.name(), answer(row, guarantee));
+                    parts.push(Mark(report.tone(row, guarantee), text));
                 }
                 parts.push(Prose(format!("— {because}")));
                 parts.extend(line.map(|(path, line)| Place(format!("{path}:{line}"))));
                 lines.push(Evidence(parts, count));
             }
+
             let basis = row.client.guarantees.iter().flat_map(|cell| row.declared_basis(cell.guarantee));
             lines.extend(sorted_unique(basis).into_iter().map(|text| Text(format!("{DECLARED} {text}"))));
-            let client = [client_cell(row), vec![Place(row.client.location())]].concat();
-            rows.extend((!lines.is_empty()).then_some(vec![client, lines]));
+
+            if !lines.is_empty() {
+                let client = [client_cell(row), vec![Place(row.client.location())]].concat();
+                rows.push(vec![client, lines]);
+            }
         }
+
         let introduction = "The setting or default behind each answer.";
         let section = Section::new("Deciding lines", introduction, &["Client", "Decided by"], rows);
         Self { section, numbers }
@@ -79,6 +85,7 @@ pub(super) fn legend(report: &ClientReport) -> Section {
     } else {
         ("The client lacks the guarantee.", "The client lacks a guarantee that only transactions need.")
     };
+
     let marks = [
         (Tone::Good, "yes", "The files prove the guarantee on the client's release."),
         (Tone::Good, "yes†", "The proof rests on a declared value, which ackward cannot verify."),
@@ -93,6 +100,7 @@ pub(super) fn legend(report: &ClientReport) -> Section {
         (Tone::Doubt, "unknown", "The files do not decide it."),
         (Tone::Excepted, "excepted", "The client misses a requirement, and an exception accepts that."),
     ];
+
     let rows =
         marks.map(|(tone, mark, meaning)| vec![vec![Mark(tone, mark.into())], vec![Prose(meaning.into())]]);
     Section::new("Legend", "", &["Mark", "Meaning"], rows.into())

@@ -14,6 +14,7 @@ pub(super) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     // A browser normalises line endings before it compares the hash.
     let style = include_str!("page.css").replace('\r', "");
     let hash = data_encoding::BASE64.encode(&Sha256::digest(&style));
+
     writeln!(
         out,
         r#"<!doctype html>
@@ -30,6 +31,7 @@ pub(super) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
 <h1>{TITLE}</h1>
 <dl>"#
     )?;
+
     for (label, value) in &page.facts {
         writeln!(out, "<div><dt>{label}</dt> <dd>{}</dd></div>", prose(value))?;
     }
@@ -39,10 +41,12 @@ pub(super) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     for caveat in &page.caveats {
         writeln!(out, "<p class=\"caveat\">{}</p>", prose(caveat))?;
     }
+
     writeln!(out, "</header>\n<nav>")?;
     for section in &page.sections {
         writeln!(out, "<a href=\"#{}\">{}</a>", anchor(section), section.title)?;
     }
+
     writeln!(out, "</nav>\n<main>")?;
     page.sections.iter().try_for_each(|section| write_section(section, out))?;
     writeln!(out, "</main>\n</body>\n</html>")
@@ -70,6 +74,7 @@ fn write_section(section: &Section, out: &mut dyn Write) -> io::Result<()> {
     if !introduction.is_empty() {
         writeln!(out, "<p>{}</p>", prose(introduction))?;
     }
+
     if !rows.is_empty() {
         write!(out, "<table>\n<thead><tr>")?;
         headings.iter().try_for_each(|heading| write!(out, "<th scope=\"col\">{heading}</th> "))?;

@@ -138,6 +138,12 @@ impl<'a> ClientJson<'a> {
                 CauseJson { key: listed.answer.key.name(), path, line, because: &listed.answer.because };
             (listed.guarantee.name(), cause)
         });
+        let answers = client.guarantees.iter().map(|listed| (listed.guarantee.name(), listed.answer.holds));
+        let written_answers = client
+            .guarantees
+            .iter()
+            .map(|listed| (listed.guarantee.name(), listed.as_written().answer.holds));
+
         Self {
             service: &client.identity.service,
             id: client.id(),
@@ -152,21 +158,13 @@ impl<'a> ClientJson<'a> {
             release_assumed: client.is_release_assumed,
             evidence: client.evidence.name(),
             group: client.group.as_deref(),
-            guarantees: client
-                .guarantees
-                .iter()
-                .map(|one| (one.guarantee.name(), one.answer.holds))
-                .collect(),
-            as_written: client
-                .guarantees
-                .iter()
-                .map(|one| (one.guarantee.name(), one.as_written().answer.holds))
-                .collect(),
+            guarantees: answers.collect(),
+            as_written: written_answers.collect(),
             outside_sources: &client.outside_sources,
             fails_to_start: !client.failing_on.is_empty(),
             decided_by: causes.collect(),
             not_read: client.unread.as_deref(),
-            assumed: standing.assumed.iter().map(|one| one.name()).collect(),
+            assumed: standing.assumed.iter().map(|guarantee| guarantee.name()).collect(),
             policy: standing.status.name(),
             policy_findings: findings.iter().map(PolicyFindingJson::of).collect(),
         }

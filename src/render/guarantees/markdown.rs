@@ -17,20 +17,19 @@ pub(super) fn write(page: &Page, out: &mut dyn Write) -> io::Result<()> {
     for caveat in &page.caveats {
         writeln!(out, "\n> {}", prose(caveat))?;
     }
+
     for Section { title, introduction, headings, rows } in &page.sections {
         writeln!(out, "\n## {title}")?;
         if !introduction.is_empty() {
             writeln!(out, "\n{}", prose(introduction))?;
         }
+
         if !rows.is_empty() {
             writeln!(out, "\n| {} |\n|{}", headings.join(" | "), "---|".repeat(headings.len()))?;
         }
         for row in rows {
-            writeln!(
-                out,
-                "| {} |",
-                row.iter().map(|cell| join(cell, "<br>")).collect::<Vec<_>>().join(" | ")
-            )?;
+            let cells: Vec<_> = row.iter().map(|cell| join(cell, "<br>")).collect();
+            writeln!(out, "| {} |", cells.join(" | "))?;
         }
     }
     Ok(())

@@ -8,6 +8,7 @@ pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient
     clients.sort_by(|a, b| {
         directory(&a.path).cmp(directory(&b.path)).then(b.profile.is_empty().cmp(&a.profile.is_empty()))
     });
+
     let mut rows: Vec<ListedClient> = Vec::new();
     for mut client in clients {
         if client.profiles.is_empty() && !client.profile.is_empty() {
@@ -20,6 +21,7 @@ pub(super) fn merge_profiles(mut clients: Vec<ListedClient>) -> Vec<ListedClient
             None => rows.push(client),
         }
     }
+
     merge_deployments(&mut rows);
     merge_rendered(&mut rows);
     rows.sort_by(|a, b| (&a.path, a.line).cmp(&(&b.path, b.line)));
@@ -60,13 +62,13 @@ fn merge_rendered(rows: &mut Vec<ListedClient>) {
 }
 
 fn absorb(row: &mut ListedClient, client: ListedClient) {
-    for (known, mut added) in [
+    for (names, mut added) in [
         (&mut row.profiles, client.profiles),
         (&mut row.environments, client.environments),
         (&mut row.outside_sources, client.outside_sources),
     ] {
-        added.retain(|name| !known.contains(name));
-        known.append(&mut added);
+        added.retain(|name| !names.contains(name));
+        names.append(&mut added);
     }
     row.keys.extend(client.keys);
     row.placeholder_defaults.extend(client.placeholder_defaults);
@@ -77,8 +79,9 @@ fn absorb(row: &mut ListedClient, client: ListedClient) {
 
 fn is_same_row(a: &ListedClient, b: &ListedClient) -> bool {
     let are_profiles = !a.profiles.is_empty() && !b.profiles.is_empty() && a.profile != b.profile;
+    let are_profiles_of_one_application = are_profiles && a.application == b.application;
     let is_same_place = (&a.path, a.span) == (&b.path, b.span);
-    (are_profiles && a.application == b.application || is_same_place)
+    (are_profiles_of_one_application || is_same_place)
         && (&a.identity.service, &a.name) == (&b.identity.service, &b.name)
         && !a.identity.is_declared
         && a.identity.rendered.is_none()

@@ -87,12 +87,14 @@ impl ClientReport {
         let counts = format_counts(&clients);
         let mut secrets = SecretsCache::new(report);
         hide_secrets(&mut clients, report, &mut secrets);
+
         let mut describe = |index: usize| {
             let finding = &report.findings[index];
             let status = PolicyStatus::of_finding(finding)?;
             let message = secrets.file(finding.file).scrub(&finding.message).into();
             Some(PolicyFinding { status, place: place_of(finding, report), message })
         };
+
         let mut rows = Vec::new();
         for client in clients {
             let standing = audit.compliance.of(&client);
@@ -104,17 +106,19 @@ impl ClientReport {
             }
             rows.push(Row { client, standing, findings });
         }
+
         let in_rows: HashSet<_> = rows.iter().flat_map(|row| &row.standing.findings).collect();
         let other_findings = (0..report.findings.len())
             .filter(|index| !in_rows.contains(index))
             .filter_map(describe)
             .collect();
+
         let has_policy = audit.has_policy() || rows.iter().any(|row| !row.standing.demands.is_empty());
-        let totals = KINDS
-            .iter()
-            .filter(|_| has_policy)
-            .filter_map(|(role, noun)| Total::of(*role, noun, &rows))
-            .collect();
+        let totals = if has_policy {
+            KINDS.iter().filter_map(|(role, noun)| Total::of(*role, noun, &rows)).collect()
+        } else {
+            Vec::new()
+        };
         Self { audit, rows, other_findings, totals, counts, has_policy, shows_only_failing }
     }
 
@@ -139,10 +143,11 @@ impl ClientReport {
 
     /// Returns the title, the guarantees and the rows of each table that has rows.
     pub(super) fn grids(&self) -> Vec<(&'static str, Vec<DeliveryGuarantee>, Vec<&Row>)> {
-        let all = self.by_service();
+        let shown_rows = self.by_service();
         let grids =
             KINDS.iter().zip(["Producers", "Consumers", "Clients not checked"]).map(|((role, _), title)| {
-                let rows: Vec<_> = all.iter().copied().filter(|row| row.client.role == *role).collect();
+                let rows: Vec<_> =
+                    shown_rows.iter().copied().filter(|row| row.client.role == *role).collect();
                 (title, role.iter().copied().flat_map(DeliveryGuarantee::for_role).collect(), rows)
             });
         grids.filter(|(.., rows)| !rows.is_empty()).collect()
@@ -193,9 +198,13 @@ impl Row {
     /// Returns the client's name as in its id, or its role if it has none.
     pub(super) fn name(&self) -> String {
         let id = self.client.id();
-        let own = id.get(self.service().len() + 1..).unwrap_or_default();
-        // The id of a client without a role has a word in its place, which is no name.
-        let name = own.split_once('/').map_or(self.client.role.map_or("client", |_| own), |(_, name)| name);
+        let after_service = id.get(self.service().len() + 1..).unwrap_or_default();
+        let name = match after_service.split_once('/') {
+            Some((_, name)) => name,
+            None if self.client.role.is_some() => after_service,
+            // The id of a client without a role has a word in its place, which is no name.
+            None => "client",
+        };
         match self.client.evidence {
             EvidenceLevel::Observed => name.into(),
             evidence => format!("{name} ({})", evidence.name()),
@@ -227,7 +236,7 @@ impl Row {
 
     /// Names the outside sources, if the row has an answer that is only written.
     pub(super) fn describe_outside_sources(&self) -> Option<String> {
-        let has_written = self.client.guarantees.iter().any(|one| self.is_only_written(one.guarantee));
+        let has_written = self.client.guarantees.iter().any(|cell| self.is_only_written(cell.guarantee));
         let sources = self.client.outside_sources.iter().map(|reason| Gap::without_consequence(reason));
         has_written.then(|| format!("as written: {}", sources.collect::<Vec<_>>().join("; ")))
     }
@@ -235,10 +244,10 @@ impl Row {
     /// Whether a `yes` or a required setting depends on a key, which may have a framework's prefix.
     pub(super) fn relies_on(&self, key: &str) -> bool {
         let mut provided =
-            self.client.guarantees.iter().filter(|one| one.as_written().answer.holds == Some(true));
+            self.client.guarantees.iter().filter(|cell| cell.as_written().answer.holds == Some(true));
         self.is_processing_guarantee(key)
             || self.standing.demands.contains(&without_prefix(key))
-            || provided.any(|one| self.depends_on(one.guarantee, key))
+            || provided.any(|cell| self.depends_on(cell.guarantee, key))
     }
 
     fn is_processing_guarantee(&self, key: &str) -> bool {
@@ -248,7 +257,7 @@ impl Row {
     fn depends_on(&self, guarantee: DeliveryGuarantee, key: &str) -> bool {
         let keys = KeyId::named_in_any_family(without_prefix(key));
         self.is_processing_guarantee(key)
-            || keys.flat_map(|own| [own, own.java_or_self()]).any(|own| guarantee.keys().contains(&own))
+            || keys.flat_map(|id| [id, id.java_or_self()]).any(|id| guarantee.keys().contains(&id))
     }
 
     /// Describes the declared values that a `yes` rests on. Empty for any other answer.
@@ -258,12 +267,15 @@ impl Row {
         if cells.is_empty() || cells.iter().any(|cell| cell.answer.holds != Some(true)) {
             return Vec::new();
         }
-        let settings = declared.settings.iter().filter(|one| self.depends_on(guarantee, &one.key));
-        let mut basis = sorted_unique(settings.map(|one| {
-            let (path, line, _) = &one.variable;
-            format!("the value of {} is declared in {path}:{line}", one.key)
+
+        let settings = declared.settings.iter().filter(|setting| self.depends_on(guarantee, &setting.key));
+        let mut basis = sorted_unique(settings.map(|setting| {
+            let (path, line, _) = &setting.variable;
+            format!("the value of {} is declared in {path}:{line}", setting.key)
         }));
-        basis.extend(declared.is_complete.then(|| "the files are declared complete".into()));
+        if declared.is_complete {
+            basis.push("the files are declared complete".into());
+        }
         basis
     }
 
@@ -285,7 +297,7 @@ impl Row {
     /// Formats each cause, as in `acks-all, idempotent: acks=1 (line 2)`.
     pub(super) fn describe_causes(&self) -> Vec<String> {
         let describe = |Cause { guarantees, because, line }| {
-            let names = guarantees.iter().map(|one| one.name()).collect::<Vec<_>>().join(", ");
+            let names = guarantees.iter().map(|guarantee| guarantee.name()).collect::<Vec<_>>().join(", ");
             match line {
                 Some((path, line)) if path == self.client.path => format!("{names}: {because} (line {line})"),
                 Some((path, line)) => format!("{names}: {because} ({path}:{line})"),
@@ -302,9 +314,9 @@ impl<'a> Cause<'a> {
         for listed in cells {
             let because = listed.answer.because.as_str();
             let line = listed.location.as_ref().map(|(path, _, line)| (path.as_str(), *line));
-            match causes.iter_mut().find(|known| (known.because, known.line) == (because, line)) {
-                Some(known) if known.guarantees.contains(&listed.guarantee) => {}
-                Some(known) => known.guarantees.push(listed.guarantee),
+            match causes.iter_mut().find(|cause| (cause.because, cause.line) == (because, line)) {
+                Some(cause) if cause.guarantees.contains(&listed.guarantee) => {}
+                Some(cause) => cause.guarantees.push(listed.guarantee),
                 None => causes.push(Self { guarantees: vec![listed.guarantee], because, line }),
             }
         }
@@ -322,20 +334,18 @@ fn without_prefix(key: &str) -> &str {
 impl Total {
     fn of(role: Option<Role>, noun: &'static str, rows: &[Row]) -> Option<Self> {
         let kind = |row: &Row| {
-            row.client
-                .role
-                .or(row.client.unread_role)
-                .filter(|own| matches!(own, Role::Producer | Role::Consumer))
+            let client_role = row.client.role.or(row.client.unread_role);
+            client_role.filter(|role| matches!(role, Role::Producer | Role::Consumer))
         };
         let rows =
             rows.iter().filter(|row| kind(row) == role).map(|row| (row.client.id(), row.standing.status));
         let statuses: Vec<_> =
-            group_by_key(rows).into_iter().filter_map(|(_, all)| all.into_iter().max()).collect();
+            group_by_key(rows).into_iter().filter_map(|(_, of_client)| of_client.into_iter().max()).collect();
         (!statuses.is_empty()).then_some(Self { role, noun, statuses })
     }
 
     pub(super) fn count(&self, status: PolicyStatus) -> usize {
-        self.statuses.iter().filter(|own| **own == status).count()
+        self.statuses.iter().filter(|client_status| **client_status == status).count()
     }
 
     /// Returns a statement such as `19 of 21 producers meet the policy`.
@@ -345,7 +355,7 @@ impl Total {
         match self.statuses.len() - self.count(PolicyStatus::NotInScope) {
             0 => format!("No {noun} is subject to the policy"),
             1 => format!("{meeting} of 1 {noun} meets the policy"),
-            all => format!("{meeting} of {all} {noun}s meet the policy"),
+            in_scope => format!("{meeting} of {in_scope} {noun}s meet the policy"),
         }
     }
 
@@ -378,14 +388,14 @@ fn hide_secrets(clients: &mut [ListedClient], report: &Report, secrets: &mut Sec
             listed.answer.because = secrets.file(FileId(*id)).scrub(&listed.answer.because).into();
         }
     };
+
     for row in clients {
         if let Some(group) = &mut row.group {
             *group = redacted(key::GROUP_ID.name(), group).into_owned();
         }
-        row.guarantees
-            .iter_mut()
-            .chain(&mut row.merged_guarantees)
-            .for_each(|listed| listed.for_each_answer(&mut hide));
+        for listed in row.guarantees.iter_mut().chain(&mut row.merged_guarantees) {
+            listed.for_each_answer(&mut hide);
+        }
     }
 }
 
@@ -393,19 +403,24 @@ fn format_counts(rows: &[ListedClient]) -> String {
     if rows.is_empty() {
         return "No producer or consumer was found.".into();
     }
+
     let clients = distinct_clients(rows);
     let counts = KINDS.iter().filter_map(|(role, noun)| {
-        let all = || clients.iter().filter(|client| client.role == *role);
-        let idempotent =
-            all().filter(|client| client.has_guarantee(DeliveryGuarantee::Idempotent) == Some(true)).count();
-        let detail =
-            if *role == Some(Role::Producer) { format!(", {idempotent} idempotent") } else { String::new() };
-        let counted = if role.is_some() {
-            pluralize(all().count(), noun)
-        } else {
-            pluralize(all().count(), "client") + " not checked"
-        };
-        (all().count() > 0).then(|| counted + &detail)
+        let of_kind = || clients.iter().filter(|client| client.role == *role);
+        let count = of_kind().count();
+        if count == 0 {
+            return None;
+        }
+
+        Some(match role {
+            Some(Role::Producer) => {
+                let idempotent = of_kind()
+                    .filter(|client| client.has_guarantee(DeliveryGuarantee::Idempotent) == Some(true));
+                format!("{}, {} idempotent", pluralize(count, noun), idempotent.count())
+            }
+            Some(_) => pluralize(count, noun),
+            None => pluralize(count, "client") + " not checked",
+        })
     });
     counts.collect::<Vec<_>>().join("; ") + "."
 }

@@ -49,6 +49,7 @@ pub(super) fn build(report: &ClientReport, inputs: &PageInputs) -> Page {
         .iter()
         .map(|(title, guarantees, rows)| grid(report, &lines, title, guarantees, rows))
         .collect();
+
     let mut caveats = report.caveats();
     caveats.extend(report.audit.warnings.iter().map(|warning| format!("Warning: {warning}")));
     if report.has_policy {
@@ -58,20 +59,23 @@ pub(super) fn build(report: &ClientReport, inputs: &PageInputs) -> Page {
     } else {
         caveats.push("No policy is set. Add `[[require]]` to `ackward.toml`, or use `--require`.".into());
     }
-    sections.extend([
-        exceptions(report),
-        Section::new(
-            "Declared values",
-            "The answers rely on these statements, which ackward cannot verify.",
-            &["Applies to", "Value", "Reason"],
-            declared(report, DeclarationKind::Value).map(declaration_row).collect(),
-        ),
-    ]);
+
+    sections.push(exceptions(report));
+    sections.push(Section::new(
+        "Declared values",
+        "The answers rely on these statements, which ackward cannot verify.",
+        &["Applies to", "Value", "Reason"],
+        declared(report, DeclarationKind::Value).map(declaration_row).collect(),
+    ));
     sections.extend(assumed_defaults(report));
     sections.extend([windows::section(report, &inputs.windows), not_read(report), lines.section]);
-    sections.extend(report.shown().any(|row| row.client.role.is_some()).then(|| legend(report)));
+
+    if report.shown().any(|row| row.client.role.is_some()) {
+        sections.push(legend(report));
+    }
     sections.push(limits());
     sections.retain(|section| !section.rows.is_empty());
+
     let mut headlines: Vec<_> = report.totals.iter().map(headline).collect();
     if headlines.is_empty() {
         let statement = report.counts.trim_end_matches('.').into();
@@ -82,18 +86,18 @@ pub(super) fn build(report: &ClientReport, inputs: &PageInputs) -> Page {
 
 fn facts(report: &ClientReport, inputs: &PageInputs) -> Vec<(&'static str, String)> {
     let of_heads = |describe: fn(&Head) -> String| {
-        inputs
-            .heads
-            .iter()
-            .map(describe)
-            .reduce(|a, b| format!("{a}; {b}"))
-            .unwrap_or_else(|| "unknown".into())
+        let descriptions = inputs.heads.iter().map(describe);
+        descriptions.reduce(|text, next| format!("{text}; {next}")).unwrap_or_else(|| "unknown".into())
     };
     let commit = |Head { commit, is_modified, .. }: &Head| {
         format!("`{commit}`, {}", if *is_modified { "with uncommitted changes" } else { "unmodified" })
     };
+
     let mut scope = pluralize(sorted_unique(report.rows.iter().map(Row::service)).len(), "service");
-    scope.extend((!inputs.arguments.is_empty()).then(|| format!(", from `{}`", inputs.arguments.join(" "))));
+    if !inputs.arguments.is_empty() {
+        scope = format!("{scope}, from `{}`", inputs.arguments.join(" "));
+    }
+
     vec![
         ("Repository", of_heads(|head| format!("`{}`", head.repository))),
         ("Commit", of_heads(commit)),
@@ -127,10 +131,17 @@ fn grid(
 ) -> Section {
     let has_environments = report.rows.iter().any(Row::has_named_environment);
     let mut headings = vec!["Service", "Client"];
-    headings.extend(has_environments.then_some("Environment"));
-    headings.extend(guarantees.iter().map(|one| one.name()));
-    headings.extend(guarantees.is_empty().then_some("Reason"));
-    headings.extend(report.has_policy.then_some("Policy"));
+    if has_environments {
+        headings.push("Environment");
+    }
+    headings.extend(guarantees.iter().map(|guarantee| guarantee.name()));
+    if guarantees.is_empty() {
+        headings.push("Reason");
+    }
+    if report.has_policy {
+        headings.push("Policy");
+    }
+
     let cells = |row: &&Row| {
         let kind = row.release().or_else(|| row.client.unread_role.map(Role::name).map(str::to_owned));
         let failure = row.client.describe_failure().map(|failure| Mark(Tone::Bad, failure));
@@ -142,15 +153,21 @@ fn grid(
             .chain(row.describe_outside_sources().map(Note))
             .chain(failure)
             .collect();
+
         let mut cells = vec![vec![Name(row.service().into())], client];
-        cells.extend(has_environments.then(|| vec![Text(row.environments())]));
-        cells.extend(guarantees.iter().map(|one| vec![lines.cell(report, row, *one)]));
-        cells.extend(
-            row.client.unread.clone().map(|reason| vec![Prose(reason), Place(row.client.location())]),
-        );
-        cells.extend(report.has_policy.then(|| verdict(row.standing.status)));
+        if has_environments {
+            cells.push(vec![Text(row.environments())]);
+        }
+        cells.extend(guarantees.iter().map(|guarantee| vec![lines.cell(report, row, *guarantee)]));
+        if let Some(reason) = &row.client.unread {
+            cells.push(vec![Prose(reason.clone()), Place(row.client.location())]);
+        }
+        if report.has_policy {
+            cells.push(verdict(row.standing.status));
+        }
         cells
     };
+
     let legends = [
         rows.iter().any(|row| !row.standing.assumed.is_empty()).then_some(ASSUMED_LEGEND),
         rows.iter().any(|row| row.describe_outside_sources().is_some()).then_some(WRITTEN_LEGEND),
@@ -170,24 +187,25 @@ fn verdict(status: PolicyStatus) -> Cell {
 fn findings(report: &ClientReport) -> Section {
     let mut rows = Vec::new();
     let mut add = |client: Cell, findings: &[PolicyFinding]| {
-        for ((status, place), all) in group_by_key(findings.iter().map(|one| ((one.status, &one.place), one)))
-        {
-            let messages = all.iter().map(|one| Prose(one.message.clone()));
-            rows.push(vec![
-                client.clone(),
-                messages.chain([Place(place.clone())]).collect(),
-                verdict(status),
-            ]);
+        let by_place = findings.iter().map(|finding| ((finding.status, &finding.place), finding));
+        for ((status, place), group) in group_by_key(by_place) {
+            let messages = group.iter().map(|finding| Prose(finding.message.clone()));
+            let lines = messages.chain([Place(place.clone())]);
+            rows.push(vec![client.clone(), lines.collect(), verdict(status)]);
         }
     };
-    report.by_service().iter().for_each(|row| add(client_cell(row), &row.findings));
+
+    for row in report.by_service() {
+        add(client_cell(row), &row.findings);
+    }
     add(vec![Note("no listed client".into())], &report.other_findings);
+
     let introduction = "Requirements that are not met or not proved, and have no exception.";
     Section::new("Policy findings", introduction, &["Client", "Finding", "Policy"], rows)
 }
 
 fn declared(report: &ClientReport, kind: DeclarationKind) -> impl Iterator<Item = &Declaration> {
-    report.audit.declarations.iter().filter(move |one| one.kind == kind)
+    report.audit.declarations.iter().filter(move |declaration| declaration.kind == kind)
 }
 
 fn declaration_row(Declaration { scope, settings, place, reason, .. }: &Declaration) -> Vec<Cell> {
@@ -201,7 +219,8 @@ fn declaration_row(Declaration { scope, settings, place, reason, .. }: &Declarat
 }
 
 fn requirements(report: &ClientReport) -> Section {
-    let rows = declared(report, DeclarationKind::Requirement).map(|one| declaration_row(one).split_off(1));
+    let rows = declared(report, DeclarationKind::Requirement)
+        .map(|requirement| declaration_row(requirement).split_off(1));
     let introduction = "A client meets the policy if every requirement that selects it is proved, in each selected environment.";
     Section::new("Requirements", introduction, &["Requirement", "Reason"], rows.collect())
 }
@@ -213,25 +232,33 @@ fn exceptions(clients: &ClientReport) -> Section {
         clients.rows.iter().flat_map(|row| row.client.keys.iter().map(|key| (key, row.service()))).collect();
     let by_path = clients.rows.iter().map(|row| (row.client.path.as_str(), row.service()));
     let by_path: HashMap<_, _> = group_by_key(sorted_unique(by_path)).into_iter().collect();
-    let by_place = report
-        .suppressed
-        .iter()
-        .map(|one| ((place_of(&one.finding, report), describe_reason(one, &mut secrets)), &one.finding));
+
+    // The findings that comments and baselines accept.
+    let by_place = report.suppressed.iter().map(|exception| {
+        let finding = &exception.finding;
+        ((place_of(finding, report), describe_reason(exception, &mut secrets)), finding)
+    });
     let mut rows = Vec::new();
     for ((place, reason), findings) in group_by_key(by_place) {
         let keys = findings.iter().flat_map(|finding| report.clients_falling_short(finding));
         let names = sorted_unique(keys.filter_map(|key| services.get(&key).copied()));
         let source = report.file(findings[0].file).source();
-        let scope = match by_path.get(source.name()).map(Vec::as_slice) {
-            _ if !names.is_empty() => names.join(", "),
-            Some(&[service]) => service.into(),
-            _ => source.name().into(),
+        let scope = if !names.is_empty() {
+            names.join(", ")
+        } else if let Some(&[service]) = by_path.get(source.name()).map(Vec::as_slice) {
+            service.into()
+        } else {
+            source.name().into()
         };
-        let messages = findings.iter().map(|one| secrets.file(one.file).scrub(&one.message).into_owned());
-        let rules = sorted_unique(findings.iter().map(|one| one.rule)).join(", ");
+
+        let messages =
+            findings.iter().map(|finding| secrets.file(finding.file).scrub(&finding.message).into_owned());
+        let rules = sorted_unique(findings.iter().map(|finding| finding.rule)).join(", ");
         let lines = sorted_unique(messages).into_iter().map(Prose).chain([Note(rules), Place(place)]);
         rows.push(vec![vec![Name(scope)], lines.collect(), vec![Text(reason)]]);
     }
+
+    // The clients that are excepted because of an excluded file.
     let excluded = clients
         .rows
         .iter()
@@ -243,6 +270,7 @@ fn exceptions(clients: &ClientReport) -> Section {
             vec![Prose("the file matches `exclude`".into())],
         ]
     }));
+
     rows.extend(declared(clients, DeclarationKind::Exception).map(declaration_row));
     let introduction = "Accepted findings, and settings that change what is checked. An excepted client does not count as meeting the policy.";
     Section::new("Exceptions", introduction, &["Applies to", "Exception", "Reason"], rows)
@@ -251,7 +279,7 @@ fn exceptions(clients: &ClientReport) -> Section {
 fn assumed_defaults(report: &ClientReport) -> Option<Section> {
     let mut rows = Vec::new();
     for row in report.by_service() {
-        let defaults = row.client.placeholder_defaults.iter().filter(|one| row.relies_on(&one.key));
+        let defaults = row.client.placeholder_defaults.iter().filter(|default| row.relies_on(&default.key));
         for default in sorted_unique(defaults) {
             // A rendered file is not in the repository.
             let place = if row.client.identity.rendered.is_some() {
@@ -278,6 +306,7 @@ fn not_read(report: &ClientReport) -> Section {
     let paths = sorted_unique(gaps.iter().map(|(path, _)| *path));
     let unread = report.rows.iter().filter_map(|row| Some((&row.client.path, row.client.unread.as_ref()?)));
     gaps.extend(unread.filter(|(path, _)| paths.binary_search(path).is_err()));
+
     let files = group_by_key(sorted_unique(gaps)).into_iter();
     let files = files.map(|(path, reasons)| {
         vec![vec![Code(path.clone())], reasons.into_iter().cloned().map(Prose).collect()]
@@ -287,6 +316,7 @@ fn not_read(report: &ClientReport) -> Section {
         .errors
         .iter()
         .map(|error| vec![vec![Mark(Tone::Bad, "error".into())], vec![Prose(error.clone())]]);
+
     let introduction = "These files may hold clients or settings that this report does not show.";
     Section::new("Not checked", introduction, &["File", "Reason"], errors.chain(files).collect())
 }

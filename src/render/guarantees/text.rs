@@ -56,10 +56,12 @@ pub(super) fn write(
     let mut abbreviations = Vec::new();
     let mut releases = Vec::new();
     let mut is_shortened = false;
-    let item = |text: &str| style.fill(&escaped(text), "  - ", "    ");
+    let bullet = |text: &str| style.fill(&escaped(text), "  - ", "    ");
+
     for (title, guarantees, rows) in report.grids() {
         let grid = Grid::fit(report, &guarantees, &rows, style.width);
         writeln!(out, "{}\n{}", paint(title, Style::new().bold(), style), grid.format_line(0, style))?;
+
         let ambiguous = grid.ambiguous_lines(&rows);
         for (row, line) in rows.iter().zip(1..) {
             writeln!(out, "{}", grid.format_line(line, style))?;
@@ -67,38 +69,35 @@ pub(super) fn write(
                 let names = grid.names(line).into_iter().zip(full_names(row));
                 for (label, (shown, full)) in ["service", "client", "environment"].into_iter().zip(names) {
                     if !shown.is_empty() && shown != full {
-                        writeln!(out, "{}", item(&format!("{label}: {full}")))?;
+                        writeln!(out, "{}", bullet(&format!("{label}: {full}")))?;
                     }
                 }
             }
-            details(row, verbose, report.shows_only_failing)
-                .iter()
-                .try_for_each(|text| writeln!(out, "{}", item(text)))?;
-        }
-        writeln!(out)?;
-        releases.extend(
-            rows.iter()
-                .filter(|row| grid.layout > Layout::Full && !row.client.is_release_assumed)
-                .filter_map(|row| row.release()),
-        );
-        is_shortened |= grid.layout == Layout::ShortNames;
-        if grid.layout >= Layout::ShortHeadings {
-            let headings = guarantees.iter().zip(&grid.lines[0][NAMES..]);
-            let shortened = headings.filter(|(one, (heading, _))| heading != one.name());
-            abbreviations.extend(shortened.map(|(one, _)| format!("{}: {}", abbreviate(*one), one.name())));
-            let is_used =
-                |(mark, _): &(&str, &str)| grid.lines.iter().flatten().any(|(text, _)| text == mark);
-            for (mark, meaning) in [("?", "unknown"), ("n/a", "not in scope")].into_iter().filter(is_used) {
-                abbreviations.retain(|known| !known.starts_with(mark));
-                abbreviations.push(format!("{mark}: {meaning}"));
+            for text in details(row, verbose, report.shows_only_failing) {
+                writeln!(out, "{}", bullet(&text))?;
             }
         }
+        writeln!(out)?;
+
+        // The legend makes up for what the table had to leave out or shorten.
+        if grid.layout > Layout::Full {
+            let with_known_release = rows.iter().filter(|row| !row.client.is_release_assumed);
+            releases.extend(with_known_release.filter_map(|row| row.release()));
+        }
+        is_shortened |= grid.layout == Layout::ShortNames;
+        if grid.layout >= Layout::ShortHeadings {
+            grid.add_abbreviations(&guarantees, &mut abbreviations);
+        }
     }
+
     if !report.other_findings.is_empty() {
         writeln!(out, "{}", paint("Other policy findings", Style::new().bold(), style))?;
-        report.other_findings.iter().try_for_each(|finding| writeln!(out, "{}", item(&describe(finding))))?;
+        for finding in &report.other_findings {
+            writeln!(out, "{}", bullet(&describe(finding)))?;
+        }
         writeln!(out)?;
     }
+
     let legend = [
         (!abbreviations.is_empty()).then(|| abbreviations.join(", ") + "."),
         (!releases.is_empty() && !verbose)
@@ -110,10 +109,11 @@ pub(super) fn write(
     for text in legend.into_iter().flatten() {
         writeln!(out, "{}", paint(&style.fill(&text, "", ""), Style::new().dimmed(), style))?;
     }
-    summary(report)
-        .iter()
-        .chain(&assumed_releases(report))
-        .try_for_each(|text| writeln!(out, "{}", style.fill(text, "", "  ")))
+
+    for text in summary(report).iter().chain(&assumed_releases(report)) {
+        writeln!(out, "{}", style.fill(text, "", "  "))?;
+    }
+    Ok(())
 }
 
 /// Returns the last line, if a release had to be assumed.
@@ -149,24 +149,32 @@ fn summary(report: &ClientReport) -> Vec<String> {
         let rest = if rest.is_empty() { String::new() } else { format!(" ({})", rest.join(", ")) };
         format!("{statement}{rest}.")
     });
-    totals.chain(report.totals.is_empty().then(|| report.counts.clone())).chain(report.caveats()).collect()
+
+    let mut lines = if report.totals.is_empty() { vec![report.counts.clone()] } else { totals.collect() };
+    lines.extend(report.caveats());
+    lines
 }
 
 /// Returns the lines below a row.
 fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
     let place = row.client.location();
-    let mut lines =
-        Vec::from_iter(row.client.unread.as_ref().map(|reason| format!("{place}: {}", for_people(reason))));
+    let mut lines = Vec::new();
+    if let Some(reason) = &row.client.unread {
+        lines.push(format!("{place}: {}", for_people(reason)));
+    }
     if let Some(failure) = row.client.describe_failure() {
         lines.push(format!("{}: {failure}", row.client.failure_location()));
     }
+
     if verbose {
         lines.extend(row.release().map(|release| format!("{place}, {release}")));
         lines.extend(row.describe_outside_sources());
         lines.extend(row.describe_causes());
         lines.extend(row.standing.excluded_files.iter().map(|path| format!("{path}: {EXCLUDED_SHORTFALL}")));
     }
-    lines.extend(row.findings.iter().filter(|_| verbose || shows_findings).map(describe));
+    if verbose || shows_findings {
+        lines.extend(row.findings.iter().map(describe));
+    }
     lines
 }
 
@@ -180,6 +188,7 @@ impl Grid {
         let build = |layout| Self::new(report, guarantees, rows, layout);
         let mut roomy = [Layout::Full, Layout::NoRelease, Layout::ShortHeadings].into_iter().map(build);
         let mut grid = roomy.find(|grid| grid.width() <= width).unwrap_or_else(|| build(Layout::ShortNames));
+
         let repeats_title = |row: &&Row| row.client.role.is_some_and(|role| row.name() == role.name());
         if grid.width() > width && rows.iter().all(repeats_title) {
             grid.omit_column(CLIENT);
@@ -190,6 +199,8 @@ impl Grid {
         if grid.layout >= Layout::ShortHeadings {
             grid.restore_headings(guarantees, width);
         }
+
+        // Narrow the names by one character at a time, until the table fits.
         for _ in width..grid.width() {
             // The service keeps more room than the other names.
             let columns = (0..NAMES).filter(|column| grid.widths[*column] > MIN_NAME_WIDTH);
@@ -199,13 +210,17 @@ impl Grid {
             grid.widths[widest] -= 1;
         }
         for line in &mut grid.lines {
-            line.iter_mut().zip(&grid.widths).for_each(|((text, _), width)| *text = elide(text, *width));
+            for ((text, _), column_width) in line.iter_mut().zip(&grid.widths) {
+                *text = elide(text, *column_width);
+            }
         }
         grid
     }
 
     fn omit_column(&mut self, column: usize) {
-        self.lines.iter_mut().for_each(|line| line[column].0.clear());
+        for line in &mut self.lines {
+            line[column].0.clear();
+        }
         self.widths[column] = 0;
     }
 
@@ -215,17 +230,20 @@ impl Grid {
         let paths = sorted_unique(names.filter(|name| name.contains('/')));
         let parts: Vec<Vec<_>> = paths.iter().map(|path| path.split('/').collect()).collect();
         let [first, _, ..] = &parts[..] else { return };
+
         // Every path keeps at least one of its parts.
         let spare = parts.iter().map(Vec::len).min().unwrap_or(1) - 1;
-        let start = (0..spare).take_while(|at| parts.iter().all(|own| own[*at] == first[*at])).count();
+        let start = (0..spare).take_while(|at| parts.iter().all(|path| path[*at] == first[*at])).count();
         let is_shared_end =
-            |back: &usize| parts.iter().all(|own| own[own.len() - back] == first[first.len() - back]);
+            |back: &usize| parts.iter().all(|path| path[path.len() - back] == first[first.len() - back]);
         let end = (1..=spare - start).take_while(is_shared_end).count();
+
         for line in &mut self.lines[1..] {
             let Ok(index) = paths.binary_search(&line[SERVICE].0) else { continue };
-            let own = &parts[index][start..parts[index].len() - end];
-            line[SERVICE].0 =
-                [if start > 0 { "…/" } else { "" }, &own.join("/"), if end > 0 { "/…" } else { "" }].concat();
+            let kept_parts = &parts[index][start..parts[index].len() - end];
+            let prefix = if start > 0 { "…/" } else { "" };
+            let suffix = if end > 0 { "/…" } else { "" };
+            line[SERVICE].0 = [prefix, &kept_parts.join("/"), suffix].concat();
         }
         self.widths[SERVICE] =
             self.lines.iter().map(|line| display_width(&line[SERVICE].0)).max().unwrap_or(0);
@@ -233,7 +251,7 @@ impl Grid {
 
     /// Spells out the guarantees if the other savings have left room for all of them.
     fn restore_headings(&mut self, guarantees: &[DeliveryGuarantee], width: usize) {
-        let headings = || guarantees.iter().map(|one| one.name()).zip(NAMES..);
+        let headings = || guarantees.iter().map(|guarantee| guarantee.name()).zip(NAMES..);
         let growth: usize = headings().map(|(name, column)| name.len() - self.widths[column]).sum();
         if self.width() + growth <= width {
             for (name, column) in headings() {
@@ -243,31 +261,65 @@ impl Grid {
         }
     }
 
+    /// Adds the meanings of the table's short headings and marks to those of the earlier tables.
+    fn add_abbreviations(&self, guarantees: &[DeliveryGuarantee], abbreviations: &mut Vec<String>) {
+        for (guarantee, (heading, _)) in guarantees.iter().zip(&self.lines[0][NAMES..]) {
+            if heading != guarantee.name() {
+                abbreviations.push(format!("{}: {}", abbreviate(*guarantee), guarantee.name()));
+            }
+        }
+
+        for (mark, meaning) in [("?", "unknown"), ("n/a", "not in scope")] {
+            if self.lines.iter().flatten().any(|(text, _)| text == mark) {
+                abbreviations.retain(|abbreviation| !abbreviation.starts_with(mark));
+                abbreviations.push(format!("{mark}: {meaning}"));
+            }
+        }
+    }
+
     fn new(report: &ClientReport, guarantees: &[DeliveryGuarantee], rows: &[&Row], layout: Layout) -> Self {
         let is_short = layout >= Layout::ShortHeadings;
         let has_release = layout == Layout::Full && !guarantees.is_empty();
+
         let mut headings = vec!["service", "client", if is_short { "env" } else { "environment" }];
-        headings.extend(has_release.then_some("release"));
-        headings.extend(guarantees.iter().map(|one| if is_short { abbreviate(*one) } else { one.name() }));
-        headings.extend(report.has_policy.then_some("policy"));
+        if has_release {
+            headings.push("release");
+        }
+        for guarantee in guarantees {
+            headings.push(if is_short { abbreviate(*guarantee) } else { guarantee.name() });
+        }
+        if report.has_policy {
+            headings.push("policy");
+        }
+
         let mut lines: Vec<Vec<(String, Style)>> =
             vec![headings.iter().map(|text| ((*text).into(), Style::new().dimmed())).collect()];
         for row in rows {
             let names = if layout == Layout::ShortNames { short_names(row) } else { full_names(row) };
-            let names = names.into_iter().chain(has_release.then(|| row.release().unwrap_or_default()));
-            let answers = guarantees.iter().map(|one| {
-                let is_mark = is_short && row.client.has_guarantee_as_written(*one).is_none();
-                (if is_mark { "?".into() } else { row.answer(*one) }, colour(report.tone(row, *one)))
-            });
-            let status = row.standing.status;
-            let label = match status {
-                PolicyStatus::NotInScope if is_short => "n/a",
-                PolicyStatus::MeetsAsWritten if is_short => "(meets)",
-                _ => status_label(status),
-            };
-            let policy = report.has_policy.then(|| (label.into(), colour(status.into())));
-            lines.push(names.map(|name| (name, Style::new())).chain(answers).chain(policy).collect());
+            let mut cells = Vec::with_capacity(headings.len());
+            cells.extend(names.map(|name| (name, Style::new())));
+            if has_release {
+                cells.push((row.release().unwrap_or_default(), Style::new()));
+            }
+
+            for &guarantee in guarantees {
+                let is_mark = is_short && row.client.has_guarantee_as_written(guarantee).is_none();
+                let answer = if is_mark { "?".into() } else { row.answer(guarantee) };
+                cells.push((answer, colour(report.tone(row, guarantee))));
+            }
+
+            if report.has_policy {
+                let status = row.standing.status;
+                let label = match status {
+                    PolicyStatus::NotInScope if is_short => "n/a",
+                    PolicyStatus::MeetsAsWritten if is_short => "(meets)",
+                    _ => status_label(status),
+                };
+                cells.push((label.into(), colour(status.into())));
+            }
+            lines.push(cells);
         }
+
         let width =
             |column: usize| lines.iter().map(|line| display_width(&line[column].0)).max().unwrap_or(0);
         let mut grid = Self { layout, widths: (0..headings.len()).map(width).collect(), lines };
@@ -323,14 +375,15 @@ fn full_names(row: &Row) -> [String; NAMES] {
 fn short_names(row: &Row) -> [String; NAMES] {
     let [service, name, environments] = full_names(row);
     let stem = std::path::Path::new(&row.client.path).file_stem().unwrap_or_default();
-    let own = name.split_once(&format!("{}.", stem.display())).map_or(&*name, |(_, own)| own);
-    let own = own.trim_start_matches("binding ").trim_start_matches("channel ");
-    let own = row.client.role.and_then(|role| own.strip_suffix(&format!(".{role}"))).unwrap_or(own);
+    let name = name.split_once(&format!("{}.", stem.display())).map_or(&*name, |(_, rest)| rest);
+    let name = name.trim_start_matches("binding ").trim_start_matches("channel ");
+    let name = row.client.role.and_then(|role| name.strip_suffix(&format!(".{role}"))).unwrap_or(name);
+
     let environments = match &row.client.environments[..] {
         [first, others @ ..] if !others.is_empty() => format!("{} +{}", escaped(first), others.len()),
         _ => environments,
     };
-    [service, own.into(), environments]
+    [service, name.into(), environments]
 }
 
 /// Replaces the middle of a text with an ellipsis if it is wider than `width`.

@@ -19,12 +19,14 @@ pub(super) fn draw(events: &[Event]) -> Vec<String> {
     let actors = actors(events);
     let spacing = ((WIDTH - 2 * MARGIN) / (actors.len().max(2) - 1)).min(MAX_SPACING);
     let column = |actor: Actor| MARGIN + spacing * actors.range(..actor).count();
+
     let mut heading = DiagramRow([' '; WIDTH]);
     let mut lifelines = DiagramRow([' '; WIDTH]);
     for actor in &actors {
         heading.write_centered(column(*actor), &actor.to_string());
         lifelines.write_centered(column(*actor), "│");
     }
+
     let mut rows = vec![heading];
     for event in events {
         let from = column(event.from);
@@ -32,7 +34,9 @@ pub(super) fn draw(events: &[Event]) -> Vec<String> {
         if let Some(to) = event.to.map(column) {
             let label = format!(" {}{} ", event.label(), if event.lost { " (lost)" } else { "" });
             row.draw_arrow(from, to, event.lost);
-            if label.len() + 4 <= from.abs_diff(to) {
+
+            let fits_on_arrow = label.len() + 4 <= from.abs_diff(to);
+            if fits_on_arrow {
                 row.write_centered((from + to).div_ceil(2), &label);
             } else {
                 let mut above = lifelines;
@@ -44,6 +48,7 @@ pub(super) fn draw(events: &[Event]) -> Vec<String> {
         }
         rows.push(row);
     }
+
     rows.iter().map(|row| String::from_iter(row.0).trim_end().to_owned()).collect()
 }
 

@@ -10,12 +10,13 @@ use crate::{
 
 /// Writes a `sequenceDiagram` with one section per run.
 pub fn write_mermaid(simulation: &Simulation, out: &mut dyn Write) -> io::Result<()> {
-    let mut all = std::collections::BTreeSet::from([Actor::Producer, Actor::Leader]);
-    all.extend(simulation.runs.iter().flat_map(|run| actors(&run.events)));
+    let mut participants = std::collections::BTreeSet::from([Actor::Producer, Actor::Leader]);
+    participants.extend(simulation.runs.iter().flat_map(|run| actors(&run.events)));
     writeln!(out, "sequenceDiagram")?;
-    for actor in &all {
+    for actor in &participants {
         writeln!(out, "    participant {actor:?} as {actor}")?;
     }
+
     let banner = |text: &str| format!("    Note over Producer,Leader: {}", quote(text));
     for run in &simulation.runs {
         writeln!(out, "{}", banner(&format!("{}: {}", run.fault.name(), text::title(run))))?;
@@ -24,11 +25,13 @@ pub fn write_mermaid(simulation: &Simulation, out: &mut dyn Write) -> io::Result
             let label = quote(&event.label());
             match event.to {
                 Some(to) => {
-                    writeln!(out, "    {from:?}{}{to:?}: {label}", if event.lost { "--x" } else { "->>" })?;
+                    let arrow = if event.lost { "--x" } else { "->>" };
+                    writeln!(out, "    {from:?}{arrow}{to:?}: {label}")?;
                 }
                 None => writeln!(out, "    Note over {from:?}: {label}")?,
             }
         }
+
         for (label, text) in text::conclusions(run) {
             writeln!(out, "{}", banner(&format!("{label}: {text}")))?;
         }

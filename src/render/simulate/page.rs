@@ -31,7 +31,7 @@ struct FaultScenario {
 
 /// Groups the runs by producer.
 pub(crate) fn group_by_producer(simulation: &Simulation) -> Vec<SimulatedProducer> {
-    let groups = simulation.runs.chunk_by(|one, next| title(one) == title(next));
+    let groups = simulation.runs.chunk_by(|run, next| title(run) == title(next));
     groups
         .map(|runs| SimulatedProducer {
             title: title(&runs[0]),

@@ -31,7 +31,7 @@ pub fn write_text(simulation: &Simulation, style: TextStyle, out: &mut dyn Write
 
 /// Writes a table of faults and outcomes for each producer and release.
 pub fn write_table(simulation: &Simulation, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
-    for (index, runs) in simulation.runs.chunk_by(|one, next| title(one) == title(next)).enumerate() {
+    for (index, runs) in simulation.runs.chunk_by(|run, next| title(run) == title(next)).enumerate() {
         write_title(&runs[0], index, style, out)?;
         writeln!(out)?;
         if runs.iter().all(|run| run.outcome == DeliveryOutcome::FailsToStart) {

@@ -30,17 +30,13 @@ const GRID_STEPS: [i64; 26] = [
 pub(super) fn draw(variation: &Variation, answer: &Answer, top: i64, out: &mut String) -> i64 {
     let [first, .., last] = variation.rows.as_slice() else { return top };
     let frame = PlotArea::of(variation, first.at.raw(), last.at.raw(), top + 24);
-    text(
-        out,
-        MARGIN,
-        top,
-        "strong",
-        Anchor::Start,
-        &format!("worst stall as the {} changes", answer.word_for(variation.input)),
-    );
+    let input_name = answer.word_for(variation.input);
+    text(out, MARGIN, top, "strong", Anchor::Start, &format!("worst stall as the {input_name} changes"));
+
     frame.draw_bands(variation, out);
     frame.draw_grid(out);
-    frame.draw_ticks(variation, answer.word_for(variation.input), out);
+    frame.draw_ticks(variation, input_name, out);
+
     frame.draw_polyline("curve", variation, |row| Some(row.stall), out);
     frame.draw_polyline("limit", variation, |row| row.inputs.visibility, out);
     frame.draw_polyline("broker", variation, |row| Some(stall_at_broker_max(row)), out);
@@ -48,17 +44,12 @@ pub(super) fn draw(variation: &Variation, answer: &Answer, top: i64, out: &mut S
     for crossing in &variation.crossings {
         frame.draw_crossing(variation, crossing.at, out);
     }
+
     let mut bottom = frame.bottom + 40;
     for crossing in &variation.crossings {
         bottom += 18;
-        text(
-            out,
-            LEFT,
-            bottom,
-            "",
-            Anchor::Start,
-            &messages::crossing(crossing, variation.input, answer.inputs.headroom),
-        );
+        let caption = messages::crossing(crossing, variation.input, answer.inputs.headroom);
+        text(out, LEFT, bottom, "", Anchor::Start, &caption);
     }
     bottom
 }
@@ -109,15 +100,11 @@ impl PlotArea {
     /// Shades the chart's background by verdict. Each band ends at the exact value where the verdict changes.
     fn draw_bands(&self, variation: &Variation, out: &mut String) {
         let mut edges = vec![self.from, self.to];
-        edges.extend(
-            variation
-                .crossings
-                .iter()
-                .map(|crossing| crossing.at.raw())
-                .filter(|raw| (self.from..self.to).contains(raw)),
-        );
+        let crossings = variation.crossings.iter().map(|crossing| crossing.at.raw());
+        edges.extend(crossings.filter(|raw| (self.from..self.to).contains(raw)));
         edges.sort_unstable();
         edges.dedup();
+
         for edge in edges.windows(2) {
             let middle = edge[0] + (edge[1] - edge[0]) / 2;
             let verdict = variation.row_at(middle).window.verdict;
@@ -127,6 +114,7 @@ impl PlotArea {
                 Verdict::NoLegalValue => "bad",
             };
             let name = verdict.description();
+
             let left = self.x_position(edge[0]);
             let width = self.x_position(edge[1]) - self.x_position(edge[0]);
             let _ = writeln!(
@@ -194,6 +182,7 @@ impl PlotArea {
             let (x, anchor) = if at_end { (RIGHT - 6, Anchor::End) } else { (LEFT + 6, Anchor::Start) };
             Some((x, self.y_position(value) - 5, anchor))
         };
+
         let readers = place(&|row| row.inputs.visibility);
         if let Some((x, y, anchor)) = readers {
             let what = match first.inputs.visibility {
@@ -204,9 +193,10 @@ impl PlotArea {
             };
             text(out, x, y, "halo bad", anchor, &what);
         }
-        let near = |y: i64| readers.is_some_and(|(_, other, _)| (other - y).abs() < 16);
-        if let Some((x, y, anchor)) =
-            place(&|row| Some(stall_at_broker_max(row))).filter(|(_, y, _)| !near(*y))
+
+        let overlaps_readers = |y: i64| readers.is_some_and(|(_, other, _)| (other - y).abs() < 16);
+        if let Some((x, y, anchor)) = place(&|row| Some(stall_at_broker_max(row)))
+            && !overlaps_readers(y)
         {
             text(out, x, y, "halo dim", anchor, "broker maximum + sweep");
         }

@@ -8,13 +8,11 @@ pub(crate) fn command(answer: &Answer, selection: &[String]) -> String {
     words.extend_from_slice(selection);
     words.extend(answer.driver.map(|driver| format!("--for {}", driver.name())));
     for (input, candidate) in &answer.origins {
-        let is_needed = match candidate.origin {
-            Origin::Default(_) => false,
+        let is_needed = if *input == InputName::Timeout && !selection.is_empty() {
             // The flag would hide the client's own timeout, even after that is corrected.
-            _ if *input == InputName::Timeout && !selection.is_empty() => {
-                matches!(candidate.origin, Origin::Flag(_) | Origin::Prompt)
-            }
-            _ => true,
+            matches!(candidate.origin, Origin::Flag(_) | Origin::Prompt)
+        } else {
+            !matches!(candidate.origin, Origin::Default(_))
         };
         if is_needed {
             words.push(format!("{} {}", Driver::flag_for(answer.driver, *input), candidate.value.as_flag()));

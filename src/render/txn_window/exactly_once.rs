@@ -32,6 +32,7 @@ pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Wri
     });
     let timeout = answer.map_or(Some(DEFAULT_TIMEOUT), Answer::timeout);
     let driver = answer.and_then(|answer| answer.driver);
+
     let restart_benefit = |driver: Driver| {
         format!(
             "{}: {}",
@@ -43,6 +44,7 @@ pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Wri
         Millis::from_wide(answer.inputs.commit_interval.wide() + answer.inputs.commit_latency.wide())
             .to_string()
     };
+
     // A line is omitted if its figure is unavailable.
     let figures = [
         ("{whom}", Some(subject.to_owned())),
@@ -60,6 +62,7 @@ pub fn exactly_once(answer: Option<&Answer>, style: TextStyle, out: &mut dyn Wri
         ),
         ("{hint}", answer.is_none().then(|| HINT.to_owned())),
     ];
+
     let filled = |line: &str| {
         figures.iter().try_fold(line.to_owned(), |line, (name, figure)| match figure {
             Some(figure) => Some(line.replace(name, figure)),

@@ -93,10 +93,12 @@ pub(super) fn points_with_advice(answer: &Answer, advice: Advice) -> Vec<Point> 
         marked.push((value, Mark::Recommended));
     }
     marked.extend(answer.judgement.as_ref().map(|assessment| (assessment.timeout, Mark::Present)));
+
     marked.retain(|(value, mark)| {
         *value >= Millis::ZERO && !(*mark == Mark::Default && answer.is_timeout_unknown())
     });
     marked.sort_by_key(|(value, mark)| (*value, std::cmp::Reverse(*mark)));
+
     let mut points: Vec<Point> = Vec::new();
     for (value, mark) in marked {
         match points.last_mut().filter(|point| point.value == value) {
@@ -167,6 +169,7 @@ pub(super) fn draw_with_advice(answer: &Answer, advice: Advice, width: usize) ->
     if width <= longest.max(24) {
         return Vec::new();
     }
+
     let values: Vec<Millis> = points.iter().map(|point| point.value).collect();
     let scale = Scale::of(&values, i64::try_from(width - 1).unwrap_or(i64::MAX));
     let column = |value: Millis| usize::try_from(scale.at(value)).unwrap_or(0);
@@ -179,12 +182,15 @@ pub(super) fn draw_with_advice(answer: &Answer, advice: Advice, width: usize) ->
         let middle = usize::midpoint(from, width);
         axis[middle - 1..=middle].fill(('╱', dim_style()));
     }
-    let (floor, ceiling) = (column(answer.window.floor), column(answer.window.ceiling.max(Millis::ZERO)));
+
+    let floor = column(answer.window.floor);
+    let ceiling = column(answer.window.ceiling.max(Millis::ZERO));
     if answer.window.floor <= answer.window.ceiling {
         axis[floor..=ceiling].fill(('━', success_style()));
     } else {
         axis[ceiling..=floor].fill(('┄', error_style()));
     }
+
     let labels: Vec<Label> = points
         .iter()
         .map(|point| Label {
@@ -194,6 +200,7 @@ pub(super) fn draw_with_advice(answer: &Answer, advice: Advice, width: usize) ->
             style: mark_style(point.marks[0]),
         })
         .collect();
+
     // Draw the most important marks last.
     let mut glyphs: Vec<(Mark, usize)> =
         points.iter().map(|point| (point.marks[0], column(point.value))).collect();
@@ -232,10 +239,12 @@ fn add_labels(axis: Vec<StyledChar>, labels: &[Label]) -> Vec<Vec<StyledChar>> {
     if places.len() < labels.len() {
         return Vec::new();
     }
+
     let rows = places.iter().map(|place| place.row + 1).max().unwrap_or(0);
     let blank = vec![(' ', Style::new()); width];
     let mut above = vec![blank.clone(); rows];
     let mut below = vec![blank; rows];
+
     for (label, place) in labels.iter().zip(&places) {
         for (side, text, from) in
             [(&mut above, &label.above, place.above), (&mut below, &label.below, place.below)]

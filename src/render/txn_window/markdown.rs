@@ -33,23 +33,19 @@ pub(crate) fn write(solution: &Solution, out: &mut dyn Write) -> io::Result<()> 
     write_derivation(answer, advice, out)?;
     write_assessment(answer, out)?;
     write_remedies(answer, out)?;
+
     for variation in &answer.variations {
         writeln!(out, "### What if the {} changes\n", answer.word_for(variation.input))?;
         let (heading, rows) = table::cells(variation, answer);
         write_table(&heading, &rows, out)?;
+
+        let input = (variation.input, answer.word_for(variation.input));
         for crossing in &variation.crossings {
-            writeln!(
-                out,
-                "- {}",
-                messages::describe_crossing(
-                    crossing,
-                    (variation.input, answer.word_for(variation.input)),
-                    answer.inputs.headroom
-                )
-            )?;
+            writeln!(out, "- {}", messages::describe_crossing(crossing, input, answer.inputs.headroom))?;
         }
         writeln!(out)?;
     }
+
     write_assumptions(answer, out)
 }
 
@@ -83,6 +79,7 @@ fn write_inputs(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
     let meaning = |input: InputName| {
         answer.driver.and_then(|driver| driver.meaning_of(input)).unwrap_or(input.help_text())
     };
+
     let heading = ["input", "", "value", "meaning", "from"].map(str::to_owned);
     let rows: Vec<Vec<String>> = answer
         .origins
@@ -99,8 +96,10 @@ fn write_inputs(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
             ]
         })
         .collect();
+
     writeln!(out, "### Inputs\n")?;
     write_table(&heading, &rows, out)?;
+
     let on = format!("on {}", answer.clients.format_with_library());
     match answer.driver {
         Some(driver) => writeln!(out, "Effective values for {}, {on}.\n", driver.description())?,
@@ -138,6 +137,7 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
     let latency = inputs.commit_latency;
     let restart = inputs.restart;
     let headroom = inputs.headroom;
+
     let mut steps = vec![format!(
         "**Floor.** A transaction has to outlast its commit interval, the commit itself and the longest \
          pause: Tc + L + R = {interval} + {latency} + {restart} = **{}**. The {} is {} % of it, the \
@@ -148,6 +148,7 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
         messages::percent(window.shares.commit_interval),
         messages::percent(window.shares.commit_latency),
     )];
+
     steps.push(match inputs.visibility {
         Some(visibility) => format!(
             "**Ceiling.** Consumers can wait {visibility}, and the broker may abort a transaction up to one \
@@ -168,6 +169,7 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
             window.ceiling
         ),
     });
+
     let rounding = match (window.verdict, window.recommended.filter(|value| advice.timeout() == Some(*value)))
     {
         (Verdict::Fits, Some(value)) if value > window.required && value == window.ceiling => {
@@ -186,6 +188,7 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
         "**Headroom.** h × floor = {headroom} × {} = **{}**.{rounding}",
         window.floor, window.required
     ));
+
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let value = assessment.timeout;
         let (stall, message) = messages::describe_stall(&assessment);
@@ -194,6 +197,7 @@ pub(super) fn derivation_steps(answer: &Answer, advice: Advice) -> Vec<String> {
             inputs.sweep
         ));
     }
+
     steps.push(critical_interval_step(answer));
     steps
 }
@@ -211,6 +215,7 @@ fn critical_interval_step(answer: &Answer) -> String {
     let others = inputs.commit_latency.wide() + inputs.restart.wide();
     let reserved = Millis::from_wide(headroom.times(others));
     let left = Millis::from_wide(window.ceiling.wide() - reserved.wide());
+
     let how = format!(
         "ceiling ÷ h − L − R = {} ÷ {headroom} − {} − {}. Equivalently: {}, minus {headroom} × ({} + {}) = \
          {reserved}, leaves {left}",
@@ -221,6 +226,7 @@ fn critical_interval_step(answer: &Answer) -> String {
         inputs.commit_latency,
         inputs.restart
     );
+
     match answer.extremes.commit_interval {
         Some(critical) => {
             format!("**Critical commit interval.** {how}, divided by {headroom}: **{critical}**.")

@@ -33,34 +33,39 @@ pub(crate) fn write_text(
     if overviews.is_empty() {
         return writeln!(out, "No transactional client found.");
     }
-    let solved = merge_equal_windows(overviews.iter().filter_map(|one| one.solution.as_ref()), verbose);
+
+    let solutions = overviews.iter().filter_map(|overview| overview.solution.as_ref());
+    let solved = merge_equal_windows(solutions, verbose);
     for (index, solution) in solved.iter().enumerate() {
         if index > 0 {
             writeln!(out)?;
         }
         text::write(solution, verbose, style, out)?;
     }
+
     let unsolved = merge_unsolved(overviews, |overview, out| write_text_body(overview, style, out))?;
     for (index, (body, titles)) in unsolved.iter().enumerate() {
         if index + solved.len() > 0 {
             writeln!(out)?;
         }
-        titles.iter().try_for_each(|title| writeln!(out, "{}", escaped(title)))?;
+        for title in titles {
+            writeln!(out, "{}", escaped(title))?;
+        }
         out.write_all(body)?;
     }
     Ok(())
 }
 
 /// Whether a list shows the windows of two clients as one.
-pub(crate) fn are_merged(one: &Overview, other: &Overview) -> bool {
+pub(crate) fn are_merged(first: &Overview, second: &Overview) -> bool {
     let text = |overview| {
         let mut body = Vec::new();
         write_text_body(overview, TextStyle::default(), &mut body).ok().map(|()| body)
     };
 
-    match (&one.solution, &other.solution) {
-        (Some(one), Some(other)) => merge_equal_windows([one, other], false).len() == 1,
-        (None, None) => text(one) == text(other),
+    match (&first.solution, &second.solution) {
+        (Some(first), Some(second)) => merge_equal_windows([first, second], false).len() == 1,
+        (None, None) => text(first) == text(second),
         _ => false,
     }
 }
@@ -71,10 +76,10 @@ fn merge_unsolved(
     write: impl Fn(&Overview, &mut dyn Write) -> io::Result<()>,
 ) -> io::Result<Vec<(Vec<u8>, Vec<String>)>> {
     let mut distinct: Vec<(Vec<u8>, Vec<String>)> = Vec::new();
-    for overview in overviews.iter().filter(|one| one.solution.is_none()) {
+    for overview in overviews.iter().filter(|overview| overview.solution.is_none()) {
         let mut body = Vec::new();
         write(overview, &mut body)?;
-        match distinct.iter_mut().find(|(known, _)| *known == body) {
+        match distinct.iter_mut().find(|(earlier_body, _)| *earlier_body == body) {
             Some((_, titles)) if titles.contains(&title(&overview.client)) => {}
             Some((_, titles)) => titles.push(title(&overview.client)),
             None => distinct.push((body, vec![title(&overview.client)])),
@@ -99,7 +104,9 @@ pub(crate) fn write_markdown(overviews: &[Overview], out: &mut dyn Write) -> io:
     if overviews.is_empty() {
         return writeln!(out, "No transactional client found.");
     }
-    for solution in merge_equal_windows(overviews.iter().filter_map(|one| one.solution.as_ref()), false) {
+
+    let solutions = overviews.iter().filter_map(|overview| overview.solution.as_ref());
+    for solution in merge_equal_windows(solutions, false) {
         markdown::write(&solution, out)?;
         writeln!(out)?;
     }
@@ -128,17 +135,16 @@ fn summary_rows(overview: &Overview) -> Vec<SummaryRow> {
     let colour = if overview.status.proved_problem().is_some() { AnsiColor::Red } else { AnsiColor::Yellow };
     let mut rows =
         vec![SummaryRow::new(timeout_setting(overview), "").with_verdict(verdict(overview), colour)];
+
     let mut sources = Sources::default();
-    for (input, known) in &overview.inputs {
-        sources.offer(*input, known.value, known.origin.clone());
+    for (input, candidate) in &overview.inputs {
+        sources.offer(*input, candidate.value, candidate.origin.clone());
     }
     sources.default_to_shortest_interval();
+
     if let Some(inputs) = sources.inputs().ok().filter(|inputs| inputs.validate().is_ok()) {
-        rows.extend(summary::limit_rows(
-            &inputs,
-            !overview.missing.contains(&InputName::CommitInterval),
-            overview.driver,
-        ));
+        let has_interval = !overview.missing.contains(&InputName::CommitInterval);
+        rows.extend(summary::limit_rows(&inputs, has_interval, overview.driver));
     }
     rows
 }
@@ -163,22 +169,27 @@ pub(crate) fn verdict(overview: &Overview) -> &'static str {
     if let Some(problem) = overview.status.proved_problem() {
         return problem.label();
     }
+    if overview.timeout.is_none() {
+        return "unknown";
+    }
 
     match overview.acceptance {
-        _ if overview.timeout.is_none() => "unknown",
         Acceptance::AboveDefault => "above the default maximum",
         _ => "needs more inputs",
     }
 }
 
 fn detail_rows(overview: &Overview) -> Vec<Statement> {
-    // The title names the client's file, and repeating it would keep equal overviews apart.
-    let own_file = format!(": not set in {}", overview.client.path);
-    let origin =
-        |input| overview.origin(input).map(|own| own.to_string().replace(&own_file, "")).unwrap_or_default();
-    let Some((timeout, stall)) = overview.timeout.zip(overview.stall) else {
+    let (Some(timeout), Some(stall)) = (overview.timeout, overview.stall) else {
         return vec![Statement("timeout", "unknown".into(), "the files do not determine it".into())];
     };
+
+    // The title names the client's file, and repeating it would keep equal overviews apart.
+    let own_file = format!(": not set in {}", overview.client.path);
+    let origin = |input| {
+        overview.origin(input).map(|origin| origin.to_string().replace(&own_file, "")).unwrap_or_default()
+    };
+
     let maximum = overview.broker_max;
     let source = origin(InputName::BrokerMax);
     let (accepts, limit) = match overview.acceptance {
@@ -194,8 +205,10 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
         Statement("timeout", timeout.to_string(), origin(InputName::Timeout)),
         Statement("broker", accepts.into(), limit),
     ];
-    let has_interval = overview.inputs.iter().any(|(name, _)| *name == InputName::CommitInterval);
-    rows.extend(has_interval.then(|| longest_pause_statement(overview)));
+
+    if overview.inputs.iter().any(|(name, _)| *name == InputName::CommitInterval) {
+        rows.push(longest_pause_statement(overview));
+    }
     if let Some((restart, origin)) = &overview.shortest_restart {
         let name = Driver::name_for(overview.driver, InputName::Restart);
         rows.push(Statement(
@@ -204,6 +217,7 @@ fn detail_rows(overview: &Overview) -> Vec<Statement> {
             format!("at least: {}", origin.describe(overview.driver)),
         ));
     }
+
     let consumers = "at worst for read_committed consumers: the timeout and one sweep";
     rows.push(Statement("stall", stall.to_string(), consumers.into()));
     rows
@@ -216,10 +230,13 @@ fn longest_pause_statement(overview: &Overview) -> Statement {
         ("a pause", "")
     };
     let part = |input: InputName| match overview.inputs.iter().find(|(name, _)| *name == input) {
-        Some((_, known)) => format!("the {} ({})", Driver::word_for(overview.driver, input), known.value),
+        Some((_, candidate)) => {
+            format!("the {} ({})", Driver::word_for(overview.driver, input), candidate.value)
+        }
         None => format!("the {}", Driver::word_for(overview.driver, input)),
     };
     let work = join_and(&[InputName::CommitInterval, InputName::CommitLatency].map(part));
+
     match overview.survives_at_most.filter(|pause| *pause > Millis::ZERO) {
         Some(pause) => Statement(
             "survives",

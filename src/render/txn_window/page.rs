@@ -46,6 +46,7 @@ impl WindowView {
         let details = detail_rows(&solution, false).into_iter().map(row);
         let poll_fix =
             messages::poll_interval_problem(answer).map(|[_, _, setting]| format!("set {setting}"));
+
         Self {
             headlines: headlines(&summary, answer),
             line: number_line(answer),
@@ -138,6 +139,7 @@ fn number_line(answer: &Answer) -> NumberLine {
         value: point.value.to_string(),
         names: point.names_in(answer),
     });
+
     NumberLine {
         length: LENGTH,
         floor: scale.at(answer.window.floor),

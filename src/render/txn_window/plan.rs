@@ -49,7 +49,7 @@ impl LineToPaste {
     /// Returns `None` for a limit that no line can raise.
     pub(crate) fn for_limit(limit: &PauseLimit) -> Option<Self> {
         limit.required?;
-        let file = limit.path.clone().filter(|_| limit.suits_file);
+        let file = if limit.suits_file { limit.path.clone() } else { None };
 
         let place = match (&file, &limit.path, limit.line_number) {
             (Some(_), _, Some(line)) => format!("line {line}"),
@@ -155,7 +155,7 @@ fn write_rows(rows: &[(String, String)], style: TextStyle, out: &mut dyn Write) 
     let files = rows.iter().map(|(file, _)| width(file)).max().unwrap_or(0);
     let is_too_wide = rows.iter().any(|(_, change)| files + 2 + width(change) > style.width);
 
-    for of_file in rows.chunk_by(|(one, _), (other, _)| one == other) {
+    for of_file in rows.chunk_by(|(file, _), (next_file, _)| file == next_file) {
         let file = of_file[0].0.as_str();
         let changes: Vec<_> = of_file.iter().map(|(_, change)| change).collect();
 

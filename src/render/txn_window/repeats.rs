@@ -21,24 +21,31 @@ pub(crate) fn merge_equal_windows<'a>(
     let mut distinct: Vec<Window<'_>> = Vec::new();
     for solution in solutions {
         let mut untitled = solution.clone();
-        untitled.answers_mut().for_each(|answer| answer.pipeline = None);
+        for answer in untitled.answers_mut() {
+            answer.pipeline = None;
+        }
+
         let report = render(&untitled, verbose);
         let unprefixed = render_without_profile(&untitled, verbose);
-        let is_same = |known: &Window<'_>| {
-            // An unprefixed line does not reach a profile that sets the timeout itself.
-            known.report == report
-                || unprefixed.as_ref() == Some(&known.report)
-                    && timeout_origin(&known.solution) == timeout_origin(solution)
+        // An unprefixed line does not reach a profile that sets the timeout itself.
+        let is_same_without_prefix = |window: &Window<'_>| {
+            unprefixed.as_ref() == Some(&window.report)
+                && timeout_origin(&window.solution) == timeout_origin(solution)
         };
+        let is_same = |window: &Window<'_>| window.report == report || is_same_without_prefix(window);
+
         let title = solution.answer().pipeline.as_deref();
-        match distinct.iter_mut().find(|known| is_same(known) && title.is_some()) {
-            Some(Window { titles, .. }) => titles.extend(title.filter(|own| !titles.contains(own))),
+        match distinct.iter_mut().find(|window| is_same(window) && title.is_some()) {
+            Some(Window { titles, .. }) => titles.extend(title.filter(|title| !titles.contains(title))),
             None => distinct.push(Window { report, solution: untitled, titles: Vec::from_iter(title) }),
         }
     }
+
     let titled = |Window { mut solution, titles, .. }: Window<'_>| {
         let title = (!titles.is_empty()).then(|| titles.join(TITLE_SEPARATOR));
-        solution.answers_mut().for_each(|answer| answer.pipeline.clone_from(&title));
+        for answer in solution.answers_mut() {
+            answer.pipeline.clone_from(&title);
+        }
         solution
     };
     distinct.into_iter().map(titled).collect()
@@ -49,7 +56,9 @@ fn render_without_profile(solution: &Solution, verbose: bool) -> Option<String> 
     let (profile, key) = solution.answer().timeout_key.strip_prefix('%')?.split_once('.')?;
     // The timeout's key decides the width of a column, so it has to change before the report is laid out.
     let mut plain = solution.clone();
-    plain.answers_mut().for_each(|answer| answer.timeout_key = key);
+    for answer in plain.answers_mut() {
+        answer.timeout_key = key;
+    }
     Some(render(&plain, verbose).replace(&format!(" %{profile}."), " "))
 }
 

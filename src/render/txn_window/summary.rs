@@ -74,7 +74,10 @@ pub(super) fn advice_row(solution: &Solution) -> SummaryRow {
 
 /// Returns the row about the current timeout, unless the advice is to keep it.
 pub(super) fn current_row(answer: &Answer, advice: Advice) -> Option<SummaryRow> {
-    let present = answer.judgement.as_ref().filter(|_| !matches!(advice, Advice::Keep(_)))?;
+    if matches!(advice, Advice::Keep(_)) {
+        return None;
+    }
+    let present = answer.judgement.as_ref()?;
     Some(objection_row(present, answer, advice))
 }
 
@@ -106,11 +109,13 @@ fn objection_row(present: &Assessment, answer: &Answer, advice: Advice) -> Summa
 
     let problems: Vec<String> =
         present.flaws.iter().map(|problem| messages::describe_problem(problem, answer)).collect();
-    let reason = match answer.notes.iter().find(|note| note.severity == Severity::Error) {
-        _ if !problems.is_empty() => problems.join("; "),
+    let reason = if !problems.is_empty() {
+        problems.join("; ")
+    } else if let Some(error) = answer.notes.iter().find(|note| note.severity == Severity::Error) {
         // The error follows in full, with its consequence.
-        Some(error) => escaped(error.message.split(": ").next().unwrap_or_default()).into_owned(),
-        None => describe_headroom(present.timeout, answer),
+        escaped(error.message.split(": ").next().unwrap_or_default()).into_owned()
+    } else {
+        describe_headroom(present.timeout, answer)
     };
 
     // The statement has the value already.
@@ -137,13 +142,15 @@ fn describe_rejected_default(present: &Assessment, answer: &Answer) -> Option<St
 #[cfg(feature = "system")]
 pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
     let value = SummaryRow::new(answer.timeout_key.into(), "");
-    let mut rows = vec![match answer.window.verdict {
-        _ if !answer.has_transactions => {
-            SummaryRow { reason: messages::constraints(answer).remove(0).words, ..value }
-        }
-        Verdict::NoLegalValue => value.with_verdict(Verdict::NoLegalValue.description(), AnsiColor::Red),
-        _ => SummaryRow { reason: "give --commit-interval to get a value".into(), ..value },
-    }];
+    let timeout_row = if !answer.has_transactions {
+        SummaryRow { reason: messages::constraints(answer).remove(0).words, ..value }
+    } else if answer.window.verdict == Verdict::NoLegalValue {
+        value.with_verdict(Verdict::NoLegalValue.description(), AnsiColor::Red)
+    } else {
+        SummaryRow { reason: "give --commit-interval to get a value".into(), ..value }
+    };
+
+    let mut rows = vec![timeout_row];
     rows.extend(limit_rows(&answer.inputs, false, answer.driver));
     rows.extend(answer.judgement.as_ref().map(|present| {
         let inputs = Inputs { broker_max: present.timeout, ..answer.inputs };
@@ -158,6 +165,7 @@ pub(super) fn rows_without_interval(answer: &Answer) -> Vec<SummaryRow> {
             return current_timeout_row(present, String::new())
                 .with_verdict(verdict + ", whatever the commit interval", AnsiColor::Red);
         }
+
         let reason = match Extremes::of(&inputs).commit_interval {
             Some(longest) => format!("keeps {requested} up to a commit interval of {longest}"),
             None => format!("lacks {requested} with any commit interval"),
@@ -175,6 +183,7 @@ fn fitting_row(solution: &Solution) -> Option<SummaryRow> {
     } else {
         lowest
     };
+
     let condition = if messages::poll_interval_problem(answer).is_some() {
         ", once the poll interval is raised"
     } else {
@@ -225,16 +234,20 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
         }
         (Advice::None, _) if answer.is_timeout_unknown() => {
             let Window { required, ceiling, recommended, .. } = answer.window;
-            let range = recommended
-                .filter(|_| answer.has_transactions)
-                .map(|_| format!("keep it if it is from {} to {ceiling}", required.min(ceiling)));
-            SummaryRow::new(format!("{key}=?"), range.unwrap_or_default())
+            let reason = if recommended.is_some() && answer.has_transactions {
+                format!("keep it if it is from {} to {ceiling}", required.min(ceiling))
+            } else {
+                String::new()
+            };
+            SummaryRow::new(format!("{key}=?"), reason)
         }
         (Advice::None, _) => {
-            let verdict = match answer.window.verdict {
-                Verdict::NoLegalValue => Verdict::NoLegalValue.description(),
-                _ if !answer.has_transactions => "will not work",
-                _ => "no advice",
+            let verdict = if answer.window.verdict == Verdict::NoLegalValue {
+                Verdict::NoLegalValue.description()
+            } else if answer.has_transactions {
+                "no advice"
+            } else {
+                "will not work"
             };
             return SummaryRow::new(key.into(), "").with_verdict(verdict, AnsiColor::Red);
         }
@@ -281,12 +294,14 @@ fn window_row(inputs: &Inputs, has_interval: bool) -> SummaryRow {
     } else {
         ("interval".into(), format!("interval + {}", latency_and_restart(inputs)))
     };
+
     let sum = format!("{interval} + {} + {}", inputs.commit_latency, inputs.restart);
     let sum = if sum.contains("ms") { sum } else { sum.replace(" s +", " +") };
     let bound = match (ceiling_from, inputs.visibility) {
         (Bound::Visibility, Some(limit)) => format!("visibility {limit} − sweep {}", inputs.sweep),
         _ => "the broker's maximum".into(),
     };
+
     if floor <= ceiling {
         return SummaryRow::new(format!("window: {lowest} to {ceiling}"), format!("{sum}; {bound}"));
     }
@@ -329,14 +344,16 @@ fn latency_and_restart(inputs: &Inputs) -> Millis {
 }
 
 fn verdict_colour(answer: &Answer, advice: Advice) -> AnsiColor {
-    let inside = answer
+    if answer.transactions_work() && answer.is_timeout_unknown() {
+        return AnsiColor::Yellow;
+    }
+    if messages::fits_with_advice(answer, advice) {
+        return AnsiColor::Green;
+    }
+
+    let is_in_window = answer
         .judgement
         .as_ref()
         .map_or(answer.window.verdict == Verdict::HeadroomLost, Assessment::is_in_window);
-    match inside {
-        _ if answer.transactions_work() && answer.is_timeout_unknown() => AnsiColor::Yellow,
-        _ if messages::fits_with_advice(answer, advice) => AnsiColor::Green,
-        true if answer.transactions_work() => AnsiColor::Yellow,
-        _ => AnsiColor::Red,
-    }
+    if is_in_window && answer.transactions_work() { AnsiColor::Yellow } else { AnsiColor::Red }
 }

@@ -74,7 +74,9 @@ pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<(
         let _ = writeln!(body, "<g transform=\"translate(0 {top})\">\n{figure}</g>");
         top += height;
     }
-    let title: Vec<String> = solutions.iter().map(|one| alt_text(one.answer(), one.advice)).collect();
+
+    let title: Vec<String> =
+        solutions.iter().map(|solution| alt_text(solution.answer(), solution.advice)).collect();
     writeln!(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {top}\" width=\"{WIDTH}\" \
@@ -117,6 +119,7 @@ fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
     } else {
         "warn"
     };
+
     text(&mut out, MARGIN, 36, "title", Anchor::Start, &heading);
     let characters = heading.chars().count() + headline.chars().count() + 2;
     let fits_one_line =
@@ -124,6 +127,7 @@ fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
     let (x, y, anchor) =
         if fits_one_line { (WIDTH - MARGIN, 36, Anchor::End) } else { (MARGIN, 60, Anchor::Start) };
     text(&mut out, x, y, &format!("title {class}"), anchor, &headline);
+
     let mut bottom = draw_number_line(answer, advice, y + 20, &mut out);
     for (name, message) in detail_rows(answer, advice) {
         for (index, message) in textwrap::wrap(&message, WRAP_WIDTH).into_iter().enumerate() {
@@ -134,6 +138,7 @@ fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
             text(&mut out, MARGIN + 64, bottom, "", Anchor::Start, &message);
         }
     }
+
     for variation in &answer.variations {
         bottom = chart::draw(variation, answer, bottom + 32, &mut out);
     }
@@ -144,17 +149,16 @@ fn detail_rows(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
     let window = &answer.window;
     let mut rows: Vec<(&'static str, String)> = Vec::new();
     if let Some(assessment) = &answer.judgement {
-        rows.extend(
-            assessment
-                .flaws
-                .iter()
-                .map(|problem| (problem.name(), messages::describe_problem(problem, answer))),
-        );
+        for problem in &assessment.flaws {
+            rows.push((problem.name(), messages::describe_problem(problem, answer)));
+        }
         rows.extend(messages::headroom(assessment, answer).map(|message| ("margin", message)));
     }
+
     rows.push(("floor", format!("{}: {}", window.floor, messages::floor(answer))));
     rows.push(("target", format!("{}: {}", window.required, messages::describe_target(answer, advice))));
     rows.push(("ceiling", format!("{}: {}", window.ceiling, messages::ceiling(answer))));
+
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let (stall, text) = messages::describe_stall(&assessment);
         let which = if Some(assessment.timeout) == answer.timeout() {
@@ -163,21 +167,18 @@ fn detail_rows(answer: &Answer, advice: Advice) -> Vec<(&'static str, String)> {
             format!("with {}, ", assessment.timeout)
         };
         rows.push(("stall", format!("{which}{stall} {text}")));
-        let outage = assessment.survives.filter(|_| answer.abort_loses_records());
-        rows.extend(
-            outage.map(|outage| {
-                ("survives", format!("{which}an outage of {outage}; a longer one loses records"))
-            }),
-        );
+        if let Some(outage) = assessment.survives
+            && answer.abort_loses_records()
+        {
+            rows.push(("survives", format!("{which}an outage of {outage}; a longer one loses records")));
+        }
     }
+
     let [_, critical] = summary::limit_rows(&answer.inputs, true, answer.driver);
     rows.push(("interval", format!("{}, {}", critical.statement, critical.reason)));
-    rows.extend(
-        messages::constraints(answer)
-            .into_iter()
-            .filter(|constraint| !constraint.holds)
-            .map(|constraint| ("not met", constraint.words)),
-    );
+
+    let unmet = messages::constraints(answer).into_iter().filter(|constraint| !constraint.holds);
+    rows.extend(unmet.map(|constraint| ("not met", constraint.words)));
     rows.extend(messages::poll_interval_problem(answer).map(|[_, _, instead]| ("set", instead)));
     let errors = answer.notes.iter().filter(|note| note.severity == Severity::Error);
     rows.extend(errors.map(|note| ("error", note.line())));
@@ -192,6 +193,7 @@ fn draw_number_line(answer: &Answer, advice: Advice, top: i64, out: &mut String)
     let values: Vec<Millis> = points.iter().map(|point| point.value).collect();
     let scale = Scale::of(&values, WIDTH - 2 * MARGIN);
     let x = |value: Millis| MARGIN + scale.at(value);
+
     let columns = usize::try_from((WIDTH - 2 * MARGIN) / CHAR_WIDTH).unwrap_or(1);
     let labels: Vec<Label> = points
         .iter()
@@ -202,6 +204,7 @@ fn draw_number_line(answer: &Answer, advice: Advice, top: i64, out: &mut String)
             style: Style::new(),
         })
         .collect();
+
     let places = arrange(&labels, columns);
     let rows = places.iter().map(|place| place.row + 1).max().unwrap_or(1);
     let depth = i64::try_from(rows).unwrap_or(1) * 18;
@@ -212,15 +215,19 @@ fn draw_number_line(answer: &Answer, advice: Advice, top: i64, out: &mut String)
     if scale.broken.is_some() {
         line(out, "broken", (end, axis), (WIDTH - MARGIN, axis));
     }
-    let (floor, ceiling) = (x(answer.window.floor), x(answer.window.ceiling.max(Millis::ZERO)));
+
+    let floor = x(answer.window.floor);
+    let ceiling = x(answer.window.ceiling.max(Millis::ZERO));
     let class = if answer.window.floor <= answer.window.ceiling { "window" } else { "gap" };
     line(out, class, (floor.min(ceiling), axis), (floor.max(ceiling), axis));
+
     for ((point, label), place) in points.iter().zip(&labels).zip(&places) {
         let at = x(point.value);
         let away = i64::try_from(place.row).unwrap_or(0) * 18;
         if place.row > 0 {
             line(out, "stem", (at, axis - 12 - away), (at, axis + 12 + away));
         }
+
         let class = css_class(point.marks[0]);
         let middle = |from: usize, text: &str| {
             let half = i64::try_from(2 * from + text.chars().count()).unwrap_or(0) * CHAR_WIDTH / 2;
@@ -228,6 +235,7 @@ fn draw_number_line(answer: &Answer, advice: Advice, top: i64, out: &mut String)
         };
         text(out, middle(place.above, &label.above), axis - 14 - away, class, Anchor::Middle, &label.above);
         text(out, middle(place.below, &label.below), axis + 24 + away, class, Anchor::Middle, &label.below);
+
         match point.marks[0] {
             Mark::Recommended => {
                 let _ = writeln!(out, "<path class=\"good\" d=\"M{at} {}l8 8l-8 8l-8 -8z\"/>", axis - 8);

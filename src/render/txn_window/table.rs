@@ -8,8 +8,10 @@ use crate::txn_window::{answer::Answer, millis::Millis, vary::Variation};
 /// Returns the table's heading and rows, shared by all output formats.
 #[must_use]
 pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec<Vec<String>>) {
-    let with_tolerance = variation.rows.iter().any(|row| row.spare.is_some());
-    let over_broker = variation.rows.iter().any(|row| row.excess().broker_max.is_some());
+    let shows_visibility = variation.rows.iter().any(|row| row.spare.is_some());
+    let exceeds_broker_max = variation.rows.iter().any(|row| row.excess().broker_max.is_some());
+    let shows_broker_max = exceeds_broker_max || !shows_visibility;
+
     // "pause or restart" would make the table too wide.
     let driver = answer.driver.unwrap_or(Driver::Plain);
     let mut heading = vec![
@@ -20,22 +22,24 @@ pub(super) fn cells(variation: &Variation, answer: &Answer) -> (Vec<String>, Vec
     if variation.input == crate::txn_window::inputs::InputName::Headroom {
         "timeout".clone_into(&mut heading[1]);
     }
-    if with_tolerance {
+
+    if shows_visibility {
         heading.push("vs visibility".to_owned());
     }
-    if over_broker || !with_tolerance {
+    if shows_broker_max {
         heading.push("vs broker max".to_owned());
     }
     heading.push("verdict".to_owned());
+
     let rows = variation
         .rows
         .iter()
         .map(|row| {
             let mut cells = vec![row.at.to_string(), row.window.required.to_string(), row.stall.to_string()];
-            if with_tolerance {
+            if shows_visibility {
                 cells.push(row.spare.map(format_margin).unwrap_or_default());
             }
-            if over_broker || !with_tolerance {
+            if shows_broker_max {
                 cells.push(format_margin(Millis::from_wide(
                     row.inputs.broker_max.wide() - row.window.required.wide(),
                 )));
@@ -68,14 +72,16 @@ pub(super) fn render(variation: &Variation, answer: &Answer, width: usize) -> Ve
     let (mut heading, mut rows) = cells(variation, answer);
     if width < FULL_TABLE_WIDTH {
         // Keep the stall and visibility columns.
-        let kept =
-            |name: &str| !(name.starts_with("timeout") || name == "vs broker max" && heading.len() > 5);
-        let keep: Vec<bool> = heading.iter().map(|name| kept(name)).collect();
+        let has_both_limits = heading.len() > 5;
+        let is_dropped =
+            |name: &str| name.starts_with("timeout") || (name == "vs broker max" && has_both_limits);
+        let keep: Vec<bool> = heading.iter().map(|name| !is_dropped(name)).collect();
         for cells in std::iter::once(&mut heading).chain(&mut rows) {
             let mut keep = keep.iter();
             cells.retain(|_| keep.next().is_none_or(|keep| *keep));
         }
     }
+
     let columns = heading.len();
     let mut table = Table::new();
     table
@@ -86,6 +92,7 @@ pub(super) fn render(variation: &Variation, answer: &Answer, width: usize) -> Ve
     for row in rows {
         table.add_row(row);
     }
+
     for column in 0..columns - 1 {
         if let Some(column) = table.column_mut(column) {
             column.set_cell_alignment(CellAlignment::Right);

@@ -45,36 +45,36 @@ pub(crate) fn write(
     page.write_header(answer, &summary::rows(solution))?;
     page.write_number_line(answer, advice)?;
     page.write_statements(&detail_rows(solution, verbose))?;
-    if let Some(message) = messages::default_value(answer).filter(|_| verbose || answer.judgement.is_none()) {
+
+    if (verbose || answer.judgement.is_none())
+        && let Some(message) = messages::default_value(answer)
+    {
         page.fill(MARGIN, MARGIN, &message, Style::new())?;
     }
     if solution.needs_type_for_limits {
-        page.fill(
-            MARGIN,
-            MARGIN,
-            "the client's own limits may allow a shorter pause; --for checks them",
-            Style::new(),
-        )?;
+        let message = "the client's own limits may allow a shorter pause; --for checks them";
+        page.fill(MARGIN, MARGIN, message, Style::new())?;
     }
+
     page.write_constraints(answer, verbose)?;
     page.write_remedies(answer)?;
     if verbose {
         page.write_origins(answer)?;
     }
+
     for variation in &answer.variations {
         writeln!(page.out)?;
         for row in table::render(variation, answer, page.style.width) {
             writeln!(page.out, "{}", row.trim_end())?;
         }
+
+        let input = (variation.input, answer.word_for(variation.input));
         for crossing in &variation.crossings {
-            let message = messages::describe_crossing(
-                crossing,
-                (variation.input, answer.word_for(variation.input)),
-                answer.inputs.headroom,
-            );
+            let message = messages::describe_crossing(crossing, input, answer.inputs.headroom);
             page.fill(MARGIN, MARGIN, &message, Style::new())?;
         }
     }
+
     if verbose {
         writeln!(page.out)?;
         page.fill(MARGIN, MARGIN, &answer.explain_pause(), Style::new().dimmed())?;
@@ -106,6 +106,7 @@ pub(super) fn detail_rows(solution: &Solution, verbose: bool) -> Vec<Statement> 
     let advice = solution.advice;
     let window = &answer.window;
     let present = answer.judgement.as_ref();
+
     let mut rows = Vec::new();
     if let Some(assessment) = messages::assess_advised_timeout(answer, advice) {
         let is_new = present.is_some_and(|present| present.timeout != assessment.timeout);
@@ -124,6 +125,7 @@ pub(super) fn detail_rows(solution: &Solution, verbose: bool) -> Vec<Statement> 
             };
             rows.push(Statement("survives", pause, text));
         }
+
         let (stall, text) = messages::describe_stall(&assessment);
         let text = if is_new { format!("with the new timeout, {text}") } else { text };
         rows.push(Statement("stall", stall.to_string(), text));
@@ -131,10 +133,14 @@ pub(super) fn detail_rows(solution: &Solution, verbose: bool) -> Vec<Statement> 
     if !verbose {
         return rows;
     }
+
     rows.push(Statement("floor", window.floor.to_string(), messages::floor(answer)));
     rows.push(Statement("target", window.required.to_string(), messages::describe_target(answer, advice)));
     rows.push(Statement("ceiling", window.ceiling.to_string(), messages::ceiling(answer)));
-    if let Some(present) = present.filter(|_| !matches!(advice, Advice::Keep(_))) {
+
+    if let Some(present) = present
+        && !matches!(advice, Advice::Keep(_))
+    {
         let fails = messages::describe_abort_rate(present, answer)
             .map(|text| format!("; {text}"))
             .unwrap_or_default();
@@ -144,6 +150,7 @@ pub(super) fn detail_rows(solution: &Solution, verbose: bool) -> Vec<Statement> 
         );
         rows.push(Statement("current", present.timeout.to_string(), text));
     }
+
     if let Some(sample) = &answer.sample {
         let at =
             |percentile: Percentile| format!("{} {}", percentile.name(), sample.latencies.at(percentile));
@@ -197,6 +204,7 @@ impl<'a> Page<'a> {
         let column =
             rows.iter().map(length).filter(|length| *length <= MAX_STATEMENT_WIDTH).max().unwrap_or(0) + 3;
         let indent = " ".repeat(if self.style.width < column + 30 { 4 } else { column });
+
         for row in rows {
             let text = row.explanation(|verdict, colour| self.paint(verdict, colour.on_default().bold()));
             let statement = escaped(&row.statement);
@@ -217,7 +225,7 @@ impl<'a> Page<'a> {
         for row in &cells {
             let end = row.iter().rposition(|(character, _)| *character != ' ').map_or(0, |last| last + 1);
             let mut text = MARGIN.to_owned();
-            for run in row[..end].chunk_by(|(_, one), (_, other)| one == other) {
+            for run in row[..end].chunk_by(|(_, style), (_, next_style)| style == next_style) {
                 let characters: String = run.iter().map(|(character, _)| *character).collect();
                 text.push_str(&self.paint(&characters, run[0].1));
             }
@@ -292,11 +300,13 @@ impl<'a> Page<'a> {
         if answer.driver.is_none() && answer.origins.iter().all(|(_, candidate)| typed(&candidate.origin)) {
             return Ok(());
         }
+
         writeln!(self.out)?;
         let on = format!("on {}:", answer.clients.format_with_library());
         let intro =
             answer.driver.map_or_else(|| on.clone(), |driver| format!("for {}, {on}", driver.description()));
         self.fill(MARGIN, MARGIN, &intro, Style::new())?;
+
         let row = |(input, candidate): &(InputName, Candidate)| {
             (
                 answer.word_for(*input),
@@ -305,6 +315,7 @@ impl<'a> Page<'a> {
             )
         };
         let rows: Vec<(&str, String, String)> = answer.origins.iter().map(row).collect();
+
         let figures = rows.iter().map(|(_, figure, _)| figure.chars().count()).max().unwrap_or(0) + 3;
         for (input, figure, origin) in rows {
             self.write_row(
@@ -329,12 +340,10 @@ impl<'a> Page<'a> {
     fn write_listed_line(&mut self, line: &str) -> io::Result<()> {
         let is_too_wide = MARGIN.len() + line.chars().count() > self.style.width;
 
-        match line.split_once(": ").filter(|_| is_too_wide) {
-            Some((label, setting)) => {
-                writeln!(self.out, "{MARGIN}{label}:\n{MARGIN}{MARGIN}{}", setting.trim_start())
-            }
-            None => writeln!(self.out, "{MARGIN}{line}"),
+        if is_too_wide && let Some((label, setting)) = line.split_once(": ") {
+            return writeln!(self.out, "{MARGIN}{label}:\n{MARGIN}{MARGIN}{}", setting.trim_start());
         }
+        writeln!(self.out, "{MARGIN}{line}")
     }
 
     pub(super) fn write_notes<'n>(&mut self, notes: impl Iterator<Item = &'n Note>) -> io::Result<()> {

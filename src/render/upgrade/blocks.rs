@@ -37,6 +37,7 @@ impl<'a> Block<'a> {
     /// clients, and last the block without changes.
     pub(super) fn from_report(report: &'a UpgradeReport<'a>) -> Vec<Self> {
         let mut secrets = SecretsCache::new(report.files);
+
         // For each line, its position and the indexes of its clients.
         let mut changes: HashMap<(UpgradeLine, bool, bool), (usize, BTreeSet<usize>)> = HashMap::new();
         let mut unchanged = Vec::new();
@@ -44,27 +45,32 @@ impl<'a> Block<'a> {
             let hidden = secrets.file(client.file);
             let is_inner = client.given.inner.is_some();
             // Findings do not matter for a client that fails to start anyway.
-            let found = if !is_inner && client.was_refused_already() {
+            let findings = if !is_inner && client.was_refused_already() {
                 Vec::new()
             } else {
                 finding_lines(client, hidden)
             };
             let client_lines =
                 report_lines(client, hidden).into_iter().chain(removable_settings_line(client));
-            let all: Vec<_> = client_lines
+            let lines: Vec<_> = client_lines
                 .map(|line| (line, false))
-                .chain(found.into_iter().map(|line| (line, is_inner)))
+                .chain(findings.into_iter().map(|line| (line, is_inner)))
                 .collect();
-            if all.is_empty() {
+
+            if lines.is_empty() {
                 unchanged.push(client);
             }
-            for (line, is_whole_file) in all {
+            for (line, is_whole_file) in lines {
+                let is_downgrade = client.from > client.to;
                 let new = (changes.len(), BTreeSet::new());
-                changes.entry((line, is_whole_file, client.from > client.to)).or_insert(new).1.insert(index);
+                let (_, indexes) = changes.entry((line, is_whole_file, is_downgrade)).or_insert(new);
+                indexes.insert(index);
             }
         }
+
         let mut changes: Vec<_> = changes.into_iter().collect();
         changes.sort_by_key(|(_, (position, _))| *position);
+
         let mut blocks: Vec<Self> = Vec::new();
         let mut positions = HashMap::new();
         for ((line, is_whole_file, _), (_, indexes)) in changes {
@@ -75,6 +81,7 @@ impl<'a> Block<'a> {
                 None => blocks.push(Self { clients, lines: vec![line], is_whole_file }),
             }
         }
+
         blocks.sort_by_key(|block| std::cmp::Reverse((block.has_failure(), block.clients.len())));
         if !unchanged.is_empty() {
             blocks.push(Self { clients: unchanged, lines: Vec::new(), is_whole_file: false });
@@ -95,6 +102,7 @@ impl<'a> Block<'a> {
         let (failing, others): (Vec<_>, Vec<_>) =
             working.into_iter().partition(|client| failing.contains(&std::ptr::from_ref(*client).addr()));
         let weaker = others.iter().filter(|client| client.changes.is_worse()).count();
+
         let clauses = [
             (failing.len(), "will not start"),
             (weaker, "will have a weaker guarantee"),
@@ -103,8 +111,8 @@ impl<'a> Block<'a> {
         .into_iter()
         .filter(|(count, _)| *count > 0)
         .map(|(count, effect)| format!("{} {effect}", pluralize(count, "client")));
-        let found = clauses.reduce(|first, second| format!("{first}, and {second}"));
-        found.unwrap_or_else(|| "Found no client that fails to start or loses a guarantee".into()) + "."
+        let sentence = clauses.reduce(|first, second| format!("{first}, and {second}"));
+        sentence.unwrap_or_else(|| "Found no client that fails to start or loses a guarantee".into()) + "."
     }
 
     /// Returns the prefix for a change's release number: `since` for an upgrade, or `up to` for a downgrade.
@@ -115,7 +123,7 @@ impl<'a> Block<'a> {
     /// Returns the sets of releases that the clients upgrade from and to.
     fn source_and_target(&self) -> [VersionSet; 2] {
         let releases =
-            |end: fn(&ClientUpgrade<'_>) -> Version| self.clients.iter().map(|one| end(one)).collect();
+            |end: fn(&ClientUpgrade<'_>) -> Version| self.clients.iter().map(|client| end(client)).collect();
         [releases(|client| client.from), releases(|client| client.to)]
     }
 
@@ -148,13 +156,15 @@ impl<'a> Block<'a> {
                     format!("{file}: {}", text(&client_names(in_file, report)))
                 }
             };
-            clients.chunk_by(|one, other| one.file == other.file).map(row).collect()
+            clients.chunk_by(|client, next| client.file == next.file).map(row).collect()
         };
+
         let named = rows(&self.clients);
         let is_general = self.lines.iter().all(|line| GENERAL_KINDS.contains(&&*line.kind));
         if !is_general || named.len() == 1 {
             return named;
         }
+
         let role = Some(self.clients[0].given.role)
             .filter(|role| self.clients.iter().all(|client| client.given.role == *role));
         let [from, to] = self.source_and_target();
@@ -164,24 +174,27 @@ impl<'a> Block<'a> {
             .filter(|client| role.is_none_or(|role| client.given.role == role))
             .filter(|client| from.contains(client.from) && to.contains(client.to))
             .partition(|client| client.was_refused_already());
+
         let mut affected = self.clients.iter().peekable();
         let is_exception = |peer: &&'a ClientUpgrade<'a>| {
             affected.next_if(|affected| std::ptr::eq(**affected, *peer)).is_none()
         };
         let exceptions = rows(&peers.iter().copied().filter(is_exception).collect::<Vec<_>>());
+
         let is_few = named.len() <= MAX_NAMED && (role.is_some() || !exceptions.is_empty());
         if is_few
             || exceptions.len() >= named.len()
-            || self.clients.iter().any(|one| one.was_refused_already())
+            || self.clients.iter().any(|client| client.was_refused_already())
         {
             return named;
         }
+
         let noun = role.map_or_else(|| "client".into(), role_name);
         let starting = if failing.is_empty() { "" } else { " that start now" };
         let count = match (exceptions.is_empty(), peers.len()) {
             (true, 2) => format!("both {noun}s"),
-            (true, all) => format!("all {}", pluralize(all, &noun)),
-            (false, all) => format!("{} of {}", self.clients.len(), pluralize(all, &noun)),
+            (true, total) => format!("all {}", pluralize(total, &noun)),
+            (false, total) => format!("{} of {}", self.clients.len(), pluralize(total, &noun)),
         };
         let exceptions = exceptions.into_iter().map(|row| format!("except {row}"));
         std::iter::once(format!("{count}{starting}")).chain(exceptions).collect()

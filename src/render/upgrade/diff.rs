@@ -28,6 +28,7 @@ pub(super) fn write_text(report: &DiffReport<'_>, style: TextStyle, out: &mut dy
         if index > 0 {
             writeln!(out)?;
         }
+
         let rows = difference_rows(client);
         if rows.is_empty() {
             writeln!(
@@ -86,6 +87,7 @@ fn difference_rows(client: &ClientDiff<'_>) -> Vec<[String; 3]> {
     let changes = &client.changes;
     let ends = [&changes.before, &changes.after];
     let mut rows = Vec::new();
+
     let starts = [0, 1].map(|side| {
         let document = client.given[side].document;
         ends[side].as_ref().map_or_else(|| "no such client".to_owned(), |end| start_status(document, end))
@@ -94,6 +96,7 @@ fn difference_rows(client: &ClientDiff<'_>) -> Vec<[String; 3]> {
         let [left, right] = starts;
         rows.push(["starts".to_owned(), left, right]);
     }
+
     if let [Some(left), Some(right)] = ends {
         rows.extend(guarantee_rows([left, right]));
         rows.extend(unknown_keys([left, right]).into_iter().map(|key| {
@@ -105,6 +108,7 @@ fn difference_rows(client: &ClientDiff<'_>) -> Vec<[String; 3]> {
         let [left, right] = [0, 1].map(|side| format_value(client, ends[side].as_ref(), side, change.key));
         [change.key.name().to_owned(), left, right]
     }));
+
     if !changes.open_reasons().is_empty() {
         let [left, right] = ends.map(|end| match end {
             Some(end) if !end.open_reasons.is_empty() => {

@@ -29,14 +29,14 @@ pub(super) fn other_start_failures<'a>(
     clean: &'a impl Fn(&str) -> String,
 ) -> impl Iterator<Item = UpgradeLine> + 'a {
     let failures = client.new.iter().filter(|finding| finding.outcome == Outcome::RefusesToStart);
-    let failures = failures.filter(|_| fails_after_upgrade(client));
-    failures
-        .filter(move |finding| client.given.inner.is_none() && !reports_start_failure(client, finding))
-        .map(|finding| UpgradeLine {
-            kind: "will not start".into(),
-            details: describe_finding(&client.given, finding, clean),
-            since: None,
-        })
+    let is_further_failure = move |finding: &&Finding| {
+        fails_after_upgrade(client) && client.given.inner.is_none() && !reports_start_failure(client, finding)
+    };
+    failures.filter(is_further_failure).map(|finding| UpgradeLine {
+        kind: "will not start".into(),
+        details: describe_finding(&client.given, finding, clean),
+        since: None,
+    })
 }
 
 /// Whether `finding` is the one that reports the client's start-up failure.
@@ -68,6 +68,7 @@ pub(super) fn describe_finding(
 /// Returns lines for the new and resolved findings that the rest of the report does not already cover.
 pub(super) fn finding_lines(client: &ClientUpgrade<'_>, hidden: &Secrets) -> Vec<UpgradeLine> {
     let clean = |text: &str| hidden.clean(text).into_owned();
+
     let new = client.new.iter().filter(|finding| !is_already_reported(client, finding, &client.gone)).map(
         |finding| {
             let kind = match finding.severity {
@@ -82,6 +83,7 @@ pub(super) fn finding_lines(client: &ClientUpgrade<'_>, hidden: &Secrets) -> Vec
             }
         },
     );
+
     let resolved =
         client.gone.iter().filter(|finding| !is_already_reported(client, finding, &client.new)).map(
             |finding| {
@@ -96,21 +98,24 @@ pub(super) fn finding_lines(client: &ClientUpgrade<'_>, hidden: &Secrets) -> Vec
 /// failure, a key whose status changes, a resolved finding whose setting has a new finding, and a setting
 /// that both releases ignore for different reasons.
 fn is_already_reported(client: &ClientUpgrade<'_>, finding: &Finding, other_findings: &[Finding]) -> bool {
-    let line = |span: Span| client.given.document.describe(span);
-    let has_key_change = |span| {
-        client.changes.keys.iter().any(|change| client.given.format_location(change.entry) == line(span))
-    };
     let is_resolved = finding.clients.contains(client.from);
-    let supersedes = |other: &Finding| {
-        other.span == finding.span
-            && (is_resolved || (other.outcome, finding.outcome) == (Outcome::Ignored, Outcome::Ignored))
-    };
     let is_start_reported = || {
         is_resolved
             || client.given.inner.is_some()
             || fails_after_upgrade(client)
             || reports_start_failure(client, finding)
     };
-    finding.outcome == Outcome::RefusesToStart && is_start_reported()
-        || finding.span.is_some_and(|span| has_key_change(span) || other_findings.iter().any(supersedes))
+    if finding.outcome == Outcome::RefusesToStart && is_start_reported() {
+        return true;
+    }
+
+    let line = |span: Span| client.given.document.describe(span);
+    let has_key_change = |span| {
+        client.changes.keys.iter().any(|change| client.given.format_location(change.entry) == line(span))
+    };
+    let supersedes = |other: &Finding| {
+        other.span == finding.span
+            && (is_resolved || (other.outcome, finding.outcome) == (Outcome::Ignored, Outcome::Ignored))
+    };
+    finding.span.is_some_and(|span| has_key_change(span) || other_findings.iter().any(supersedes))
 }

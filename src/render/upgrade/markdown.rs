@@ -15,6 +15,7 @@ pub(super) fn write<'a>(report: &'a UpgradeReport<'a>, pin: bool, out: &mut dyn 
         _ => "kafka-clients".into(),
     };
     writeln!(out, "<!-- ackward upgrade -->\n### {heading}")?;
+
     let blocks = Block::from_report(report);
     for block in &blocks {
         let mut heading = block.heading(report, inline_code, escape_markdown);
@@ -26,6 +27,7 @@ pub(super) fn write<'a>(report: &'a UpgradeReport<'a>, pin: bool, out: &mut dyn 
             writeln!(out, "\n{heading}\n\nNothing changes.")?;
             continue;
         }
+
         writeln!(out, "\n{heading}\n\n| | | {} |\n|---|---|---|", block.release_prefix())?;
         for line in &block.lines {
             let what: Vec<String> = line.details.iter().map(|text| escape_markdown(text)).collect();
@@ -33,6 +35,7 @@ pub(super) fn write<'a>(report: &'a UpgradeReport<'a>, pin: bool, out: &mut dyn 
             writeln!(out, "| {} | {} | {since} |", line.kind, what.join("<br>"))?;
         }
     }
+
     if pin {
         pins::write_markdown(report, out)?;
     }

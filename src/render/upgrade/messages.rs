@@ -69,33 +69,31 @@ fn comparison_lines<'a>(
 /// Returns a warning line if unknown settings may hide changes, so that an empty report is not mistaken for
 /// no change.
 fn uncertainty_line(changes: &Comparison<'_>, clean: &impl Fn(&str) -> String) -> Option<UpgradeLine> {
+    let unknown_line = |details| UpgradeLine { kind: "unknown".into(), details, since: None };
     let reasons = changes.open_reasons();
-    let details = if reasons.is_empty() {
-        let is_known = |guarantee: Guarantee, end: &Option<Effective<'_>>| {
-            end.as_ref().map(|end| guarantee.value_in(&end.guarantees).is_some())
-        };
-        let is_uncertain = |guarantee: &Guarantee| {
-            let ends = [&changes.before, &changes.after].map(|end| is_known(*guarantee, end));
-            ends.contains(&Some(true)) && ends.contains(&Some(false))
-        };
-        let names: Vec<String> = Guarantee::ALL
-            .iter()
-            .filter(|one| is_uncertain(one))
-            .map(|one| one.name().replace('_', " "))
-            .collect();
-        let starts = changes
-            .after
-            .as_ref()
-            .is_some_and(|after| after.construction().verdict != StartupVerdict::Refuses);
-        (starts && !names.is_empty())
-            .then(|| vec![format!("may change, depending on run-time values: {}", join_and(&names))])?
-    } else {
-        vec![
+    if !reasons.is_empty() {
+        return Some(unknown_line(vec![
             "the client was only partly read, so changed defaults may affect it".into(),
             clean(&reasons.join("; ")),
-        ]
+        ]));
+    }
+
+    let is_known = |guarantee: Guarantee, end: &Option<Effective<'_>>| {
+        end.as_ref().map(|end| guarantee.value_in(&end.guarantees).is_some())
     };
-    Some(UpgradeLine { kind: "unknown".into(), details, since: None })
+    let is_uncertain = |guarantee: &Guarantee| {
+        let ends = [&changes.before, &changes.after].map(|end| is_known(*guarantee, end));
+        ends.contains(&Some(true)) && ends.contains(&Some(false))
+    };
+    let uncertain = Guarantee::ALL.into_iter().filter(is_uncertain);
+    let names: Vec<String> = uncertain.map(|guarantee| guarantee.name().replace('_', " ")).collect();
+
+    let starts =
+        changes.after.as_ref().is_some_and(|after| after.construction().verdict != StartupVerdict::Refuses);
+    if !starts || names.is_empty() {
+        return None;
+    }
+    Some(unknown_line(vec![format!("may change, depending on run-time values: {}", join_and(&names))]))
 }
 
 /// Returns lines for the optional queries: which release provides a requested guarantee, and which is the
@@ -115,6 +113,7 @@ fn query_lines<'a>(client: &'a ClientUpgrade<'_>) -> impl Iterator<Item = Upgrad
         let gaps = (on.runs().len() > 1).then(|| format!("matching releases: {on}"));
         UpgradeLine { kind: "wanted".into(), details: details.into_iter().chain(gaps).collect(), since: None }
     });
+
     let is_open = client.given.document.client().is_some_and(crate::input::client::LayeredClient::is_open);
     let details = if is_open { "settings that were read; the others are unknown" } else { "file unchanged" };
     let still = client.still_starts.map(|releases| {
@@ -131,7 +130,7 @@ fn query_lines<'a>(client: &'a ClientUpgrade<'_>) -> impl Iterator<Item = Upgrad
 fn start_line(
     client: &ClientRef<'_>,
     changes: &Comparison<'_>,
-    found: Option<&Finding>,
+    refusal_finding: Option<&Finding>,
     clean: &impl Fn(&str) -> String,
 ) -> Option<UpgradeLine> {
     let since = changes.start_since;
@@ -143,11 +142,13 @@ fn start_line(
             since,
         });
     };
+
     let construction = after.construction();
     let refusal = construction.refusal.as_ref();
-    let finding = found.filter(|finding| {
+    let finding = refusal_finding.filter(|finding| {
         refusal.is_some_and(|refusal| reports_failure(finding, refusal, after, client.document))
     });
+
     let details = match (finding, refusal) {
         (Some(finding), _) => describe_finding(client, finding, clean),
         (None, Some(refusal)) => {
@@ -159,15 +160,18 @@ fn start_line(
         (None, None) if changes.before.is_none() => vec!["earlier releases have no such client".into()],
         (None, None) => vec!["the client now accepts this configuration".into()],
     };
-    let refused = changes
+
+    let was_refused = changes
         .before
         .as_ref()
         .is_some_and(|before| before.construction().verdict == StartupVerdict::Refuses);
+    if construction.verdict != StartupVerdict::Refuses && since.is_none() {
+        return None;
+    }
     let kind = match construction.verdict {
-        StartupVerdict::Refuses if refused => "already fails",
+        StartupVerdict::Refuses if was_refused => "already fails",
         StartupVerdict::Refuses => "will not start",
-        _ if since.is_none() => return None,
-        StartupVerdict::Starts if refused => "starts again",
+        StartupVerdict::Starts if was_refused => "starts again",
         StartupVerdict::Starts => "starts",
         StartupVerdict::Depends => "may not start",
     };
@@ -189,6 +193,7 @@ fn describe_start_failure(
         let key = refusal.key_name().map_or_else(String::new, |key| format!(" ({})", clean(key)));
         return format!("depends on the environment{key}: {reason}");
     }
+
     let written = refusal.key.and_then(|key| {
         let setting = effective.setting(key)?;
         Some((key.name(), redacted_value(setting)?, client.format_location(setting.entry()?)))
@@ -206,9 +211,9 @@ fn describe_start_failure(
 /// separately, or an explicit setting.
 fn guarantee_lines<'c>(
     client: &'c ClientRef<'_>,
-    all: &'c Comparison<'_>,
+    comparison: &'c Comparison<'_>,
 ) -> impl Iterator<Item = UpgradeLine> + 'c {
-    let changes = &all.guarantees;
+    let changes = &comparison.guarantees;
     let retry = changes.iter().find(|change| change.guarantee == Guarantee::DuplicatesOnRetry);
     // The line about duplicates on retry already covers these guarantees.
     let is_covered = move |change: &&GuaranteeChange| match change.guarantee {
@@ -218,19 +223,26 @@ fn guarantee_lines<'c>(
     };
     // The guarantee depends on how the start-up failure is fixed.
     let is_open = |change: &&GuaranteeChange| {
-        [&all.before, &all.after].into_iter().flatten().any(|end| end.is_involved_in_refusal(change.key))
+        [&comparison.before, &comparison.after]
+            .into_iter()
+            .flatten()
+            .any(|end| end.is_involved_in_refusal(change.key))
     };
     let reported = changes.iter().filter(move |change| !is_covered(change) && !is_open(change));
+
     reported.map(move |change| {
         let kind = match change.direction() {
             Direction::Weaker => "weaker",
             Direction::Stronger => "safer",
             Direction::Other => "changes",
         };
-        let value = all.values.iter().find(|value| value.key == change.key);
+
+        let value = comparison.values.iter().find(|value| value.key == change.key);
         let line =
             change.entry.map_or_else(String::new, |entry| format!(" ({})", client.format_location(entry)));
-        let reason = value.map_or_else(|| change.because.to_owned(), |value| describe_cause(all, value));
+        let reason =
+            value.map_or_else(|| change.because.to_owned(), |value| describe_cause(comparison, value));
+
         let with_ordering = changes.iter().any(|other| {
             other.guarantee == Guarantee::Ordered && have_same_cause_and_direction(change, other)
         });
@@ -244,10 +256,10 @@ fn guarantee_lines<'c>(
 
 /// Describes the value change that affects a guarantee, such as `enable.idempotence false → true`. Adds the
 /// reason if the new value is neither the default nor set in the file.
-fn describe_cause(all: &Comparison<'_>, value: &ValueChange) -> String {
-    let setting = all.after.as_ref().and_then(|after| after.setting(value.key));
+fn describe_cause(changes: &Comparison<'_>, value: &ValueChange) -> String {
+    let setting = changes.after.as_ref().and_then(|after| after.setting(value.key));
     let reason = setting.and_then(|setting| setting.because);
-    format_value_change(all, value) + &reason.map_or_else(String::new, |reason| format!(": {reason}"))
+    format_value_change(changes, value) + &reason.map_or_else(String::new, |reason| format!(": {reason}"))
 }
 
 /// Whether the duplicates-on-retry and ordering guarantees change in the same direction for the same reason.
@@ -263,14 +275,20 @@ fn is_guarantee_cause(changes: &Comparison<'_>, value: &ValueChange) -> bool {
 
 /// Describes the effect of a changed guarantee. `with_ordering` is true if record ordering changes with it.
 fn describe_guarantee_change(change: &GuaranteeChange, with_ordering: bool) -> String {
+    if with_ordering {
+        return match change.to {
+            GuaranteeValue::Is(true) => "retries can now duplicate or reorder records".into(),
+            _ => "retries no longer duplicate or reorder records".into(),
+        };
+    }
+
     let by = |answer| match answer {
         GuaranteeValue::Word("all") => "all in-sync replicas",
         GuaranteeValue::Word("leader") => "only the leader",
         _ => "nobody",
     };
+
     let message = match (change.guarantee, change.to) {
-        (_, GuaranteeValue::Is(true)) if with_ordering => "retries can now duplicate or reorder records",
-        _ if with_ordering => "retries no longer duplicate or reorder records",
         (Guarantee::DuplicatesOnRetry, GuaranteeValue::Is(true)) => "retries can now write duplicates",
         (Guarantee::DuplicatesOnRetry, _) => "retries no longer write duplicates",
         (Guarantee::Idempotent, GuaranteeValue::Is(true)) => "the producer is now idempotent",
@@ -316,7 +334,7 @@ fn format_value_change(changes: &Comparison<'_>, change: &ValueChange) -> String
         let setting = end.as_ref().and_then(|end| implied_setting(end, change.key));
         match setting.and_then(|setting| redacted_value(&setting)) {
             None => "?".into(),
-            Some(all) if change.key.java_or_self() == key::ACKS && all == "-1" => "all".into(),
+            Some(value) if change.key.java_or_self() == key::ACKS && value == "-1" => "all".into(),
             Some(value) => abbreviate_value(&value),
         }
     });

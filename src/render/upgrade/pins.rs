@@ -26,24 +26,26 @@ struct PinGroup {
 
 impl PinGroup {
     fn from_report(report: &UpgradeReport<'_>) -> Vec<Self> {
-        let mut all: Vec<Self> = Vec::new();
-        for clients in report.clients.chunk_by(|one, other| one.file == other.file) {
+        let mut groups: Vec<Self> = Vec::new();
+        for clients in report.clients.chunk_by(|client, next| client.file == next.file) {
             let new = Self::of(report, clients);
-            match all.iter_mut().find(|known| known.has_same_pins(&new)) {
-                Some(known) => known.files.extend(new.files),
-                None => all.push(new),
+            match groups.iter_mut().find(|group| group.has_same_pins(&new)) {
+                Some(group) => group.files.extend(new.files),
+                None => groups.push(new),
             }
         }
-        all.retain(|group| {
+
+        groups.retain(|group| {
             !(group.added.is_empty() && group.by_hand.is_empty() && group.unpinnable.is_empty())
         });
-        all
+        groups
     }
 
     fn of(report: &UpgradeReport<'_>, clients: &[ClientUpgrade<'_>]) -> Self {
         let document = &report.files.file(clients[0].file).document;
         let now = document.copy();
         let PinnedFile { added, by_hand, .. } = PinnedFile::of(now, clients, document);
+
         let mut unpinnable: Vec<[String; 2]> = Vec::new();
         for (what, reason) in clients.iter().flat_map(unpinnable_changes) {
             let row = [what.to_owned(), reason.to_owned()];
@@ -51,6 +53,7 @@ impl PinGroup {
                 unpinnable.push(row);
             }
         }
+
         Self {
             files: vec![document.source().name().to_owned()],
             syntax: document.syntax(),
@@ -90,6 +93,7 @@ pub(super) fn write_text(
     for group in PinGroup::from_report(report) {
         let files: Vec<_> = group.files.iter().map(|file| escaped(file)).collect();
         let heading = format!("to keep {} unchanged", join_and(&files));
+
         let mut is_first = true;
         for added in &group.added {
             let place = added.below.map_or_else(String::new, |line| format!("below line {line}"));
@@ -102,11 +106,13 @@ pub(super) fn write_text(
             writeln!(out, "\n{}\n", style.fill(&heading, "", "  "))?;
             write_lines(added.text.lines(), out)?;
         }
+
         if !group.by_hand.is_empty() {
             let heading = format!("{heading} (add these manually):");
             writeln!(out, "\n{}\n", style.fill(&heading, "", "  "))?;
             write_lines(group.by_hand.iter().map(String::as_str), out)?;
         }
+
         if !group.unpinnable.is_empty() {
             if group.added.is_empty() && group.by_hand.is_empty() {
                 writeln!(out, "\n{}", style.fill(&format!("{}:", join_and(&files)), "", "  "))?;
@@ -127,17 +133,20 @@ pub(super) fn write_markdown(report: &UpgradeReport<'_>, out: &mut dyn Write) ->
             Syntax::Yaml => "yaml",
             _ => "properties",
         };
+
         for added in &group.added {
             let place = added.below.map_or_else(String::new, |line| format!(", below line {line}"));
             writeln!(out, "\n{heading}{place}:\n\n```{fence}")?;
             write_lines(added.text.lines(), out)?;
             writeln!(out, "```")?;
         }
+
         if !group.by_hand.is_empty() {
             writeln!(out, "\n{heading} (add these manually):\n\n```{fence}")?;
             write_lines(group.by_hand.iter().map(String::as_str), out)?;
             writeln!(out, "```")?;
         }
+
         if !group.unpinnable.is_empty() {
             writeln!(out, "\nCannot be pinned in {}:\n", join_and(&files))?;
             for [what, reason] in &group.unpinnable {
@@ -163,12 +172,12 @@ fn unpinnable_changes<'a>(client: &'a ClientUpgrade<'_>) -> impl Iterator<Item =
         }
         PinnedValue::Guarantee(_) => true,
     };
-    let unpinnable = client.pins.unpinnable.iter().filter(move |one| has_effect(one.what));
-    unpinnable.filter(|_| !client.was_refused_already()).map(|one| {
-        let name = match one.what {
+    let unpinnable = if client.was_refused_already() { &[] } else { client.pins.unpinnable.as_slice() };
+    unpinnable.iter().filter(move |change| has_effect(change.what)).map(|change| {
+        let name = match change.what {
             PinnedValue::Value(key) => key.name(),
             PinnedValue::Guarantee(guarantee) => guarantee.name(),
         };
-        (name, one.because.as_str())
+        (name, change.because.as_str())
     })
 }

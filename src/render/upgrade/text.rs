@@ -16,27 +16,33 @@ pub(super) fn write<'a>(
 ) -> io::Result<()> {
     let bold = if style.color { Style::new().bold() } else { Style::new() };
     let blocks = Block::from_report(report);
+
     let releases = match report.ends {
         [Some(from), Some(to)] => {
             Some(format!("from {}", to.family().format_with_library(format_args!("{from} to {to}"))))
         }
         _ => None,
     };
-    if let Some(releases) = releases.as_ref().filter(|_| report.clients.len() > 1) {
+    if report.clients.len() > 1
+        && let Some(releases) = &releases
+    {
         writeln!(out, "{releases}\n")?;
     }
+
     let escape = |text: &str| escaped(text).into_owned();
     let last_with_changes = blocks.iter().rposition(|block| !block.lines.is_empty());
     for (index, block) in blocks.iter().enumerate() {
         if index > 0 {
             writeln!(out)?;
         }
+
         let mut heading = block.heading(report, escape, escape);
         match &releases {
             Some(_) if report.clients.len() > 1 => {}
             Some(releases) => heading[0] = format!("{}, {releases}", heading[0]),
             None => heading.insert(0, block.describe_releases(report)),
         }
+
         match &heading[..] {
             [only] if block.lines.is_empty() => {
                 writeln!(out, "{}", style.fill(&format!("{only}: nothing changes"), "", "  "))?;
@@ -47,19 +53,23 @@ pub(super) fn write<'a>(
                 write_rows(block, style, out)?;
             }
         }
-        if let Some(note) =
-            (last_with_changes == Some(index)).then(|| no_effect_note(&report.clients)).flatten()
+
+        if last_with_changes == Some(index)
+            && let Some(note) = no_effect_note(&report.clients)
         {
             let gap = if index > 0 { "\n" } else { "" };
             writeln!(out, "{gap}{}", style.fill(&format!("({note})"), " ", "  "))?;
         }
     }
+
     if pin {
         pins::write_text(report, style, out)?;
     }
     // Without any change, "nothing changes" is the verdict.
-    last_with_changes
-        .map_or(Ok(()), |_| writeln!(out, "\n{}", style.fill(&Block::verdict(&blocks, report), "", "  ")))
+    if last_with_changes.is_some() {
+        writeln!(out, "\n{}", style.fill(&Block::verdict(&blocks, report), "", "  "))?;
+    }
+    Ok(())
 }
 
 fn write_rows(block: &Block<'_>, style: TextStyle, out: &mut dyn Write) -> io::Result<()> {

@@ -71,6 +71,7 @@ pub(crate) fn write_overviews(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     use crate::engine::sizing::{Acceptance, Overview};
+
     let client = |overview: &Overview| shape::TxnClientJson {
         path: overview.client.path.clone(),
         line: overview.client.line,
@@ -104,6 +105,7 @@ pub(crate) fn write_overviews(
             .collect(),
         passes: !overview.status.fails(),
     };
+
     let clients = overviews.iter().map(client).collect();
     let solutions = overviews.iter().filter_map(|overview| overview.solution.as_ref());
     let answers = solutions.map(TxnWindowJson::of).collect();
@@ -145,6 +147,7 @@ impl TxnWindowJson {
         let window = &answer.window;
         let extremes = &answer.extremes;
         let assessment = answer.timeout().map(|value| Assessment::of(value, inputs));
+
         Self {
             version: 1,
             pipeline: answer.pipeline.clone(),
@@ -253,6 +256,7 @@ fn assessment_json(assessment: &Assessment, answer: &Answer) -> AssessmentJson {
         flaw: problem.into(),
         message: messages::describe_problem(problem, answer),
     };
+
     AssessmentJson {
         timeout_ms: assessment.timeout,
         legal: assessment.is_in_window(),
@@ -296,6 +300,7 @@ fn variation_json(variation: &Variation, answer: &Answer) -> VariationJson {
         holds: if crossing.more_is_worse { CrossingSideJson::UpTo } else { CrossingSideJson::From },
         message: messages::crossing(crossing, variation.input, answer.inputs.headroom),
     };
+
     VariationJson {
         input: variation.input,
         rows: variation.rows.iter().map(row).collect(),

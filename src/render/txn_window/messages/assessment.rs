@@ -23,18 +23,29 @@ fn objection(answer: &Answer) -> Option<String> {
         TimeoutProblem::AboveBrokerMax(_) if answer.is_maximum_assumed() => "above the default maximum",
         _ => problem.name(),
     };
-    Some(match &answer.judgement {
-        Some(present) if !present.is_in_window() => {
-            present.flaws.iter().map(name).collect::<Vec<_>>().join(", ")
-        }
-        _ if !answer.transactions_work() => "will not work".into(),
-        None if answer.is_timeout_unknown() => "unknown".into(),
-        Some(present) if !present.passes() => "too little headroom".into(),
-        None if !answer.fits() => answer.window.verdict.description().into(),
-        _ if !answer.passes() => "poll interval too short".into(),
-        _ if !answer.unread.is_empty() => "not confirmed".into(),
-        _ => return None,
-    })
+    let present = answer.judgement.as_ref();
+    if let Some(present) = present
+        && !present.is_in_window()
+    {
+        return Some(present.flaws.iter().map(name).collect::<Vec<_>>().join(", "));
+    }
+
+    let reason = if !answer.transactions_work() {
+        "will not work"
+    } else if present.is_none() && answer.is_timeout_unknown() {
+        "unknown"
+    } else if present.is_some_and(|present| !present.passes()) {
+        "too little headroom"
+    } else if present.is_none() && !answer.fits() {
+        answer.window.verdict.description()
+    } else if !answer.passes() {
+        "poll interval too short"
+    } else if !answer.unread.is_empty() {
+        "not confirmed"
+    } else {
+        return None;
+    };
+    Some(reason.into())
 }
 
 /// Like [`headline`], but also covers `[[require]]`, which is the only reason to advise against a timeout that
@@ -109,6 +120,7 @@ pub(crate) fn poll_constraint(poll: &PollGap) -> WindowConstraint {
 pub fn describe_problem(problem: &TimeoutProblem, answer: &Answer) -> String {
     let inputs = &answer.inputs;
     let value = answer.timeout().unwrap_or_default();
+
     match problem {
         TimeoutProblem::NotPositive => format!("{} ms is not positive", value.get()),
         TimeoutProblem::BeyondKey => {
@@ -170,6 +182,7 @@ pub fn describe_abort_rate(assessment: &Assessment, answer: &Answer) -> Option<S
         0 => "fewer than 1 in 1,000".to_owned(),
         thousandths => format!("about {} %", format_percentage(thousandths)),
     };
+
     let by = overrun.by;
     let word = answer.word_for(InputName::Restart);
     let which = if overrun.without_pause {
@@ -184,6 +197,7 @@ pub fn describe_abort_rate(assessment: &Assessment, answer: &Answer) -> Option<S
             commit_cycle_time(answer)
         )
     };
+
     Some(format!(
         "{which}. The sweep (every {sweep}) aborts {how_often} of the transactions that are this late"
     ))

@@ -142,9 +142,12 @@ pub fn default_value(answer: &Answer) -> Option<String> {
     {
         return None;
     }
+
     let assessment = Assessment::of(default, &answer.inputs);
-    let broker = assessment.flaws.iter().any(|problem| matches!(problem, TimeoutProblem::AboveBrokerMax(_)));
-    let what = if broker {
+    let exceeds_broker_max =
+        assessment.flaws.iter().any(|problem| matches!(problem, TimeoutProblem::AboveBrokerMax(_)));
+
+    let what = if exceeds_broker_max {
         "is above the broker's maximum"
     } else if default < answer.window.floor {
         "is below the floor"

@@ -61,10 +61,10 @@ enum SideLabels {
 }
 
 impl SideLabels {
-    fn label<T>(self, [one, other]: [T; 2]) -> Ends<T> {
+    fn label<T>(self, [first, second]: [T; 2]) -> Ends<T> {
         match self {
-            Self::FromTo => Ends::Moved { from: one, to: other },
-            Self::LeftRight => Ends::Compared { left: one, right: other },
+            Self::FromTo => Ends::Moved { from: first, to: second },
+            Self::LeftRight => Ends::Compared { left: first, right: second },
         }
     }
 }
@@ -77,6 +77,7 @@ fn upgraded_client_json<'a>(
     let client_ref = &client.given;
     let file_secrets = secrets.file(client.file);
     let both = [client_ref, client_ref];
+
     let steps = client.steps.iter().map(|step| {
         let Step { version, changes: at_step } = step;
         StepJson {
@@ -85,11 +86,13 @@ fn upgraded_client_json<'a>(
         }
     });
     let steps = steps.collect();
+
     let adopt = client.adopt.iter().map(|entry| client_ref.document.entry(*entry));
     let adopt = adopt
         .map(|entry| AdoptJson { key: file_secrets.scrub(entry.raw_key()).into_owned(), line: entry.line })
         .collect();
     let changes = changes_json(SideLabels::FromTo, both, &client.changes, file_secrets);
+
     FileJson {
         path: client_ref.document.source().name(),
         role: client_ref.role.name(),
@@ -102,7 +105,7 @@ fn upgraded_client_json<'a>(
             .lines
             .iter()
             .zip(client.pins.key_value_pairs())
-            .map(|(one, (key, _))| pin_json(one, client_ref.document.name_of(&key)))
+            .map(|(pin, (key, _))| pin_json(pin, client_ref.document.name_of(&key)))
             .collect(),
         unpinnable: client.pins.unpinnable.iter().map(unpinnable_json).collect(),
         brokers: client.brokers.iter().map(requirement_json).collect(),
@@ -129,6 +132,7 @@ fn compared_client_json<'a>(
     let [left, right] = [&client.given[0], &client.given[1]];
     let changes =
         changes_json(SideLabels::LeftRight, [left, right], &client.changes, &Secrets::of(right.document));
+
     FileJson {
         path: right.document.source().name(),
         role: right.role.name(),
@@ -159,9 +163,10 @@ fn findings_json<'a>(
     [new, gone]: [&'a [Finding]; 2],
     secrets: &mut SecretsCache<'a>,
 ) -> FindingsJson<'a> {
-    let mut all =
-        |found: &'a [Finding]| found.iter().map(|one| finding_to_json(report, one, secrets)).collect();
-    FindingsJson { new: all(new), gone: all(gone) }
+    let mut to_json = |findings: &'a [Finding]| {
+        findings.iter().map(|finding| finding_to_json(report, finding, secrets)).collect()
+    };
+    FindingsJson { new: to_json(new), gone: to_json(gone) }
 }
 
 fn changes_json(
