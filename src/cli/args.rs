@@ -66,6 +66,7 @@ impl Cli {
     pub fn read(args: impl IntoIterator<Item = OsString>) -> Result<Self, clap::Error> {
         let mut command = Self::command();
         let args = Vec::from_iter(args);
+
         if args.iter().any(|arg| arg == "txn-window" || arg == "explain")
             && let Some(message) = suggestions::split_duration_error(&args)
         {
@@ -74,6 +75,7 @@ impl Cli {
         if let Some(message) = suggestions::foreign_command_error(&args) {
             return Err(clap::Error::raw(ErrorKind::InvalidSubcommand, message + "\n").with_cmd(&command));
         }
+
         let matches = match command.try_get_matches_from_mut(&args) {
             Err(error) if error.kind() == ErrorKind::DisplayHelp => {
                 Self::top_level_help().try_get_matches_from(&args)?
@@ -90,13 +92,13 @@ impl Cli {
             }
             result => result?,
         };
+
         if let Some((name, _)) = matches.subcommand() {
-            let typed = |id: &&clap::Id| matches.value_source(id.as_str()) == Some(ValueSource::CommandLine);
-            if matches
-                .ids()
-                .filter(typed)
-                .any(|id| id != "color" && command.get_arguments().any(|arg| arg.get_id() == id))
-            {
+            let is_typed =
+                |id: &&clap::Id| matches.value_source(id.as_str()) == Some(ValueSource::CommandLine);
+            let is_check_option =
+                |id: &clap::Id| id != "color" && command.get_arguments().any(|arg| arg.get_id() == id);
+            if matches.ids().filter(is_typed).any(is_check_option) {
                 let message = format!("options for `{name}` must follow it: ackward {name} [OPTIONS] …");
                 return Err(command.error(ErrorKind::ArgumentConflict, message));
             }
@@ -121,7 +123,7 @@ impl Cli {
             "{{about-with-newline}}\n{{usage-heading}} {{usage}}\n\n{}{{all-args}}{{after-help}}",
             format_groups(&command)
         );
-        command.mut_subcommands(|own| own.hide(true)).help_template(template)
+        command.mut_subcommands(|subcommand| subcommand.hide(true)).help_template(template)
     }
 }
 

@@ -42,11 +42,13 @@ impl Target {
                 return Ok(out);
             }
         };
+
         command.build();
         command = command
             .mut_args(with_completion_values)
             .mut_subcommands(|command| command.mut_args(with_completion_values));
         clap_complete::generate(shell, &mut command, "ackward", &mut out);
+
         if self == Self::Fish {
             // The generator leaves out positional arguments.
             let condition = "__fish_ackward_using_subcommand explain";
@@ -63,9 +65,12 @@ fn rule_ids() -> Vec<&'static str> {
 
 /// Adds completion candidates to an argument whose parser has no fixed list of values.
 fn with_completion_values(arg: Arg) -> Arg {
+    if !arg.get_possible_values().is_empty() {
+        return arg;
+    }
+
     let releases = Family::ALL.iter().flat_map(|family| VersionSet::all_of(*family).iter());
     let values: Vec<&'static str> = match arg.get_long().unwrap_or(arg.get_id().as_str()) {
-        _ if !arg.get_possible_values().is_empty() => return arg,
         "select" | "ignore" | "what" => rule_ids(),
         "client" | "from" | "to" => releases.map(|release| &*release.to_string().leak()).collect(),
         "format" => Format::ALL.map(Format::name).into(),

@@ -54,16 +54,19 @@ pub struct DiffArgs {
 /// starts or has weaker guarantees.
 pub(super) fn run(args: &DiffArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     args.output.redirect(args.reading.named_files(), terminal)?;
+
     let releases = [&args.from, &args.to];
     // Each client family interprets a file differently.
     let families = releases.map(|release| Some(Family::split_prefix(release.as_deref()?).0));
     let has_other_family = families.iter().flatten().any(|family| *family != Family::Java);
     let profiles = [&args.from_profile, &args.to_profile];
     let has_profiles = profiles.iter().any(|names| !names.is_empty());
-    let reads_twice = has_profiles || has_other_family && families[0] != families[1];
-    let paths =
-        args.reading.paths.iter().cycle().take(if reads_twice { 2 } else { args.reading.paths.len() });
-    let mut sides = paths.zip(releases).zip(profiles).map(|((path, release), profiles)| {
+    let changes_family = has_other_family && families[0] != families[1];
+    let reads_twice = has_profiles || changes_family;
+
+    let scope_count = if reads_twice { 2 } else { args.reading.paths.len() };
+    let paths = args.reading.paths.iter().cycle().take(scope_count);
+    let mut scopes = paths.zip(releases).zip(profiles).map(|((path, release), profiles)| {
         let mut side = ReadingArgs { paths: vec![path.clone()], ..args.reading.clone() };
         if !profiles.is_empty() {
             side.profile.clone_from(profiles);
@@ -75,9 +78,11 @@ pub(super) fn run(args: &DiffArgs, terminal: &mut Terminal) -> Result<Status, Cl
         }
         build_scope(&side, (&side).into())
     });
-    let left = sides.next().transpose()?.unwrap_or_default();
-    let diff =
-        Diff { left, right: sides.next().transpose()?, releases: [args.from.clone(), args.to.clone()] };
+
+    let left = scopes.next().transpose()?.unwrap_or_default();
+    let right = scopes.next().transpose()?;
+    let diff = Diff { left, right, releases: [args.from.clone(), args.to.clone()] };
+
     let Some(sides) = diff.read(terminal)? else { return Ok(Status::Failed) };
     let subjects = sides.subjects();
     let report = DiffReport { clients: sides.compare(&subjects), files: &sides.report };
@@ -88,12 +93,11 @@ pub(super) fn run(args: &DiffArgs, terminal: &mut Terminal) -> Result<Status, Cl
     for message in Sides::unpaired_notes(&subjects, &report.clients) {
         terminal.warning(&message);
     }
+
     let format = args.format.to_format(false);
     let style = terminal.look;
     format.write_diff(&report, style, terminal.out())?;
-    Ok(if report.clients.iter().any(|client| client.changes.is_worse()) {
-        Status::Findings
-    } else {
-        Status::Clean
-    })
+
+    let is_worse = report.clients.iter().any(|client| client.changes.is_worse());
+    Ok(if is_worse { Status::Findings } else { Status::Clean })
 }

@@ -58,43 +58,48 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     args.output.redirect(args.reading.named_files(), terminal)?;
     let mut reading = Reading::prepare(&build_scope(&args.reading, (&args.reading).into())?, terminal)?;
     let read = reading.read(terminal);
+
     let mut configs = Vec::new();
     for (task, document) in &read {
         let Task { input, applied } = &**task;
         let classification = task.classify(document);
-        let before = configs.len();
+        let count_before = configs.len();
         // The properties format can only describe a single client.
         let fits_format = |config: &ClientConfig<'_>| {
             args.format != EffectiveFormatName::Properties || config.role.client().is_some()
         };
-        let found =
+        let in_file =
             ClientConfig::all(document, &classification, applied.complete).into_iter().filter(fits_format);
-        configs.extend(found.map(|config| PendingClient { config, applied }));
-        if configs.len() == before && input.named {
+        configs.extend(in_file.map(|config| PendingClient { config, applied }));
+        if configs.len() == count_before && input.named {
             terminal.note(&format!("{}: no Kafka client ({})", input.shown, classification.because));
         }
     }
     if configs.is_empty() && !read.iter().any(|(task, _)| task.input.named) && !reading.failed {
         terminal.note("no client configuration found");
     }
+
     let named: Vec<KeyId> = args.keys.iter().flat_map(|key| KeyId::named_in_any_family(key)).collect();
     let keys = (!args.keys.is_empty()).then_some(named.as_slice());
     for unknown in args.keys.iter().filter(|key| KeyId::named_in_any_family(key).next().is_none()) {
         terminal.note(&format!("unknown client setting `{unknown}`"));
     }
+
     let mut differences = Differences::default();
     for config in &configs {
         differences.add(config.config.document.source().name(), config.patch_differences(keys));
     }
     differences.emit_notes(terminal);
+
     if args.format == EffectiveFormatName::Text {
-        configs = sort_by_client(configs, |one| (one.config.document, one.config.role));
+        configs = sort_by_client(configs, |client| (client.config.document, client.config.role));
     }
     let format = match args.format {
         EffectiveFormatName::Text => EffectiveFormat::Text { all: args.all },
         EffectiveFormatName::Json => EffectiveFormat::Json,
         EffectiveFormatName::Properties => EffectiveFormat::Properties,
     };
+
     let resolved = configs.chunks(BATCH_SIZE).flat_map(|batch| -> Vec<ClientOfFile<'_>> {
         match batch {
             [only] => only.resolve(keys),
@@ -103,6 +108,7 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
     });
     let style = terminal.look;
     format.write(EffectiveReport { clients: resolved, keys }, style, terminal.out())?;
+
     note_releases(read.iter().map(|(task, document)| task.applied.releases_for(document)), terminal);
     Ok(if reading.failed { Status::Failed } else { Status::Clean })
 }
@@ -125,9 +131,11 @@ impl PendingClient<'_> {
             let mut differing: Vec<(VersionSet, &str)> = Vec::new();
             for version in patches.others.iter() {
                 for other in self.config.resolve(version) {
-                    let Some(same) = selected.iter().find(|one| one.inner == other.inner) else { continue };
-                    let found = differences(&same.effective, &other.effective, keys);
-                    differing.extend(found.into_iter().map(|what| (VersionSet::one(version), what)));
+                    let Some(same) = selected.iter().find(|client| client.inner == other.inner) else {
+                        continue;
+                    };
+                    let names = differences(&same.effective, &other.effective, keys);
+                    differing.extend(names.into_iter().map(|name| (VersionSet::one(version), name)));
                 }
             }
             patches.find_difference(differing.into_iter())

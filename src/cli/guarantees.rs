@@ -82,6 +82,7 @@ pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Stat
     if args.render {
         crate::analysis::fix::finish_writes_on_signal();
     }
+
     let is_page = matches!(args.format, FormatName::Markdown | FormatName::Html);
     let gate = GateOptions {
         renderer: args.render.then(|| Renderer::with_progress(render_progress(false)).into()),
@@ -92,15 +93,20 @@ pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Stat
         purpose: if is_page { Purpose::Both } else { Purpose::Standings },
         ..GateOptions::default()
     };
+
     let scope = build_scope(&args.reading, (&args.reading).into())?;
     let mut audit = Audit::run(&scope, gate, terminal)?;
     audit.declarations.extend(declared_by_flags(&args.reading));
+
     if args.failing && !audit.has_policy() {
         terminal.warning(
             "--failing lists nothing without a policy: use --require, or [[require]] in ackward.toml",
         );
     }
-    audit.warnings.iter().for_each(|warning| terminal.warning(warning));
+    for warning in &audit.warnings {
+        terminal.warning(warning);
+    }
+
     let hidden =
         audit.clients.extract_if(.., |client| !args.tests && client.evidence == EvidenceLevel::Test).count();
     let format = match args.format {
@@ -110,6 +116,7 @@ pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Stat
         FormatName::Markdown => GuaranteesFormat::Markdown(page_inputs(args, &scope, &audit)?),
         FormatName::Html => GuaranteesFormat::Html(page_inputs(args, &scope, &audit)?),
     };
+
     let is_complete = audit.is_complete;
     format.write(&ClientReport::new(audit, args.failing), terminal.out())?;
     if hidden > 0 {
@@ -120,11 +127,9 @@ pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Stat
 
 /// Returns the flags that leave out input or state a fact about it.
 fn declared_by_flags(args: &ReadingArgs) -> impl Iterator<Item = Declaration> {
-    let exceptions = args
-        .exclude
-        .iter()
-        .map(|pattern| format!("--exclude {pattern}"))
-        .chain(args.project.isolated.then(|| "--isolated".into()));
+    let isolated = args.project.isolated.then(|| "--isolated".into());
+    let exceptions = args.exclude.iter().map(|pattern| format!("--exclude {pattern}")).chain(isolated);
+
     let values = [
         args.release.client.as_ref().map(|release| format!("--client {release}")),
         args.role.0.map(|role| format!("--role {}", role.name())),
@@ -136,15 +141,14 @@ fn declared_by_flags(args: &ReadingArgs) -> impl Iterator<Item = Declaration> {
 
 fn page_inputs(args: &GuaranteesArgs, scope: &Scope, audit: &Audit) -> Result<PageInputs, CliError> {
     let ReadingArgs { paths, profile, project, .. } = &args.reading;
-    let configurations = audit.declarations.iter().filter_map(|one| Some(one.place.as_ref()?.0.as_str()));
+    let configurations =
+        audit.declarations.iter().filter_map(|declaration| Some(declaration.place.as_ref()?.0.as_str()));
     let read = audit.report.files.iter().map(|file| file.source().name()).chain(configurations);
     let read: Vec<_> = read.map(|name| normalize_path(scope.here.join(name))).collect();
-    let roots = scope
-        .paths
-        .iter()
-        .map(|path| normalize_path(scope.here.join(path)))
-        .filter(|path| path.exists())
-        .chain(paths.is_empty().then(|| scope.here.clone()));
+
+    let named_roots = scope.paths.iter().map(|path| normalize_path(scope.here.join(path)));
+    let default_root = paths.is_empty().then(|| scope.here.clone());
+    let roots = named_roots.filter(|path| path.exists()).chain(default_root);
     let repositories = sorted_unique(roots.map(|root| repository(&root)));
     let heads: Option<Vec<_>> =
         repositories.iter().map(|root| WorkTree::at(root).ok()?.head(&read).ok()).collect();
@@ -152,13 +156,20 @@ fn page_inputs(args: &GuaranteesArgs, scope: &Scope, audit: &Audit) -> Result<Pa
     // Paths are relative to the repository, so that a run on a part of it does not look like the whole.
     let here = std::path::Path::new(&audit.report.here);
     let mut arguments: Vec<_> = paths.iter().map(|path| slash_path(&here.join(path))).collect();
-    arguments.extend((paths.is_empty() && !audit.report.here.is_empty()).then(|| audit.report.here.clone()));
-    arguments.extend((!profile.is_empty()).then(|| format!("--profile {}", profile.join(","))));
+    if paths.is_empty() && !audit.report.here.is_empty() {
+        arguments.push(audit.report.here.clone());
+    }
+    if !profile.is_empty() {
+        arguments.push(format!("--profile {}", profile.join(",")));
+    }
     arguments.extend(project.config.iter().map(|path| format!("--config {}", slash_path(path))));
-    arguments.extend(args.render.then(|| "--render".into()));
+    if args.render {
+        arguments.push("--render".into());
+    }
+
     Ok(PageInputs {
         // No commit describes standard input.
-        heads: heads.filter(|_| scope.given.is_empty()).unwrap_or_default(),
+        heads: if scope.given.is_empty() { heads.unwrap_or_default() } else { Vec::new() },
         arguments,
         windows: client_windows(scope, profile)?,
     })

@@ -31,6 +31,7 @@ const FOREIGN_DIRECTIVES: [&str; 7] = ["noqa", "disable", "ignore", "nolint", "n
 pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
     let words: Vec<&str> =
         args.iter().flat_map(|arg| arg.to_str().unwrap_or_default().splitn(2, '=')).collect();
+
     let is_report =
         |file: &str| file.rsplit_once('.').is_some_and(|(_, end)| REPORT_EXTENSIONS.contains(&end));
     let flags = words.windows(2).filter_map(|pair| match *pair {
@@ -42,6 +43,7 @@ pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
         }
         _ => None,
     });
+
     let hidden = [""]
         .iter()
         .chain(&words)
@@ -56,7 +58,9 @@ pub(super) fn in_arguments(args: &[OsString]) -> Vec<String> {
 pub(super) fn in_subdirectories(report: &Report, named: &[PathBuf]) -> Vec<String> {
     let above = report.files.iter().flat_map(|file| Path::new(file.source().name()).ancestors().skip(1));
     let directories = above.filter(|directory| directory.file_name().is_some());
-    let unnamed = sorted_unique(directories).into_iter().filter(|own| !named.iter().any(|path| path == own));
+    let unnamed = sorted_unique(directories)
+        .into_iter()
+        .filter(|directory| !named.iter().any(|path| path == directory));
     let hidden = unnamed.map(|directory| directory.join(".ackward.toml")).filter(|path| path.is_file());
     hidden.map(|path| describe_unread(&slash_path(&path))).collect()
 }
@@ -68,13 +72,14 @@ fn describe_unread(name: &str) -> String {
 /// Returns a warning for each reported rule that its file tries to suppress with another linter's comment.
 pub(super) fn in_comments(report: &Report) -> Vec<String> {
     let reported = sorted_unique(report.findings.iter().map(|finding| (finding.file, finding.rule)));
-    let found = reported.into_iter().filter_map(|(file, id)| {
+    let warnings = reported.into_iter().filter_map(|(file, id)| {
         let source = report.file(file).source();
-        let at = [id, "ackward-disable", "ackward-ignore", "ackward disable"]
-            .into_iter()
-            // In source code, a bare noqa belongs to another linter.
-            .chain(is_properties(source.file_name()).then_some(" noqa"))
-            .find_map(|word| memchr::memmem::find(source.bytes(), word.as_bytes()))?;
+        // In source code, a bare noqa belongs to another linter.
+        let bare_noqa = is_properties(source.file_name()).then_some(" noqa");
+        let mut markers =
+            [id, "ackward-disable", "ackward-ignore", "ackward disable"].into_iter().chain(bare_noqa);
+        let at = markers.find_map(|marker| memchr::memmem::find(source.bytes(), marker.as_bytes()))?;
+
         let line = source.text(source.whole_line(at)).to_lowercase().replace(id, "");
         let is_foreign =
             !line.contains("ackward:") && FOREIGN_DIRECTIVES.iter().any(|word| line.contains(word));
@@ -82,5 +87,5 @@ pub(super) fn in_comments(report: &Report) -> Vec<String> {
         is_foreign
             .then(|| format!("{}:{}: this suppresses nothing; {help}", source.name(), source.line_at(at)))
     });
-    found.collect()
+    warnings.collect()
 }

@@ -80,7 +80,7 @@ fn expand_wildcards(path: PathBuf) -> Vec<PathBuf> {
     };
     // Brackets are ordinary characters of a Windows file name.
     let matches = glob::glob_with(&pattern.replace('[', "[[]"), options).into_iter().flatten();
-    let found: Vec<_> =
-        matches.map(|found| found.unwrap_or_else(|unreadable| unreadable.path().into())).collect();
-    if found.is_empty() { vec![path] } else { found }
+    let expanded: Vec<_> =
+        matches.map(|entry| entry.unwrap_or_else(|unreadable| unreadable.path().into())).collect();
+    if expanded.is_empty() { vec![path] } else { expanded }
 }

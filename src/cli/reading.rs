@@ -124,7 +124,8 @@ impl ReadingArgs {
 
     /// Whether standard input is one of the files.
     pub(super) fn reads_stdin(&self) -> bool {
-        self.paths.iter().any(|path| is_stdin(path)) || self.paths.is_empty() && self.stdin_filename.is_some()
+        let is_implied = self.paths.is_empty() && self.stdin_filename.is_some();
+        is_implied || self.paths.iter().any(|path| is_stdin(path))
     }
 }
 

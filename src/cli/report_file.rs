@@ -60,10 +60,13 @@ pub(super) fn refuse_input<'a>(
 ) -> Result<(), CliError> {
     let Some(real) = path.canonicalize().ok().filter(|real| real.is_file()) else { return Ok(()) };
     let name = real.file_name().unwrap_or_default().to_string_lossy();
+
+    let is_found_by_search =
+        || (reader::is_candidate(&name) || reader::can_configure_client(&name)) && has_settings(&real);
     let is_input = named.into_iter().any(|other| other.canonicalize().is_ok_and(|other| other == real))
         || [FILE_NAME, DEFAULT_FILE].contains(&&*name)
         || is_build_file(&slash_path(&real))
-        || (reader::is_candidate(&name) || reader::can_configure_client(&name)) && has_settings(&real);
+        || is_found_by_search();
     if is_input {
         let error = io::Error::other("refusing to overwrite an input file with the report");
         return Err(CliError::Write { path: path.into(), error });
@@ -75,10 +78,12 @@ fn has_settings(path: &Path) -> bool {
     files::read(&files::named_input(path, Path::new(""))).map(reader::read).is_ok_and(|document| {
         let has_evidence = || !search(document.source(), "", SearchScope::Whole, &[]).is_empty();
         let classification = classify(&document);
+        if classification.is_checked() {
+            return true;
+        }
+
         // An earlier JSON report mentions settings too.
         let may_be_report = matches!(document.syntax(), Syntax::Json | Syntax::Data);
-        classification.is_checked()
-            || !may_be_report
-                && (classification.kind != Kind::NotKafka || document.is_skipped() || has_evidence())
+        !may_be_report && (classification.kind != Kind::NotKafka || document.is_skipped() || has_evidence())
     })
 }

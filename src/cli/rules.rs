@@ -38,13 +38,15 @@ enum RulesFormat {
 /// Prints the matching rules, ordered by id.
 pub(super) fn run(args: &RulesArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     args.output.redirect([], terminal)?;
+
     let text = args.text.as_deref().unwrap_or_default().to_lowercase();
     let is_match =
         |rule: &&'static Rule| rule.id.contains(&text) || rule.title.to_lowercase().contains(&text);
-    let rules: Vec<&Rule> = match RuleSet::named(&text).filter(|_| text.starts_with("group:")) {
-        Some(group) => group.iter().collect(),
-        None => rule::rules().iter().filter(is_match).collect(),
+    let rules: Vec<&Rule> = match RuleSet::named(&text) {
+        Some(group) if text.starts_with("group:") => group.iter().collect(),
+        _ => rule::rules().iter().filter(is_match).collect(),
     };
+
     let style = terminal.look;
     match args.format {
         RulesFormat::Text if rules.is_empty() => terminal.note(&format!("no rule matches `{text}`")),

@@ -29,24 +29,26 @@ use crate::{
 
 /// Returns the role of an existing file, and the reason for it.
 fn describe_role(task: &Task, loaded: &LoadedClients, lookup: &Lookup) -> Result<(String, String), CliError> {
-    let found = match &loaded.own {
-        Some(found) => found.clone(),
+    let classification = match &loaded.classification {
+        Some(classification) => classification.clone(),
         None => {
             task.classify(&reader::read(files::read_in(&*lookup.file_system, &task.input, &lookup.here)?))
         }
     };
-    if !loaded.clients.is_empty() && (loaded.own.is_none() || !found.is_checked()) {
+
+    if !loaded.clients.is_empty() && (loaded.classification.is_none() || !classification.is_checked()) {
         return Ok(("a layer".into(), "the clients below read it".into()));
     }
-    if !loaded.gaps.is_empty() && found.kind == Kind::NotKafka {
+    if !loaded.gaps.is_empty() && classification.kind == Kind::NotKafka {
         return Ok(("unknown".into(), "its settings are not checked".into()));
     }
-    let role = match found.kind {
+
+    let role = match classification.kind {
         Kind::Dialect(dialect) => format!("{}, not checked", dialect.title()),
-        kind if found.is_checked() => kind.name().to_owned(),
+        kind if classification.is_checked() => kind.name().to_owned(),
         kind => format!("{}, not checked", kind.name()),
     };
-    Ok((role, found.because))
+    Ok((role, classification.because))
 }
 
 /// Returns the reason why a run over the working directory skips a file.
@@ -66,7 +68,7 @@ fn why_skipped(task: &Task, lookup: &Lookup, is_untracked: bool) -> Option<Strin
 #[derive(Default)]
 struct LoadedClients {
     /// The classification of the file, unless it is only a layer.
-    own: Option<Classification>,
+    classification: Option<Classification>,
     /// The settings of the declared clients whose last own file it is.
     declared: Option<Arc<FileSettings>>,
     /// The description of each client that takes settings from the file.
@@ -81,15 +83,17 @@ impl LoadedClients {
     fn of(input: &Input, lookup: Lookup) -> Result<Self, CliError> {
         let mut loaded = Self::default();
         for (task, file) in load_clients(lookup, vec![input.clone()], &mut NoNotices)?.0 {
-            let found = task.classify(&file);
-            for (part, found) in found.zip_parts(&file).filter(|(_, found)| found.is_checked()) {
+            let classification = task.classify(&file);
+            for (part, of_part) in classification.zip_parts(&file).filter(|(_, of_part)| of_part.is_checked())
+            {
                 let release = describe_release(&task.applied.releases_for(part), &task.applied);
-                loaded.clients.push(format!("{}\n  release: {}", describe_client(part, found), release[0]));
+                loaded.clients.push(format!("{}\n  release: {}", describe_client(part, of_part), release[0]));
                 loaded.releases.insert(release);
             }
             loaded.gaps.extend(file.gaps().into_iter().map(|gap| gap.reason));
+
             if task.input.shown == input.shown {
-                loaded.own = Some(found);
+                loaded.classification = Some(classification);
                 let has_declared_client = file.parts().iter().any(|part| part.declared().is_some());
                 loaded.declared = has_declared_client.then(|| Arc::clone(&task.applied));
             }
@@ -107,22 +111,25 @@ fn describe_release(release: &ReleaseSelection, applied: &FileSettings) -> [Stri
 }
 
 /// Returns the name, the prefixes and the layers of a client.
-fn describe_client(client: &Document, found: &Classification) -> String {
+fn describe_client(client: &Document, classification: &Classification) -> String {
     let title = client.title().map(|title| format!(" ({title})")).unwrap_or_default();
-    let settings = found.views.iter().flat_map(|view| view.settings(client));
+
+    let settings = classification.views.iter().flat_map(|view| view.settings(client));
     let prefixes = settings.filter(|(name, _)| KeyId::named(name).is_some()).filter_map(|(name, entry)| {
         let length = entry.raw_key().replace(['-', '_'], ".").to_ascii_lowercase().strip_suffix(name)?.len();
         Some(if length == 0 { "none" } else { &entry.raw_key()[..length] })
     });
+
     let mut layers: Vec<_> = match (client.declared(), client.client()) {
-        (Some(declared), _) => declared.files.iter().map(|one| one.file.name()).collect(),
-        (_, Some(own)) => {
-            own.settings().filter_map(|setting| Some(setting.location()?.source().name())).collect()
+        (Some(declared), _) => declared.files.iter().map(|layer| layer.file.name()).collect(),
+        (_, Some(layered)) => {
+            layered.settings().filter_map(|setting| Some(setting.location()?.source().name())).collect()
         }
         _ => vec![client.source().name()],
     };
     layers.dedup();
-    let roles = match found.kind {
+
+    let roles = match classification.kind {
         Kind::Role(Role::Shared) => "producer and consumer",
         kind => kind.name(),
     };
@@ -171,6 +178,7 @@ pub(super) fn run(
         overrides,
     )?
     .with_roots(&[file.into()]);
+
     let input = files::named_input(file, &working_dir);
     let of_file = lookup.settings_for(&input, terminal)?;
     let exists = lookup.file_system.is_file(&input.path(&working_dir));
@@ -178,6 +186,7 @@ pub(super) fn run(
         if exists { LoadedClients::of(&input, lookup.clone())? } else { LoadedClients::default() };
     let applied = loaded.declared.take().unwrap_or(of_file);
     let settings = &applied.settings;
+
     let mut rows: Vec<[String; 3]> = Vec::new();
     let mut row = |name: &str, value: String, origin: String| rows.push([name.into(), value, origin]);
 
@@ -192,6 +201,7 @@ pub(super) fn run(
     if let Some(excluded) = applied.project.excluded(Path::new(&input.shown)) {
         row("excluded", excluded.value.clone(), excluded.by.to_string());
     }
+
     let task = Task { input: input.clone(), applied: Arc::clone(&applied) };
     if loaded.releases.is_empty() {
         loaded.releases.insert(describe_release(&applied.default_releases(), &applied));
@@ -199,6 +209,7 @@ pub(super) fn run(
     for [releases, origin] in loaded.releases.clone() {
         row("client", releases, origin);
     }
+
     if exists {
         let (action, reason) = match why_skipped(&task, &lookup, is_untracked) {
             Some(reason) if is_untracked => ("skipped", reason),
@@ -213,6 +224,7 @@ pub(super) fn run(
     } else {
         row("file", "not found".into(), String::new());
     }
+
     let (is_test, origin) =
         if task.is_test(&working_dir) { ("yes", "its path or build task") } else { ("no", "") };
     row("test", is_test.into(), origin.into());
@@ -222,22 +234,38 @@ pub(super) fn run(
         (settings.role.value.map_or("by content", Role::name).into(), settings.role.by.to_string())
     };
     row("role", role, origin);
+    rows.extend(option_rows(&applied));
+
+    let style = terminal.look;
+    writeln!(terminal.out(), "{}", escaped(&input.shown))?;
+    writeln!(terminal.out(), "{}", table(style, ["setting", "value", "from"], rows))?;
+    for client in &loaded.clients {
+        writeln!(terminal.out(), "\n{client}")?;
+    }
+    Ok(Status::Clean)
+}
+
+/// Returns the name, value and origin of each option that decides how a file is checked.
+fn option_rows(applied: &FileSettings) -> Vec<[String; 3]> {
+    let settings = &applied.settings;
+    let mut rows: Vec<[String; 3]> = Vec::new();
+    let mut row = |name: &str, value: String, origin: String| rows.push([name.into(), value, origin]);
+
     let complete = if settings.complete.value { "yes" } else { "no; code may add settings" };
     row("complete", complete.into(), settings.complete.by.to_string());
     row("fail-on", settings.fail_on.value.name().into(), settings.fail_on.by.to_string());
     for pipeline in &settings.pipelines {
         row("pipeline", pipeline.value.clone(), pipeline.by.to_string());
     }
+
     if let Some(select) = &settings.select {
         let names: Vec<&str> = select.iter().map(|name| name.value.as_str()).collect();
-        row(
-            "select",
-            names.join(", "),
-            select.first().map_or(SettingSource::Default, |name| name.by.clone()).to_string(),
-        );
+        let origin = select.first().map_or(SettingSource::Default, |name| name.by.clone());
+        row("select", names.join(", "), origin.to_string());
     }
     row("preset", settings.preset.value.name.into(), settings.preset.by.to_string());
     row("preview", if settings.preview.value { "yes" } else { "no" }.into(), settings.preview.by.to_string());
+
     for step in &settings.steps {
         let label = if step.applies { "also applied" } else { "ignored" };
         row(label, step.rule.value.clone(), step.rule.by.to_string());
@@ -246,10 +274,5 @@ pub(super) fn run(
         row("severity", format!("{rule} = {}", level.value.name()), level.by.to_string());
     }
     row("rules", format!("{} of {}", applied.selection.rules.iter().count(), rules().len()), String::new());
-
-    let style = terminal.look;
-    writeln!(terminal.out(), "{}", escaped(&input.shown))?;
-    writeln!(terminal.out(), "{}", table(style, ["setting", "value", "from"], rows))?;
-    loaded.clients.iter().try_for_each(|client| writeln!(terminal.out(), "\n{client}"))?;
-    Ok(Status::Clean)
+    rows
 }

@@ -50,6 +50,7 @@ pub(super) fn run(args: &SimulateArgs, terminal: &mut Terminal) -> Result<Status
     args.output.redirect(args.reading.named_files().chain(&args.broker.broker), terminal)?;
     let brokers = args.broker.read(&args.reading)?;
     let mut reading = Reading::prepare(&build_scope(&args.reading, (&args.reading).into())?, terminal)?;
+
     let faults = if args.fault.is_empty() { Fault::ALL } else { &args.fault };
     let simulation = Simulation::run(&mut reading, &brokers, faults, terminal)?;
     if simulation.is_empty() {
@@ -58,6 +59,7 @@ pub(super) fn run(args: &SimulateArgs, terminal: &mut Terminal) -> Result<Status
         }
         return Ok(Status::Failed);
     }
+
     let style = terminal.look;
     match args.format {
         SimulateFormat::Text if args.fault.is_empty() => {

@@ -71,10 +71,12 @@ pub(super) fn with_flag_tip(mut error: clap::Error, mut root: Command, args: &[O
     if !typed.starts_with('-') || Path::new(&typed).exists() {
         return error;
     }
+
     // The usage line repeats clap's suggestion.
     error.remove(ContextKind::Usage);
     error.remove(ContextKind::Suggested);
     let similar = error.remove(ContextKind::SuggestedArg).map(|flag| flag.to_string());
+
     let suggestion = typed.strip_prefix("--").or(typed.strip_prefix('-')).and_then(|name| {
         let subcommand = root.find_subcommand(name).map(Command::get_name);
         let subcommand = subcommand.or_else(|| resolve_synonym(&COMMAND_SYNONYMS, name));
@@ -83,6 +85,7 @@ pub(super) fn with_flag_tip(mut error: clap::Error, mut root: Command, args: &[O
             .or_else(|| subcommand.map(|other| format!("ackward {}", other.trim_start_matches("ackward "))))
             .or_else(|| similar.filter(|flag| is_misspelling(name, flag.trim_start_matches('-'))))
     });
+
     if let Some(suggestion) = suggestion {
         let tip = format!("did you mean '{suggestion}'?");
         error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![tip.into()]));
@@ -103,6 +106,7 @@ fn suggest_flag(command: &Command, typed: &str) -> Option<String> {
     if let Some(flag) = resolve_synonym(FLAG_SYNONYMS, name).into_iter().chain([name]).find(has) {
         return Some(format!("--{flag}"));
     }
+
     let is_format = find("format").is_some_and(|format| match &format.get_possible_values()[..] {
         [] => name.parse::<FormatSpec>().is_ok(),
         values => values.iter().any(|value| value.matches(name, false)),
@@ -110,11 +114,13 @@ fn suggest_flag(command: &Command, typed: &str) -> Option<String> {
     if is_format {
         return Some(format!("--format {name}"));
     }
+
     let role = name.trim_end_matches("-config").trim_end_matches("-file");
     let role = if role == "worker" { "connect-worker" } else { role };
     if has(&"role") && role.parse::<Role>().is_ok_and(|role| !matches!(role, Role::Shared | Role::Broker)) {
         return Some(format!("FILE --role {role}"));
     }
+
     let is_release =
         |word| matches!(word, "kafka" | "client" | "clients" | "library" | "version" | "release");
     let client = command.get_arguments().find(|arg| arg.get_id() == "client").and_then(Arg::get_long)?;

@@ -151,7 +151,7 @@ impl Notices for Terminal {
     }
 
     fn closing_note(&mut self, text: &str) {
-        if !self.quiet && self.closing_notes.iter().all(|known| known != text) {
+        if !self.quiet && self.closing_notes.iter().all(|note| note != text) {
             self.closing_notes.push(text.into());
         }
     }
@@ -187,14 +187,17 @@ pub(super) fn write_to_file<T>(
     creates_directory: bool,
     write: impl FnOnce(&mut dyn Write) -> io::Result<T>,
 ) -> Result<T, CliError> {
-    let result =
-        path.parent().filter(|_| creates_directory).map_or(Ok(()), fs::create_dir_all).and_then(|()| {
-            let mut report = Vec::new();
-            let written = write(&mut report)?;
-            finish_writes_on_signal();
-            write_report(path, &report).map(|()| written)
-        });
-    result.map_err(|error| CliError::Write { path: path.into(), error })
+    let write_error = |error| CliError::Write { path: path.into(), error };
+    if creates_directory && let Some(directory) = path.parent() {
+        fs::create_dir_all(directory).map_err(write_error)?;
+    }
+
+    let mut report = Vec::new();
+    let written = write(&mut report).map_err(write_error)?;
+
+    finish_writes_on_signal();
+    write_report(path, &report).map_err(write_error)?;
+    Ok(written)
 }
 
 /// A writer that ignores broken pipes (as with `| head`), so that the run still finishes with the correct
@@ -220,7 +223,10 @@ fn width(stream: &impl IsTerminal) -> Option<usize> {
     let requested =
         env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok()).filter(|columns| *columns > 0);
     let terminal_width = || {
-        let (width, _) = stream.is_terminal().then(terminal_size::terminal_size).flatten()?;
+        if !stream.is_terminal() {
+            return None;
+        }
+        let (width, _) = terminal_size::terminal_size()?;
         Some(usize::from(width.0))
     };
     requested.or_else(terminal_width).map(|columns: usize| columns.clamp(40, 120))

@@ -111,12 +111,10 @@ impl UpgradeFormatName {
 /// guarantees.
 pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     args.output.redirect(args.reading.named_files().chain(&args.broker.broker), terminal)?;
-    args.reading
-        .release
-        .client
-        .iter()
-        .chain(&args.to)
-        .try_for_each(|release| ReleaseSpec::expect_one(release))?;
+    for release in args.reading.release.client.iter().chain(&args.to) {
+        ReleaseSpec::expect_one(release)?;
+    }
+
     let upgrade = Upgrade {
         scope: build_scope(&args.reading, (&args.reading).into())?,
         to: args.to.clone(),
@@ -129,6 +127,7 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
             adopt: args.adopt,
         },
     };
+
     let prepared = upgrade.read(terminal)?;
     let subjects = prepared.subjects();
     let clients = prepared.clients(&subjects);
@@ -137,6 +136,7 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
         clients: prepared.compare(&clients),
         files: &prepared.report,
     };
+
     if args.pin {
         let conflicts = report.clients.iter().flat_map(|client| prepared.pin_conflicts(client));
         for conflict in conflicts.collect::<std::collections::BTreeSet<_>>() {
@@ -144,17 +144,26 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
         }
     }
     if args.pin && args.diff {
-        report.omitted_pins().for_each(|note| terminal.note(&escaped(&note)));
+        for note in report.omitted_pins() {
+            terminal.note(&escaped(&note));
+        }
     }
+
     let mut piped = if args.fix || args.diff {
         apply_edits(args, &upgrade, &prepared, &report.clients, terminal)?
     } else {
         false
     };
-    if let Some(input) = upgrade.scope.given.first().filter(|_| args.fix && !args.diff && !piped) {
+    // With --fix, standard input is printed even if it was not edited.
+    if args.fix
+        && !args.diff
+        && !piped
+        && let Some(input) = upgrade.scope.given.first()
+    {
         terminal.verbatim_out().write_all(input.bytes())?;
         piped = true;
     }
+
     let format = args.format.to_format(args.pin);
     let style = terminal.look;
     if piped {
@@ -162,11 +171,12 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
     } else if !args.diff {
         format.write(&report, style, terminal.out())?;
     }
-    Ok(match report.clients.iter().any(|client| client.changes.is_worse()) {
-        _ if prepared.incomplete => Status::Failed,
-        true => Status::Findings,
-        false => Status::Clean,
-    })
+
+    if prepared.incomplete {
+        return Ok(Status::Failed);
+    }
+    let is_worse = report.clients.iter().any(|client| client.changes.is_worse());
+    Ok(if is_worse { Status::Findings } else { Status::Clean })
 }
 
 /// Applies the `--pin` and `--adopt` edits, or prints them as a diff. Returns whether the edited standard
@@ -180,13 +190,13 @@ fn apply_edits(
 ) -> Result<bool, CliError> {
     let rewriting = RewriteOptions { pin: args.pin, adopt: args.adopt };
     crate::analysis::fix::finish_writes_on_signal();
+
     let mut rewritten = Vec::new();
-    let mut files = 0;
-    let mut piped = false;
-    for file_clients in clients.chunk_by(|one, other| one.file == other.file) {
+    for file_clients in clients.chunk_by(|client, next| client.file == next.file) {
         let file = file_clients[0].file;
         let before = &prepared.report.file(file).document;
         let after = rewriting.apply(before, file_clients);
+
         if !prepared.is_requested(file) {
             if before.source().bytes() != after.source().bytes() {
                 terminal.note(&format!("{} also needs changes; add it to the paths", before.source().name()));
@@ -200,16 +210,22 @@ fn apply_edits(
         }
         rewritten.push((file, after));
     }
+
     let old = upgrade.check(rewritten.iter().map(|(file, _)| prepared.report.file(*file).source()))?;
     let new = upgrade.check(rewritten.iter().map(|(_, after)| after.source()))?;
     let errors = new_errors(&old, &new);
+
+    let mut changed_files = 0;
+    let mut piped = false;
     for (file, after) in rewritten {
         let before = &prepared.report.file(file).document;
         let path = before.source().name();
-        if let Some(rule) = errors.get(path).filter(|_| before.source().bytes() != after.source().bytes()) {
+        let is_changed = before.source().bytes() != after.source().bytes();
+        if is_changed && let Some(rule) = errors.get(path) {
             terminal.warning(&format!("{}: {}", escaped(path), SideEffect::NewError(rule)));
             continue;
         }
+
         if args.diff {
             let style = terminal.look;
             if let Some(note) = write_patch(before, &after, style, terminal.verbatim_out())? {
@@ -221,9 +237,10 @@ fn apply_edits(
         } else {
             prepared.write(file, &after)?;
         }
-        files += usize::from(before.source().bytes() != after.source().bytes());
+        changed_files += usize::from(is_changed);
     }
+
     let would = if args.diff { "would be " } else { "" };
-    terminal.note(&format!("{} {would}changed", pluralize(files, "file")));
+    terminal.note(&format!("{} {would}changed", pluralize(changed_files, "file")));
     Ok(piped)
 }

@@ -67,39 +67,35 @@ impl Inquiry<'_> {
         if args.reading.paths.is_empty() {
             return Ok(Status::Clean);
         }
+
         let check = self.build_check(args, terminal)?;
-        let (mut run, _) = check.run_with_options(
-            GateOptions {
-                lists_clients: true,
-                names_assumed_release: !self.subjects.is_empty(),
-                ..GateOptions::default()
-            },
-            terminal,
-        )?;
+        let names_assumed_release = !self.subjects.is_empty();
+        let gate = GateOptions { lists_clients: true, names_assumed_release, ..GateOptions::default() };
+        let (mut run, _) = check.run_with_options(gate, terminal)?;
+
         let report = &mut run.report;
         let mut findings = std::mem::take(&mut report.findings);
         findings.extend(report.suppressed.drain(..).map(|suppressed| suppressed.finding));
-        let named = written_settings(&self.settings, report);
+        let named_lines = written_settings(&self.settings, report);
         let has_risk = self.subjects.iter().any(|subject| matches!(subject, Subject::Risk(_)));
         let hazards = if has_risk { Hazard::find_all(&findings, report) } else { Vec::new() };
+
         let (linked, mut others): (Vec<_>, Vec<_>) = findings.into_iter().partition(|finding| {
             let path = report.file(finding.file).document.source().name();
-            self.is_answered_by(finding)
-                || BLOCK_RULES.contains(&finding.rule) && named.iter().any(|(at, _)| at.starts_with(path))
+            let has_named_setting = || named_lines.iter().any(|(at, _)| at.starts_with(path));
+            self.is_answered_by(finding) || (BLOCK_RULES.contains(&finding.rule) && has_named_setting())
         });
         others.retain(|finding| finding.severity != Severity::Info);
         report.findings = linked;
         report.sort();
 
-        let mut settings = self.settings.clone();
-        if let Some(diagnosis) = self.diagnosis.filter(|_| self.subjects.is_empty()) {
-            settings.extend(diagnosis.key.iter().chain(&diagnosis.symptom.settings).cloned());
-        }
+        let settings = self.related_settings();
         let keys = settings.iter().filter_map(|name| KeyId::named_in_any_family(name).next());
         let shown: Vec<_> = self.subjects.iter().copied().chain(keys.map(Subject::Setting)).collect();
         let other_risks =
             Risk::ALL.into_iter().map(Subject::Risk).filter(|risk| has_risk && !shown.contains(risk));
         let assessed: Vec<_> = shown.iter().copied().chain(other_risks).collect();
+
         let mut clients = inspect_clients(&check.scope, |row, client, secrets| {
             assessed.iter().flat_map(|subject| subject.assess(row, client, secrets)).collect()
         })?;
@@ -110,8 +106,8 @@ impl Inquiry<'_> {
         // A finding answers a question about a symptom, so the clients that cannot cause it need no answer.
         if has_risk && self.diagnosis.is_some() && !args.verbose && !report.findings.is_empty() {
             clients.retain(|(row, statements)| {
-                let mut asked = statements.iter().filter(|one| shown.contains(&one.subject));
-                row.unread.is_some() || asked.any(|one| one.exposure != Exposure::Protected)
+                let mut asked = statements.iter().filter(|statement| shown.contains(&statement.subject));
+                row.unread.is_some() || asked.any(|statement| statement.exposure != Exposure::Protected)
             });
         }
 
@@ -126,6 +122,7 @@ impl Inquiry<'_> {
         } else if clients.is_empty() && report.findings.is_empty() {
             writeln!(out, "\nNo producer or consumer was found in these files.")?;
         }
+
         client_answers::write(&clients, &shown, style, out)?;
         if !self.subjects.is_empty() && !report.findings.is_empty() {
             self.has_cause.set(true);
@@ -136,10 +133,14 @@ impl Inquiry<'_> {
                 Format::Concise.write(report, style, out)?;
             }
         }
-        let cited = || clients.iter().flat_map(|(_, statements)| statements).filter(|one| one.is_written);
-        if cited().any(|one| one.exposure == Exposure::Exposed && self.subjects.contains(&one.subject)) {
+
+        let statements = || clients.iter().flat_map(|(_, statements)| statements);
+        let cited = || statements().filter(|statement| statement.is_written);
+        let mut exposed = cited().filter(|statement| statement.exposure == Exposure::Exposed);
+        if exposed.any(|statement| self.subjects.contains(&statement.subject)) {
             self.has_cause.set(true);
         }
+
         let mut lines = written_settings(&settings, report);
         lines.retain(|(at, _)| cited().all(|statement| statement.location != *at));
         write_section("related lines", lines.iter().map(|(at, text)| format!("{at}: {text}")), style, out)?;
@@ -166,6 +167,17 @@ impl Inquiry<'_> {
         Ok(Check { scope: build_scope(&args.reading, overrides)?, brokers, ..Check::default() })
     }
 
+    /// Returns the settings that the query names and, if there are no subjects, those of the diagnosis.
+    fn related_settings(&self) -> Vec<String> {
+        let mut settings = self.settings.clone();
+        if self.subjects.is_empty()
+            && let Some(diagnosis) = self.diagnosis
+        {
+            settings.extend(diagnosis.key.iter().chain(&diagnosis.symptom.settings).cloned());
+        }
+        settings
+    }
+
     fn is_empty(&self) -> bool {
         self.diagnosis.is_none() && self.subjects.is_empty() && self.settings.is_empty()
     }
@@ -178,7 +190,7 @@ impl Inquiry<'_> {
             finding.keys.iter().any(|key| is_spelling_of(key, name))
         };
         self.settings.iter().any(is_about)
-            || self.is_empty() && finding.severity != Severity::Info
+            || (self.is_empty() && finding.severity != Severity::Info)
             || self.diagnosis.is_some_and(|diagnosis| diagnosis.is_explained_by(finding))
     }
 }

@@ -32,12 +32,13 @@ pub(super) fn all(audience: &Audience) -> Vec<Entry> {
         TOPICS.iter().map(|topic| (topic.name, topic.text)).chain([(EXACTLY_ONCE, exactly_once::PAGE)]);
     let mut entries: Vec<_> = symptoms()
         .iter()
-        .filter(|one| audience.includes_symptom(one))
-        .map(|one| of_symptom(one, audience))
+        .filter(|symptom| audience.includes_symptom(symptom))
+        .map(|symptom| of_symptom(symptom, audience))
         .collect();
     entries.extend(topics.flat_map(|(name, text)| of_topic(name, text)));
     entries.extend(DeliveryGuarantee::ALL.map(of_guarantee));
     entries.extend(rules().iter().filter(|rule| audience.includes_rule(rule)).map(of_rule));
+
     let others =
         FrameworkKey::all().map(|key| key.name).chain(BrokerSetting::all().iter().map(|key| key.name));
     let described = Family::ALL.iter().flat_map(|family| KeyId::all_in(*family)).map(KeyId::name);
@@ -74,9 +75,10 @@ fn of_topic(name: &'static str, text: &'static str) -> Vec<Entry> {
             heading = line;
             continue;
         };
-        let (name, title, passage) = match item.split_once(": ").filter(|_| name == GLOSSARY) {
-            Some((term, meaning)) => (term, "a term".into(), meaning),
-            None => (name, format!("a topic, under \"{heading}\""), item),
+
+        let (name, title, passage) = match item.split_once(": ") {
+            Some((term, meaning)) if name == GLOSSARY => (term, "a term".into(), meaning),
+            _ => (name, format!("a topic, under \"{heading}\""), item),
         };
         let passages = vec![passage.into()];
         entries.push(Entry { name, title, passages, keywords: String::new(), weight: 0.7 });

@@ -22,6 +22,7 @@ pub(super) fn explain(
     let mut diagnoses = diagnose(text);
     // The findings about a named setting are more exact than those about any ignored one.
     diagnoses.retain(|diagnosis| settings.is_empty() || !diagnosis.symptom.any_ignored_setting);
+
     let mut inquiry = Inquiry { settings, ..Inquiry::default() };
     let Some((best, others)) = diagnoses.split_first() else {
         if let Some(code) = ErrorCode::find(text) {
@@ -31,33 +32,34 @@ pub(super) fn explain(
         if inquiry.settings.is_empty() {
             return Ok(None);
         }
+
         let title = format!("settings in this question: {}", inquiry.settings.join(", "));
         writeln!(terminal.out(), "{}", style.fill(&title, "", "  "))?;
         let status = inquiry.answer(args, terminal)?;
         write_key_pages(&inquiry.settings, terminal)?;
+
         let shown: Vec<_> = inquiry.settings.iter().map(String::as_str).collect();
         search::write_alternatives(text, &shown, &audience(args)?, style, terminal.out())?;
         return Ok(Some(status));
     };
+
     inquiry.diagnosis = Some(best);
     if best.symptom.risk.is_some() {
-        inquiry.subjects = diagnoses.iter().filter_map(|one| one.symptom.risk).map(Subject::Risk).collect();
+        inquiry.subjects =
+            diagnoses.iter().filter_map(|diagnosis| diagnosis.symptom.risk).map(Subject::Risk).collect();
     }
+
     write_title(best.symptom, style, terminal.out())?;
     let status = inquiry.answer(args, terminal)?;
     if inquiry.has_cause.get() && !args.verbose {
         writeln!(terminal.out(), "Use -v for the fix and the other possible causes.")?;
         return Ok(Some(status));
     }
+
     let audience = audience(args)?;
-    write(
-        best.symptom,
-        others,
-        Some(&audience).filter(|_| !args.reading.paths.is_empty()),
-        style,
-        terminal.out(),
-    )?;
-    if args.reading.paths.is_empty() {
+    let has_paths = !args.reading.paths.is_empty();
+    write(best.symptom, others, has_paths.then_some(&audience), style, terminal.out())?;
+    if !has_paths {
         write_key_pages(best.key.as_slice(), terminal)?;
     }
     if others.is_empty() && is_prose(text) && text.split_whitespace().count() > 2 {

@@ -42,17 +42,20 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
         statements.map(|statement| with_streams_switch(statement, client)).collect()
     })?;
     let audience = audience(args)?;
+
     let style = terminal.look;
     let out = terminal.out();
     writeln!(out, "Exactly-once needs three settings, and code that uses them.")?;
     for (guarantee, heading) in SETTINGS {
-        let mut lines =
-            sorted_unique(clients.iter().flat_map(|(row, found)| describe_client(row, found, guarantee)));
+        let mut lines = sorted_unique(
+            clients.iter().flat_map(|(row, statements)| describe_client(row, statements, guarantee)),
+        );
         if lines.is_empty() {
             lines.push(format!("missing: no {} was found in these files", guarantee.role()));
         }
         write_section(heading, lines, style, out)?;
     }
+
     let duties = DUTIES.iter().map(|duty| audience.select(duty)).filter(|duty| !duty.is_empty());
     let commits = audience.remaining_steps(&[Effect::AutoCommitOff]);
     write_section("what the code must still do", duties.chain(commits), style, out)?;
@@ -67,12 +70,14 @@ fn with_streams_switch(statement: Statement, client: &ResolvedClient<'_>) -> Sta
     if !is_derived || !Audience::traits_of(client).contains("streams") {
         return statement;
     }
+
     let Some(entry) = client.document.last(STREAMS_SWITCH) else {
         return Statement { text: format!("{STREAMS_SWITCH} is not set"), cites_default: false, ..statement };
     };
     let Some(mode) = PROCESSING_MODES.iter().find(|mode| entry.known_value() == Some(**mode)) else {
         return statement;
     };
+
     let location = format!("{}:{}", entry.source().name(), entry.line);
     Statement {
         location,
@@ -88,11 +93,12 @@ fn describe_client(
     statements: &[Statement],
     guarantee: DeliveryGuarantee,
 ) -> Vec<String> {
-    if let Some(reason) =
-        row.unread.as_ref().filter(|_| row.unread_role.is_none_or(|role| role == guarantee.role()))
+    if let Some(reason) = &row.unread
+        && row.unread_role.is_none_or(|role| role == guarantee.role())
     {
         return vec![format!("unknown: {}: {}", row.location(), for_people(reason))];
     }
+
     // A default has no line, and only in code does the client have one.
     let client = if is_source_code(&row.path) { row.location() } else { row.path.clone() };
     let describe = |Statement { exposure, location, is_written, text, .. }: &Statement| {
@@ -103,5 +109,9 @@ fn describe_client(
         };
         format!("{verdict}{}: {text}", if *is_written { location } else { &client })
     };
-    statements.iter().filter(|one| one.subject == Subject::Guarantee(guarantee)).map(describe).collect()
+    statements
+        .iter()
+        .filter(|statement| statement.subject == Subject::Guarantee(guarantee))
+        .map(describe)
+        .collect()
 }

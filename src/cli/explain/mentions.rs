@@ -38,18 +38,20 @@ pub(super) fn settings_in(text: &str) -> Vec<String> {
 
 /// Returns the name of the setting that a word spells, without its prefix.
 pub(super) fn proper_name(word: &str) -> Option<String> {
-    let known = |name: &str| match KeyId::named_in_any_family(name).next() {
+    let known_name = |name: &str| match KeyId::named_in_any_family(name).next() {
         Some(key) => Some(key.java_or_self().name().to_owned()),
         None => foreign_key::is_known(name).then(|| name.to_owned()),
     };
+
     let dotted = to_dotted(word.trim_end_matches("_CONFIG"));
     let in_spring = |name: String| match PropertyDescription::named(&name)?.key {
-        Some(key) => known(&key),
+        Some(key) => known_name(&key),
         None => Some(name),
     };
     let suffixes = dotted.match_indices('.').map(|(dot, _)| &dotted[dot + 1..]);
-    known(word)
-        .or_else(|| known(&dotted))
+
+    known_name(word)
+        .or_else(|| known_name(&dotted))
         .or_else(|| in_spring(word.into()))
         .or_else(|| {
             ["producer", "consumer", "listener"]
@@ -59,6 +61,6 @@ pub(super) fn proper_name(word: &str) -> Option<String> {
         .or_else(|| {
             let is_specific =
                 |name: &&str| name.contains('.') || *name == "acks" || dotted.ends_with("producer.retries");
-            suffixes.filter(is_specific).find_map(known)
+            suffixes.filter(is_specific).find_map(known_name)
         })
 }

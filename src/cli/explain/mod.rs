@@ -41,6 +41,7 @@ use crate::{
 pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     let log = PathBuf::from(&args.what);
     args.output.redirect(args.reading.named_files().chain(&args.broker.broker).chain([&log]), terminal)?;
+
     let has_paths = !args.reading.paths.is_empty();
     let is_page = to_page_name(&args.what) == txn_window::EXACTLY_ONCE;
     if is_page || asks_about(&args.what, &["exactly-once", "exactly_once"]) {
@@ -54,13 +55,16 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
         let general = txn_window::explain_exactly_once(&args.window, terminal)?;
         return Ok(if status == Status::Clean { general } else { status });
     }
+
     if let Some(flag) = args.window.first_set_flag() {
         return Err(CliError::Unused(flag));
     }
+
     let text =
         if args.what == "-" { read_text("<stdin>", Ok(io::stdin().lock()))? } else { args.what.clone() };
     let query = if asks_about(&text, &["monitor", "metric"]) { "metrics" } else { text.trim() };
     let style = terminal.look;
+
     // `ordering` is a topic, and with paths a symptom to look for.
     let is_symptom = has_paths && Topic::from_name(query).is_some() && !diagnose(query).is_empty();
     let mut page = if is_symptom { Vec::new() } else { render_page(query, style)? };
@@ -69,6 +73,7 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
         if args.what != "-" && Path::new(&args.what).exists() && !is_error_name(query) {
             return explain_path(args, terminal);
         }
+
         let definition = topics::definition(query);
         if let Some(definition) = definition {
             let gap = if diagnose(query).is_empty() { "" } else { "\n" };
@@ -77,6 +82,7 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
         if let Some(status) = errors::explain(query, mentions::settings_in(query), args, terminal)? {
             return Ok(status);
         }
+
         if let Some(definition) = definition {
             let term = definition.split(": ").next();
             search::write_alternatives(query, term.as_slice(), &audience(args)?, style, &mut page)?;
@@ -86,10 +92,12 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
             return errors::explain_unmatched(query, args, terminal);
         }
     } else if rule::rule(query).is_none() {
-        let name = Topic::from_name(query).and_then(Topic::guarantee).map_or(query, |one| one.name());
+        let name =
+            Topic::from_name(query).and_then(Topic::guarantee).map_or(query, |guarantee| guarantee.name());
         inquiry.subjects = guarantees_named(name).map(Subject::Guarantee).collect();
         inquiry.settings.extend(mentions::proper_name(query));
     }
+
     let mut status = Status::Clean;
     if !inquiry.subjects.is_empty() || !inquiry.settings.is_empty() {
         status = answer_before_page(&inquiry, args, terminal)?;
@@ -126,7 +134,9 @@ fn explain_path(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status, C
     let path = Path::new(&args.what);
     let is_input =
         path.is_dir() || path.file_name().is_some_and(|name| reader::is_candidate(&name.to_string_lossy()));
-    if !is_input || path.is_file() && path.extension().is_some_and(|extension| extension == "json") {
+    let is_json_file = || path.is_file() && path.extension().is_some_and(|extension| extension == "json");
+
+    if !is_input || is_json_file() {
         let text = read_text(&args.what, File::open(path))?;
         if let Some(status) = errors::explain(&text, Vec::new(), args, terminal)? {
             return Ok(status);
@@ -138,6 +148,7 @@ fn explain_path(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status, C
             args.what
         )));
     }
+
     let mut args = args.clone();
     let working_dir = current_dir();
     args.reading.paths.push(PathSpeller::new(&working_dir).respell(path, &working_dir));

@@ -30,33 +30,38 @@ pub(super) struct Hit {
 pub(super) fn rank(query: &str, shown: &[&str], audience: &Audience) -> Vec<Hit> {
     let entries = entries::all(audience);
     let texts: Vec<_> = entries.iter().map(full_text).collect();
+
     let query: String = query.chars().take(MAX_QUERY_CHARACTERS).collect();
     let is_name = !query.contains(char::is_whitespace);
     let query = if is_name { query } else { correct_typos(&query, &texts) };
     let wanted = terms(&query);
     let wanted_stems = stems(&query);
+
     let documents: Vec<_> = texts.iter().map(|text| terms(text)).collect();
     let scores = bm25_scores(&wanted, &documents).into_iter().enumerate().filter(|(_, score)| *score > 0.0);
     let mut scores: Vec<_> = scores.map(|(index, score)| (index, score * entries[index].weight)).collect();
-    scores.sort_by(|one, other| other.1.total_cmp(&one.1).then(one.0.cmp(&other.0)));
+    scores.sort_by(|(index, score), (other_index, other_score)| {
+        other_score.total_cmp(score).then(index.cmp(other_index))
+    });
 
     let has_most_words = |index: usize| {
-        let own = stems(&texts[index]);
+        let entry_stems = stems(&texts[index]);
         if is_name {
-            own.windows(wanted_stems.len()).any(|run| run == wanted_stems)
+            entry_stems.windows(wanted_stems.len()).any(|run| run == wanted_stems)
         } else {
-            wanted_stems.iter().filter(|stem| own.contains(stem)).count() * 2 > wanted_stems.len()
+            wanted_stems.iter().filter(|stem| entry_stems.contains(stem)).count() * 2 > wanted_stems.len()
         }
     };
     let mut names: HashSet<_> = shown.iter().copied().collect();
     let best = scores.into_iter().map(|(index, _)| index);
     let best =
         best.filter(|index| (!is_name || has_most_words(*index)) && names.insert(entries[*index].name));
+
     let hits = best.take(MAX_RESULTS).map(|index| {
         let Entry { name, title, passages, .. } = &entries[index];
         let passage = passages.iter().rev().max_by_key(|passage| {
-            let own = terms(passage);
-            wanted.iter().filter(|term| own.contains(term)).count()
+            let passage_terms = terms(passage);
+            wanted.iter().filter(|term| passage_terms.contains(term)).count()
         });
         Hit { name, title: title.clone(), passage: passage.cloned(), has_most_words: has_most_words(index) }
     });
@@ -69,11 +74,12 @@ fn full_text(Entry { name, title, passages, keywords, .. }: &Entry) -> String {
 
 /// Replaces each word that no text has with one that is a single edit away.
 fn correct_typos(query: &str, texts: &[String]) -> String {
-    let known: BTreeSet<_> = texts.iter().flat_map(|text| words(text)).collect();
+    let vocabulary: BTreeSet<_> = texts.iter().flat_map(|text| words(text)).collect();
     let correct = |word: String| {
-        let is_suspect = word.len() >= MIN_CORRECTED_LENGTH && !known.contains(&word);
-        let near = || known.iter().find(|other| strsim::osa_distance(&word, other) == 1).cloned();
-        is_suspect.then(near).flatten().unwrap_or(word)
+        if word.len() < MIN_CORRECTED_LENGTH || vocabulary.contains(&word) {
+            return word;
+        }
+        vocabulary.iter().find(|other| strsim::osa_distance(&word, other) == 1).cloned().unwrap_or(word)
     };
     words(query).into_iter().map(correct).collect::<Vec<_>>().join(" ")
 }
@@ -112,7 +118,7 @@ fn bm25_scores(query: &[String], documents: &[Vec<String>]) -> Vec<f32> {
         let matching = documents.iter().filter(|document| document.contains(term)).count() as f32;
         let rarity = (1.0 + (total - matching + 0.5) / (matching + 0.5)).ln();
         for (score, document) in scores.iter_mut().zip(documents) {
-            let count = document.iter().filter(|own| *own == term).count() as f32;
+            let count = document.iter().filter(|candidate| *candidate == term).count() as f32;
             let length = document.len() as f32 / mean_length;
             *score += rarity * (count * (K1 + 1.0) / (count + K1 * (1.0 - B + B * length)));
         }

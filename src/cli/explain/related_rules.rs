@@ -37,14 +37,16 @@ pub(super) fn rules_for_foreign_key(name: &str) -> Vec<&'static str> {
             matches!(rule.predicate, Predicate::Require(key, test) if reads(&key) || in_test(&test));
         required || rule.when.iter().any(|(key, test)| reads(key) || in_test(test))
     };
-    let in_client = Foreign::named(name).map(Foreign::rule);
-    let is_related = |rule: &&'static Rule| {
-        in_client == Some(rule.id)
-            || compares(rule)
-            || matches!(rule.definition().native, Some(NativeRule::File(_)))
-                && !rule.bad.is_empty()
-                && rule.bad.iter().all(|example| example_reports_key(rule, example, name))
+
+    let reports_in_every_example = |rule: &'static Rule| {
+        matches!(rule.definition().native, Some(NativeRule::File(_)))
+            && !rule.bad.is_empty()
+            && rule.bad.iter().all(|example| example_reports_key(rule, example, name))
     };
+
+    let in_client = Foreign::named(name).map(Foreign::rule);
+    let is_related =
+        |rule: &&'static Rule| in_client == Some(rule.id) || compares(rule) || reports_in_every_example(rule);
     rules().iter().filter(is_related).map(|rule| rule.id).collect()
 }
 
@@ -58,7 +60,7 @@ fn concerns_key(rule: &'static Rule, key: KeyId) -> bool {
             // A condition counts if it requires the key to be set, or to have a particular value while unset.
             let is_subject = |(key_ref, test): &(KeyRef, KeyTest)| {
                 let is_specific =
-                    test.written == Some(true) || test.written.is_some() && test.equals.is_some();
+                    test.written == Some(true) || (test.written.is_some() && test.equals.is_some());
                 is_specific && key_ref.key() == Some(key)
             };
             let requires_idempotence =
@@ -95,6 +97,7 @@ fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) ->
     let mut options = Options { complete: example.complete, rules: RuleSet::NONE, ..Options::default() };
     options.rules.set(rule, true);
     let clients = VersionSet::one(example.client.unwrap_or(Version::NEWEST));
+
     let read: Vec<(Document, Classification)> = example
         .files
         .iter()
@@ -109,6 +112,7 @@ fn example_reports_key(rule: &'static Rule, example: &RuleExample, key: &str) ->
         document,
         classification,
     });
+
     let mut findings: Vec<_> = files.clone().flat_map(|file| check(&file, clients, &options)).collect();
     findings.extend(check_together(&files.map(|file| (file, clients)).collect::<Vec<_>>(), &options));
     findings.iter().any(|finding| finding.keys.iter().any(|name| name == key))

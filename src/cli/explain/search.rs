@@ -44,12 +44,14 @@ pub(super) fn write_suggestions(
     if is_misspelt_setting || !hits.iter().any(|hit| hit.has_most_words || is_about_kafka(query)) {
         return Err(unknown_query_error(query, &hits));
     }
+
     let introduction = if hits.first().is_some_and(|hit| has_name(hit, query)) {
         "Run `ackward explain NAME` for a whole entry."
     } else {
         "No exact match. These entries are the closest, and may not be your problem. Run `ackward explain NAME` for one."
     };
     writeln!(out, "{}", style.fill_prose(introduction, "", ""))?;
+
     for Hit { name, title, passage, .. } in &hits {
         let passage = passage.as_ref().map(|passage| format!("\n- {passage}")).unwrap_or_default();
         write_topic(&format!("\n{name}: {title}{passage}"), style, out)?;

@@ -39,7 +39,9 @@ pub(super) fn run(args: &InitArgs, terminal: &mut Terminal) -> Result<Status, Cl
     let hooks = args.hook.then(|| Hooks::find(&working_dir)).transpose()?;
     let client = args.client.as_deref().map(str::trim).filter(|spec| *spec != "auto");
     if let Some(spec) = client {
-        ReleaseSpec::parse(spec)?.notes.iter().for_each(|note| terminal.note(note));
+        for note in &ReleaseSpec::parse(spec)?.notes {
+            terminal.note(note);
+        }
     }
 
     let existing = if args.hook { config_in_effect(&working_dir)? } else { None };
@@ -77,19 +79,19 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
         File::create_new(working_dir.join(FILE_NAME)).and_then(|mut file| file.write_all(text.as_bytes()));
     written.map_err(|error| CliError::Write { path: FILE_NAME.into(), error })?;
 
-    let known = survey.describe_releases();
-    let release = match (&client, &known) {
+    let detected = survey.describe_releases();
+    let release = match (&client, &detected) {
         (Some(client), _) => format!(", client {client}"),
         (None, Some((release, because))) => format!(", {release} ({because})"),
         (None, None) => String::new(),
     };
-    let found = pluralize(survey.configurations, "client configuration");
-    terminal.note(&format!("created {FILE_NAME}; {found} found{release}"));
+    let configurations = pluralize(survey.configurations, "client configuration");
+    terminal.note(&format!("created {FILE_NAME}; {configurations} found{release}"));
 
     if client.is_some() {
         return Ok(());
     }
-    if known.is_none() {
+    if detected.is_none() {
         terminal.note(&format!(
             "the client release is unknown, so the check for 3.0.0 is off; next, set `client` in {FILE_NAME}"
         ));

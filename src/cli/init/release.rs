@@ -56,6 +56,8 @@ pub(super) fn expect_configured(spec: &str, survey: &Survey, working_dir: &Path)
     Err(contradiction(spec, &format!("{} ({})", configured.value, configured.by)))
 }
 
-fn contradiction(spec: &str, known: &str) -> CliError {
-    CliError::Unread(format!("--client {spec} differs from {known}, so nothing was written; omit --client"))
+fn contradiction(spec: &str, configured: &str) -> CliError {
+    CliError::Unread(format!(
+        "--client {spec} differs from {configured}, so nothing was written; omit --client"
+    ))
 }

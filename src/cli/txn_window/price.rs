@@ -50,6 +50,7 @@ fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String
         let call = if request.client.family() == Family::Java { "send()" } else { "a flush" };
         sentences.push(format!("In an outage, {call} and the commit can block for {time}."));
     }
+
     if let Some(time) = longest(|limit| limit.id == key::SESSION_TIMEOUT_MS) {
         sentences.push(format!("A consumer that stops without close() keeps its partitions for {time}."));
         if request.driver == Some(Driver::Streams) {
@@ -59,6 +60,7 @@ fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String
             );
         }
     }
+
     if let Some(time) = longest(|limit| limit.id == key::MAX_POLL_INTERVAL_MS) {
         sentences.push(format!("A stuck consumer keeps its partitions for {time}."));
     }
@@ -87,6 +89,7 @@ fn price_of_pause(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String>
         };
         sentences.push(format!("{condition}, a pause above {longest} can abort {result}."));
     }
+
     if let Some(limit) = remaining {
         let longest = limit.longest_pause.unwrap_or(longest);
         sentences.push(format!("Even with this plan, a pause above {longest} can abort {result}."));
