@@ -44,6 +44,7 @@ pub(super) fn code_actions(
         let includes = |parent: &CodeActionKind| format!("{kind}.").starts_with(&format!("{parent}."));
         params.context.only.as_ref().is_none_or(|kinds| kinds.iter().any(includes))
     };
+
     let mut actions = Vec::new();
     if is_requested(CodeActionKind::QuickFix.as_str()) {
         let selected = findings.iter().filter(|(_, Diagnostic { range, .. })| {
@@ -95,18 +96,21 @@ impl ActionBuilder<'_> {
     fn fix_all<'s>(&self, findings: impl Iterator<Item = &'s DisplayFinding<'s>>) -> Option<CodeAction> {
         let mut edits = Vec::<Edit>::new();
         let mut fixed = Vec::new();
+
         for DisplayFinding { finding, fix, .. } in findings {
             let is_disjoint = |new: &Edit| {
                 new.file == finding.file
                     && edits.iter().all(|old| old.span.end < new.span.start || new.span.end < old.span.start)
             };
-            if let Some(shown) =
-                fix.as_ref().filter(|shown| shown.fix.safe && shown.fix.edits.iter().all(is_disjoint))
+            if let Some(shown) = fix
+                && shown.fix.safe
+                && shown.fix.edits.iter().all(is_disjoint)
             {
                 edits.extend(shown.fix.edits.iter().cloned());
                 fixed.push(*finding);
             }
         }
+
         Some(CodeAction {
             title: "Apply ackward's safe fixes".into(),
             kind: Some(CodeActionKind::new(FIX_ALL)),
@@ -127,6 +131,7 @@ impl ActionBuilder<'_> {
         if !fixed.is_empty() && !new_errors(self.report, &self.report_after_edits(&by_file)?).is_empty() {
             return None;
         }
+
         if !self.editor.supports_versioned_edits() {
             let changes = files.map(|((uri, _), edits)| (uri, edits)).collect();
             return Some(WorkspaceEdit { changes: Some(changes), ..WorkspaceEdit::default() });
@@ -158,14 +163,19 @@ impl ActionBuilder<'_> {
         let before = &self.report.file(file).document;
         let source = before.source();
         let after = reader::read(Source::new(source.name(), fix::apply_edits(source, edits)?));
-        let reported: Vec<Span> =
-            fixed.iter().filter(|one| one.file == file).filter_map(|one| one.span).collect();
-        let all = Vec::from_iter(edits);
+
+        let edits_to_verify = Vec::from_iter(edits);
         if fixed.is_empty() {
-            fix::verify_comments(before, &after, &all).ok()?;
+            fix::verify_comments(before, &after, &edits_to_verify).ok()?;
         } else {
-            fix::verify(before, &after, &all, &reported).ok()?;
+            let reported: Vec<Span> = fixed
+                .iter()
+                .filter(|finding| finding.file == file)
+                .filter_map(|finding| finding.span)
+                .collect();
+            fix::verify(before, &after, &edits_to_verify, &reported).ok()?;
         }
+
         let converted = edits.iter().map(|edit| {
             let bytes = fix::encode_edit_text(edit, source);
             let new_text = match source.encoding() {
@@ -174,6 +184,7 @@ impl ActionBuilder<'_> {
             };
             TextEdit { range: self.document.range(source, edit.span), new_text }
         });
+
         // An edit cannot remove a byte order mark that the editor hides.
         let effective =
             converted.filter(|edit| edit.range.start != edit.range.end || !edit.new_text.is_empty());

@@ -51,6 +51,7 @@ impl CheckedDocument {
             .and_then(|file| file.with_texts(Arc::clone(&texts)).check(baseline, &mut notices))
             .map_err(|error| notices.error(&error))
             .unwrap_or_default();
+
         let NoticeCollector { errors, mut log, .. } = notices;
         log.extend(
             report.not_checked.iter().map(|gap| format!("{}: not checked: {}", gap.path, gap.because)),
@@ -58,6 +59,7 @@ impl CheckedDocument {
         if report.cap_findings(MAX_FINDINGS) > 0 {
             log.push(format!("findings omitted: the limit is {MAX_FINDINGS} for each rule and file"));
         }
+
         let findings = DisplayFinding::all(&report)
             .map(|shown| finding_to_diagnostic(&shown, &report, document, editor))
             .collect();
@@ -105,8 +107,9 @@ fn finding_to_diagnostic(
             message: shown.message.clone(),
         });
     let help = shown.help.as_ref().map(|help| format!("\nhelp: {help}")).unwrap_or_default();
-    let link = display::rule_url(finding.rule).filter(|_| editor.supports_code_description());
+    let link = if editor.supports_code_description() { display::rule_url(finding.rule) } else { None };
     let span = finding.span.or_else(|| source.line_span(1)).unwrap_or_default();
+
     let diagnostic = Diagnostic {
         severity: Some(match finding.severity {
             Severity::Error => DiagnosticSeverity::Error,

@@ -28,6 +28,7 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
         values: Vec::new(),
         notes: Vec::new(),
     };
+
     let mut range = None;
     let mut all_releases = VersionSet::NONE;
     for (config, releases) in clients.configs() {
@@ -36,6 +37,7 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
             for version in releases.clients.iter() {
                 page.add_target(&config, &target, version, &secrets);
             }
+
             let library = releases
                 .clients
                 .family()
@@ -49,6 +51,7 @@ pub(super) fn hover(document: OpenDocument<'_>, position: Position, markup: Mark
             range = Some(target.range);
         }
     }
+
     (!page.definitions.is_empty())
         .then(|| Hover { contents: markup.content(page.render(all_releases)).into(), range })
 }
@@ -76,6 +79,7 @@ fn targets_at<'a>(
             locations.extend(anchors.map(|anchor| (&*setting.key, &*at.raw_key, anchor)));
         }
     }
+
     let in_document = locations.into_iter().filter(|(.., anchor)| document.is_same_file(&anchor.source));
     let targets = in_document.map(|(key, raw_key, at)| HoverTarget {
         key,
@@ -92,8 +96,8 @@ fn targets_at<'a>(
 type Lines = Vec<(String, VersionSet)>;
 
 fn merge_line(lines: &mut Lines, line: String, releases: VersionSet) {
-    match lines.iter_mut().find(|(known, _)| *known == line) {
-        Some((_, known)) => *known = known.union(releases),
+    match lines.iter_mut().find(|(listed, _)| *listed == line) {
+        Some((_, listed_releases)) => *listed_releases = listed_releases.union(releases),
         None => lines.push((line, releases)),
     }
 }
@@ -130,11 +134,12 @@ impl HoverContent<'_> {
             let clients = ClientOfFile::resolve(config, release, None);
             resolved.extend(clients.iter().filter_map(|client| resolve_client_key(client, target.key)));
         }
+
         let is_passed_through = |property: &PropertyDescription| {
             property.key.as_ref().is_some_and(|key| target.raw_key.contains(key))
         };
-        if let Some(property) =
-            PropertyDescription::named(target.raw_key).filter(|property| !is_passed_through(property))
+        if let Some(property) = PropertyDescription::named(target.raw_key)
+            && !is_passed_through(&property)
         {
             let line = format!(
                 "{}: {}, read by Spring",
@@ -143,6 +148,7 @@ impl HoverContent<'_> {
             );
             merge_line(&mut self.definitions, line, release);
         }
+
         let source = config.document.source();
         let file = if self.document.is_same_file(source) {
             String::new()
@@ -155,6 +161,7 @@ impl HoverContent<'_> {
             config.document.label()
         };
         let label = label.map(|label| format!(" ({label})")).unwrap_or_default();
+
         for HoverValue { info, client, value, origin } in resolved {
             let definition = format!("{}: {}", markup.code(info.name), markup.text(&info.summary()));
             merge_line(&mut self.definitions, definition, release);
@@ -166,14 +173,15 @@ impl HoverContent<'_> {
         }
     }
 
-    fn render(&self, all: VersionSet) -> String {
+    fn render(&self, all_releases: VersionSet) -> String {
         let qualify = |(line, releases): &(String, VersionSet)| {
-            if *releases == all {
+            if *releases == all_releases {
                 line.clone()
             } else {
-                format!("{line} (on {})", render::format_releases(*releases, all))
+                format!("{line} (on {})", render::format_releases(*releases, all_releases))
             }
         };
+
         let mut values: Vec<String> = self.values.iter().take(MAX_VALUES).map(qualify).collect();
         if self.values.len() > MAX_VALUES {
             values.push(format!(
@@ -182,9 +190,12 @@ impl HoverContent<'_> {
                 self.markup.code("ackward effective")
             ));
         }
+
         let mut paragraphs: Vec<String> = self.definitions.iter().map(qualify).collect();
         paragraphs.extend(self.description.map(|text| self.markup.text(text)));
-        paragraphs.extend((!values.is_empty()).then(|| format!("Effective value:\n{}", values.join("\n"))));
+        if !values.is_empty() {
+            paragraphs.push(format!("Effective value:\n{}", values.join("\n")));
+        }
         paragraphs.extend(self.notes.iter().map(|(note, _)| note.clone()));
         paragraphs.join("\n\n")
     }
@@ -200,13 +211,14 @@ fn resolve_framework_key(
     let name = config.settings.explicit.iter().find(|setting| setting.by == SetBy::Entry(entry.index))?.key;
     let info = KeyInfo::framework_keys(config, version)
         .find(|info| info.name == name && KeyId::named(name).is_none())?;
+
     let show =
         |value| if is_public_setting(name, value) { redacted(name, value).into() } else { HIDDEN.into() };
     let is_invalid = entry.known_value().is_some_and(|value| !info.accepts(value));
     Some(HoverValue {
         info,
         client: config.role.to_string(),
-        value: entry.known_value().filter(|_| !is_invalid).map(show),
+        value: if is_invalid { None } else { entry.known_value().map(show) },
         origin: entry.describe() + if is_invalid { ": invalid" } else { "" },
     })
 }
@@ -220,10 +232,11 @@ fn resolve_client_key(client: &ClientOfFile<'_>, key: &str) -> Option<HoverValue
         .find(|setting| matches!(setting.by, Some(SetBy::Entry(entry)) if has_key(entry)))
         .or_else(|| {
             let is_ignored = client.ignored.iter().any(|ignored| has_key(ignored.entry));
-            let matches = |name| key == name || is_ignored && key.ends_with(name);
+            let matches = |name| key == name || (is_ignored && key.ends_with(name));
             let named = settings().filter(|setting| matches(setting.definition.key.name()));
             named.max_by_key(|setting| setting.definition.key.name().len())
         })?;
+
     let (value, origin) = client.describe_setting(effective, setting);
     Some(HoverValue {
         info: KeyInfo::for_client_key(setting.definition, effective.version),

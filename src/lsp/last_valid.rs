@@ -21,6 +21,7 @@ impl LastValid {
         let above = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
         let reversed = old[above..].iter().rev().zip(new[above..].iter().rev());
         let below = reversed.take_while(|(old, new)| old == new).count();
+
         let moved = |diagnostic: &Diagnostic| {
             let mut diagnostic = Diagnostic { related_information: None, ..diagnostic.clone() };
             let range = &mut diagnostic.range;

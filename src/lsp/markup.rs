@@ -14,8 +14,12 @@ impl Markup {
     /// Formats a key or value as inline code.
     pub(super) fn code(self, text: &str) -> String {
         let text = escaped(if text.is_empty() { "\"\"" } else { text });
+        if self == Self::PlainText {
+            return text.into();
+        }
+
+        // The fence must be longer than any run of backticks in the text.
         match text.split(|char| char != '`').map(str::len).max().unwrap_or(0) {
-            _ if self == Self::PlainText => text.into(),
             0 => format!("`{text}`"),
             longest => format!("{0} {text} {0}", "`".repeat(longest + 1)),
         }
@@ -26,8 +30,8 @@ impl Markup {
     pub(super) fn text(self, text: &str) -> String {
         let is_plain = |word: &str| {
             word.chars().all(|char| char.is_alphanumeric() || "\"'(),-./:;=_".contains(char))
-// An underscore inside a word is not emphasis.
-&& word.split('_').skip(1).all(|part| part.starts_with(char::is_alphanumeric))
+                // An underscore inside a word is not emphasis.
+                && word.split('_').skip(1).all(|part| part.starts_with(char::is_alphanumeric))
                 && !word.contains("//")
                 && !word.contains("www.")
         };

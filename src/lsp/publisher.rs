@@ -115,13 +115,16 @@ impl Publisher {
         if version != old_version || diagnostics != old {
             notifications.push(diagnostics_notification(uri, version, diagnostics.clone()));
         }
+
         // Many editors do not show the diagnostics of a closed file, and this error suppresses all findings.
-        let has_error = |diagnostics: &[Diagnostic]| diagnostics.iter().any(|one| one.code.is_none());
+        let has_error =
+            |diagnostics: &[Diagnostic]| diagnostics.iter().any(|diagnostic| diagnostic.code.is_none());
         if version.is_none() && has_error(&diagnostics) && !has_error(&old) {
             let message = format!("ackward cannot check files because {} is invalid", key.display());
             let params = ShowMessageParams { kind: MessageType::Error, message: escaped(&message).into() };
             notifications.push(Notification::new("window/showMessage".into(), params));
         }
+
         if version.is_some() || !diagnostics.is_empty() {
             self.published.insert(key.into(), (version, diagnostics));
         }

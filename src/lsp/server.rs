@@ -47,6 +47,7 @@ pub(crate) fn serve(
     let messages = transport::spawn_reader(input);
     let mut server =
         Server { workspace: Workspace { baseline, ..Workspace::default() }, ..Server::default() };
+
     loop {
         server.outbox.drain(..).try_for_each(|message| message.write(&mut output))?;
         let message = match messages.recv_timeout(server.delay()) {
@@ -56,6 +57,7 @@ pub(crate) fn serve(
             }
             waiting => waiting.or_else(|_| messages.recv()),
         };
+
         match message {
             Ok(Ok(Message::Request(request))) => server.on_request(request),
             Ok(Ok(Message::Notification(event))) if event.method != "exit" => server.on_notification(event),
@@ -89,8 +91,10 @@ struct Server {
 impl Server {
     /// How long to wait for another message before the next check.
     fn delay(&self) -> Duration {
-        let edit = self.last_edit.filter(|_| !self.publisher.is_edited_document_stale());
-        edit.map_or(Duration::ZERO, |edit| TYPING_PAUSE.saturating_sub(edit.elapsed()))
+        if self.publisher.is_edited_document_stale() {
+            return Duration::ZERO;
+        }
+        self.last_edit.map_or(Duration::ZERO, |edit| TYPING_PAUSE.saturating_sub(edit.elapsed()))
     }
 
     fn check_next(&mut self) {
@@ -132,7 +136,10 @@ impl Server {
                 // Editors wait for the hovers of all servers, also in files that configure no client.
                 let is_unrelated =
                     self.publisher.result(&key).is_some_and(|checked| checked.report.files.is_empty());
-                let document = self.workspace.document(&key).filter(|_| !is_unrelated);
+                if is_unrelated {
+                    return Ok(Value::Null);
+                }
+                let document = self.workspace.document(&key);
                 Ok(json!(document.and_then(|document| hover(document, position, self.editor.hover_markup()))))
             }
             (_, "textDocument/completion") => {
@@ -192,6 +199,7 @@ impl Server {
             "workspace/didChangeWorkspaceFolders" => self.did_change_workspace_folders(parse_params(params)?),
             _ => return Ok(()),
         }
+
         self.has_work = true;
         Ok(())
     }
@@ -220,7 +228,10 @@ impl Server {
         let Some(buffer) = self.workspace.buffers.get_mut(&key) else { return };
         self.last_edit = Some(Instant::now());
         buffer.version = params.text_document.version;
-        params.content_changes.into_iter().for_each(|change| buffer.apply_change(change));
+        for change in params.content_changes {
+            buffer.apply_change(change);
+        }
+
         self.publisher.invalidate(|checked| checked.depends_on_contents_of(&key));
         self.publisher.invalidate_document(&key);
     }

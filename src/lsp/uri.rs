@@ -30,8 +30,11 @@ pub(super) fn from_path(path: &Path) -> Uri {
 pub(super) fn file_name(uri: &Uri, language: &str) -> String {
     let path = uri.0.split(['?', '#']).next().unwrap_or_default();
     let name = path.rsplit(['/', '\\', ':']).next().unwrap_or_default().trim_end_matches('.');
+    if name.contains('.') {
+        return name.into();
+    }
+
     let extension = match language {
-        _ if name.contains('.') => return name.into(),
         "go" | "java" | "json" | "scala" | "sql" | "yaml" => language,
         "kotlin" => "kt",
         "python" => "py",

@@ -95,7 +95,10 @@ impl OpenDocument<'_> {
     }
 
     pub(super) fn baseline(self) -> Option<PathBuf> {
-        let path = self.workspace.baseline.as_ref().filter(|_| self.buffer.is_local_file())?;
+        if !self.buffer.is_local_file() {
+            return None;
+        }
+        let path = self.workspace.baseline.as_ref()?;
         Some(normalize_path(self.root.join(path)))
     }
 

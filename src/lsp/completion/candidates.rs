@@ -42,17 +42,17 @@ pub(super) fn find(
         clients.configs().map(|(config, _)| config.document.source_kind(None)).collect();
     let typed = format!("{}{}", cursor.parents, cursor.key);
     let is_application = application::has_application_file_name(file_name);
+
+    let may_be_spring =
+        source_kinds.contains(&Some("spring")) || (source_kinds.is_empty() && "spring.".starts_with(&typed));
     let mut candidates = Vec::new();
-    if typed.starts_with("spring.k")
-        || is_application
-            && (source_kinds.contains(&Some("spring"))
-                || source_kinds.is_empty() && "spring.".starts_with(&typed))
-    {
+    if typed.starts_with("spring.k") || (is_application && may_be_spring) {
         candidates.extend(
             spring_properties(cursor, clients.project_settings.clients.newest()?)
                 .chain(spring_map_prefixes(cursor)),
         );
     }
+
     // A new file configures no client until it has a key, but its name may indicate its purpose.
     if source_kinds.is_empty()
         && !is_application
@@ -66,6 +66,7 @@ pub(super) fn find(
             &cursor.text_with_keys(&[key::BOOTSTRAP_SERVERS.name().into()]),
         )?;
     }
+
     candidates.extend(probe_typed_prefixes(document, cursor)?);
     for (config, releases) in
         clients.configs().filter(|(config, _)| document.is_same_file(config.document.source()))
@@ -137,6 +138,7 @@ fn insertable_keys(config: &ClientConfig<'_>, version: Version, cursor: &Cursor<
             && cursor.siblings.contains(&(entry.line, &*document.name_of(entry.key)))
     });
     let prefix = config.prefix(None, &[version]);
+
     let spelled = available_keys(config, version).into_iter().filter_map(|(key, info)| {
         let full = document.name_of(&format!("{prefix}{key}"));
         // A bare key or an environment variable does not determine its position in a nested file.
@@ -145,8 +147,10 @@ fn insertable_keys(config: &ClientConfig<'_>, version: Version, cursor: &Cursor<
             && (is_full_path || !document.is_part() || document.syntax() == Syntax::Environment);
         let name = if is_in_client_block {
             &full
+        } else if fits_anywhere {
+            strip_parents(&full, cursor)?
         } else {
-            strip_parents(&full, cursor).filter(|_| fits_anywhere)?
+            return None;
         };
         make_candidate(config, cursor, name.into(), &key, info)
     });
@@ -176,6 +180,7 @@ fn make_candidate(
 fn available_keys(config: &ClientConfig<'_>, version: Version) -> Vec<(String, KeyInfo)> {
     let mut keys: Vec<_> =
         KeyInfo::framework_keys(config, version).map(|info| (info.name.to_owned(), info)).collect();
+
     for client in config.resolve(version) {
         let prefixes = config.prefixes(client.inner, version);
         let definitions =
@@ -184,6 +189,7 @@ fn available_keys(config: &ClientConfig<'_>, version: Version) -> Vec<(String, K
                     && ![Trait::Hidden, Trait::Deprecated].into_iter().any(|flag| definition.has_trait(flag))
                     && client.effective.role.client().is_none_or(|client| definition.is_used_by(client))
             });
+
         for definition in definitions {
             let info = KeyInfo::for_client_key(definition, version);
             for name in definition.key.aliases().chain([info.name]) {

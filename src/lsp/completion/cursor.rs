@@ -41,17 +41,21 @@ impl<'a> Cursor<'a> {
             .map_while(|number| source.line_span(number))
             .map(|span| CursorLine::new(&text[span.start..span.end]));
         let lines: Vec<CursorLine<'_>> = lines.collect();
+
         let is_continuation = number > 1 && lines[number - 2].rest.ends_with('\\');
-        if is_continuation
-            || !(is_yaml(name.as_ref()) || reader::is_properties(name) || env::is_env_file_name(name))
-        {
+        let is_yaml_file = is_yaml(name.as_ref());
+        let is_supported = is_yaml_file || reader::is_properties(name) || env::is_env_file_name(name);
+        if is_continuation || !is_supported {
             return None;
         }
+
         let line = source.line_span(number)?;
-        let (before, after) = (CursorLine::new(&text[line.start..offset]), &text[offset..line.end]);
+        let before = CursorLine::new(&text[line.start..offset]);
+        let after = &text[offset..line.end];
         let is_in_value = !before.rest.is_empty();
         let typed = if is_in_value { before.last_value()? } else { before.key };
         let remainder = after.trim_start_matches(is_word_character);
+
         let mut cursor = Self {
             text,
             line,
@@ -59,13 +63,14 @@ impl<'a> Cursor<'a> {
             key: before.key,
             is_in_value,
             replaced: Span::new(offset - typed.len(), line.end - remainder.len()),
-            is_in_map: is_yaml(name.as_ref()) && !before.lead.contains('-'),
+            is_in_map: is_yaml_file && !before.lead.contains('-'),
             is_embedded: before.lead.contains('-'),
             parents: String::new(),
             siblings: Vec::new(),
         };
+
         cursor.find_siblings(&lines, number);
-        if is_yaml(name.as_ref()) {
+        if is_yaml_file {
             cursor.find_parents(&lines[..number - 1]);
         }
         Some(cursor)

@@ -51,7 +51,7 @@ fn key_completions(cursor: &Cursor<'_>, candidates: &[KeyCandidate], range: Rang
             _ => "",
         };
         let kind = if is_setting { CompletionItemKind::Property } else { CompletionItemKind::Module };
-        let detail = is_setting.then(|| completion_detail(candidate)).flatten();
+        let detail = if is_setting { completion_detail(candidate) } else { None };
         Some(CompletionItem { detail, ..completion_item(label, kind, range, format!("{label}{separator}")) })
     });
     items.collect()
@@ -64,8 +64,14 @@ fn label<'a>(
     KeyCandidate { name, flat_length, .. }: &'a KeyCandidate,
 ) -> Option<&'a str> {
     let typed = name.find(cursor.prefix())? + cursor.prefix().len();
-    let nested = name.get(typed..name.len().saturating_sub(*flat_length)).filter(|_| cursor.is_in_map);
-    let end = nested.and_then(|nested| nested.find('.')).map_or(name.len(), |dot| typed + dot);
+    let end = if cursor.is_in_map
+        && let Some(nested) = name.get(typed..name.len().saturating_sub(*flat_length))
+        && let Some(dot) = nested.find('.')
+    {
+        typed + dot
+    } else {
+        name.len()
+    };
     (end > typed).then(|| &name[..end])
 }
 
