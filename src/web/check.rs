@@ -59,23 +59,27 @@ pub(super) fn run(file: &PastedFile) -> Result<CheckedFile, Box<dyn Error>> {
     let check = Check { scope: file.scope(&file.release), ..Check::default() };
     let report = check.run_in(Arc::new(Memory::default()), &mut notices)?.report;
     let rules = report.findings.iter().filter_map(|finding| rule(finding.rule));
+
     let simulation = Simulation::run(
         &mut file.prepare_input(&file.release)?,
         &Brokers::default(),
         Fault::ALL,
         &mut NoNotices,
     )?;
+
     let (family, clients, effective_json) = file.with_clients(&file.release, |clients| {
         let family = clients.first().map(|client| client.document.family());
         let values = producers_first(&clients).filter_map(ClientValues::of).collect();
         let report = EffectiveReport { clients: clients.into_iter(), keys: None };
         (family, values, capture(|out| EffectiveFormat::Json.write(report, TextStyle::default(), out)))
     })?;
+
     let files = file.prepare_input(&file.release)?.read(&mut NoNotices);
     let all_releases = match family.unwrap_or_default() {
         Family::Java => "all".to_owned(),
         other => format!("{}-all", other.name()),
     };
+
     Ok(CheckedFile {
         check_json: capture(|out| Format::Json.write(&report, TextStyle::default(), out))?,
         effective_json: effective_json?,

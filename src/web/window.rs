@@ -55,6 +55,7 @@ struct RenderedSolution {
 pub(super) fn solve(form: &FormValues) -> io::Result<SolvedForm> {
     let (request, mut errors) = parse_form(form);
     let fields = InputName::VARIANTS.iter().map(|input| form_field(*input, &request)).collect();
+
     let solution = match Query::from(request).solve() {
         Ok(solved) => errors.is_empty().then(|| render_solution(&solved)).transpose()?,
         Err(error) => {
@@ -65,6 +66,7 @@ pub(super) fn solve(form: &FormValues) -> io::Result<SolvedForm> {
                 }
                 SolveError::Unread(_) => return Err(io::Error::other(error)),
             };
+
             for input in inputs {
                 errors.entry(input.name().to_owned()).or_insert_with(|| message.clone());
             }
@@ -79,10 +81,12 @@ fn parse_form(form: &FormValues) -> (Request, FormValues) {
     let mut request = Request::new(Version::NEWEST);
     let mut errors = FormValues::new();
     let text = |name: &str| form.get(name).map(|text| text.trim()).filter(|text| !text.is_empty());
+
     request.driver = Driver::VARIANTS.iter().copied().find(|driver| Some(driver.name()) == text("for"));
     if let (Some(name), None) = (text("for"), request.driver) {
         errors.insert("for".to_owned(), format!("unknown application type `{name}`"));
     }
+
     let is_known = |name: &str| name == "for" || InputName::VARIANTS.iter().any(|input| input.name() == name);
     if let Some(name) = form.keys().find(|name| !is_known(name)) {
         errors.insert(
@@ -90,6 +94,7 @@ fn parse_form(form: &FormValues) -> (Request, FormValues) {
             format!("the link has the unknown input `{name}`; correct it or reset the inputs"),
         );
     }
+
     for &input in InputName::VARIANTS {
         match text(input.name())
             .map(|text| Quantity::read_as(input, Driver::name_for(request.driver, input), text))
