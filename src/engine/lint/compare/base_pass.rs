@@ -169,11 +169,14 @@ impl<'a> History<'a> {
         let snapshot = Arc::new(files);
         let mut files = Memory::over(snapshot.clone());
 
-        // If the commit lacks a file that an option names, or any `ackward.toml`, the current one stands in.
+        // If the commit lacks a file that an option names, or any configuration, the current one stands in.
         let options = self.scope.config.iter().chain(&self.brokers.file).map(|path| self.absolute(path));
         self.copy_current(options.filter(|path| snapshot.kind(path).is_none()), &mut files);
         let mut configs = self.work_tree.files_named(FILE_NAME).chain(changed.iter().cloned());
-        let has_config = configs.any(|path| path.ends_with(FILE_NAME) && snapshot.is_file(&path));
+        let has_named_config =
+            self.scope.config.as_ref().is_some_and(|path| snapshot.is_file(&self.absolute(path)));
+        let has_config =
+            has_named_config || configs.any(|path| path.ends_with(FILE_NAME) && snapshot.is_file(&path));
         let mut uses_current_config = !has_config && self.copy_current(config_files(run), &mut files);
 
         let mut checked = self.check_files(files.clone(), &paths, &changed);
