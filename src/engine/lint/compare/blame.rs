@@ -326,8 +326,8 @@ impl<'a> Loss<'a> {
         match (current, removed) {
             (Some(SettingLine { remedy: Some(line), key, .. }), _) => self.step_to_set(key, line),
             (None, Some(SettingLine { remedy: Some(line), key, .. })) => {
-                // If the prefix of the file changed, the old spelling would not bring the guarantee back.
-                let is_respelled = now.is_of_plain_file() && before.lines.remedies != now.lines.remedies;
+                // If the client's prefix or channel changed, the old spelling would not bring the guarantee back.
+                let is_respelled = before.lines.remedies != now.lines.remedies;
                 let respelled = now.lines.remedies.iter().find(|(name, _)| is_respelled && name == key);
                 self.step_to_set(key, respelled.map_or(line, |(_, line)| line))
             }
