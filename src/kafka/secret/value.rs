@@ -32,6 +32,8 @@ pub fn secret_parts(key: &str, value: &str) -> Vec<Range<usize>> {
     // Hide everything from the first assigned secret or bearer token to the end.
     if let Some(start) = assigned_secret_start(key, value).into_iter().chain(bearer_token_start(value)).min()
     {
+        // A part that this one overlaps has to stay hidden from its own start.
+        let start = parts.iter().find(|part| part.end > start).map_or(start, |part| part.start.min(start));
         parts.retain(|part| part.end <= start);
         parts.push(start..value.len());
     }
@@ -184,6 +186,7 @@ mod tests {
         for (value, expected) in [
             ("https://bob:s3cret@host/x", "https://[hidden]@host/x"),
             ("https://bob:s3c/r#t@host/x", "https://[hidden]@host/x"),
+            ("https://bob:s3cretpassword=x@host", "https://[hidden]"),
             ("http://a:b@x:1,http://c:d@y:2", "http://[hidden]@x:1,http://[hidden]@y:2"),
             ("http://host:8081/a@b", "http://host:8081/a@b"),
             ("admin:pw@b:9092", "[hidden]@b:9092"),
