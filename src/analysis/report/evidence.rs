@@ -9,7 +9,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-use super::{CheckedClients, PartlyCheckedFiles, Report, reach::Reach};
+use super::{CheckedClients, PartlyCheckedFiles, Report, reach::AffectedClients};
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::rule::{Advice, AdviceTable, Clause, shortfall::Shortfall},
@@ -38,7 +38,7 @@ pub(crate) type Threshold = Option<Severity>;
 #[derive(Default)]
 pub(crate) struct FindingFacts {
     /// The evidence and the scope. Findings with the default for both are omitted.
-    evidence: HashMap<FindingKey, (EvidenceLevel, Reach)>,
+    evidence: HashMap<FindingKey, (EvidenceLevel, AffectedClients)>,
     /// Behind a lock, because lost guarantees are added after the table is attached.
     shortfalls: Mutex<HashMap<FindingKey, Arc<Shortfall>>>,
     /// For each finding of declared clients, the severity from which it fails the run. Also behind a lock.
@@ -52,8 +52,8 @@ pub(crate) struct FindingFacts {
 }
 
 impl FindingFacts {
-    pub(crate) fn insert(&mut self, finding: &Finding, evidence: EvidenceLevel, reach: Reach) {
-        if evidence != EvidenceLevel::Observed || reach != Reach::default() {
+    pub(crate) fn insert(&mut self, finding: &Finding, evidence: EvidenceLevel, reach: AffectedClients) {
+        if evidence != EvidenceLevel::Observed || reach != AffectedClients::default() {
             self.evidence.insert(FindingKey::of(finding), (evidence, reach));
         }
     }
@@ -210,11 +210,11 @@ impl Report {
         self.evidence_and_scope(finding).iter().flat_map(|(_, reach)| reach.declared()).collect()
     }
 
-    pub(super) fn finding_scope(&self, finding: &Finding) -> Reach {
+    pub(super) fn finding_scope(&self, finding: &Finding) -> AffectedClients {
         self.evidence_and_scope(finding).map(|(_, reach)| reach.clone()).unwrap_or_default()
     }
 
-    fn evidence_and_scope(&self, finding: &Finding) -> Option<&(EvidenceLevel, Reach)> {
+    fn evidence_and_scope(&self, finding: &Finding) -> Option<&(EvidenceLevel, AffectedClients)> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
         table.evidence.get(&FindingKey::of(finding))
     }

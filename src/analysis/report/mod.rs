@@ -18,7 +18,7 @@ use std::{collections::HashMap, path::PathBuf, sync::Arc};
 pub(crate) use self::{
     checked_clients::{CheckedClients, PartlyCheckedFiles},
     evidence::{FindingFacts, FindingKey},
-    reach::{Causes, Reach},
+    reach::{AffectedClients, Causes},
 };
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
 pub use json::{LazySequence, write_json};

@@ -19,7 +19,7 @@ use crate::{
 /// default covers all clients, as for a baseline that records no scope.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Default, Debug, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Reach {
+pub(crate) struct AffectedClients {
     /// The profiles that the finding is limited to. Empty if it also occurs without a profile.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     profiles: BTreeSet<String>,
@@ -67,7 +67,7 @@ impl Causes {
     }
 }
 
-impl Reach {
+impl AffectedClients {
     /// Computes the scope of a finding that affects `clients`.
     pub(crate) fn of<'a>(clients: impl Iterator<Item = &'a Document>) -> Self {
         let mut reach = Self::default();

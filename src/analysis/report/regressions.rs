@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, mem::take};
 
 use super::{
-    Reach, Report,
+    AffectedClients, Report,
     baseline::{Baseline, BaselineRoot, Known, baseline_entries},
     client_names::ClientNames,
 };
@@ -53,7 +53,7 @@ pub(crate) fn match_in_place(before: Revision<'_>, now: Revision<'_>) -> Vec<Opt
         let reach = take(&mut entry.reach);
         let at = unmatched.binary_search_by(|(earlier, _)| earlier.cmp(&entry)).ok()?;
         let earlier = &mut unmatched[at].1;
-        let covers = |(severity, old, _): &(Severity, Reach, usize)| {
+        let covers = |(severity, old, _): &(Severity, AffectedClients, usize)| {
             *severity >= finding.severity && old.covers(&reach, names.in_use(finding.file))
         };
         // A narrow finding must not use up the match of a wider one.

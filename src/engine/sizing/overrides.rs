@@ -38,7 +38,7 @@ impl Sizing {
             let label = owner.document.label();
             let listed = listing.producers.reading(&path).filter(|client| client.path == path);
 
-            for client in listed.filter(|client| client.config.1.label() == label) {
+            for client in listed.filter(|client| client.document().label() == label) {
                 if let Some(line) = participants(client)[0].timeout_override() {
                     overrides.insert(owner.key(), line.clone());
                 }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     analysis::finding::Finding,
-    analysis::report::Reach,
+    analysis::report::AffectedClients,
     analysis::report::{
         CheckedClients, Report, SecretsCache,
         keys::{Values, short_digest},
@@ -35,7 +35,7 @@ pub struct Known {
     /// secret is stored.
     pub(super) keys: BTreeMap<String, Option<String>>,
     #[serde(flatten)]
-    pub(in crate::analysis::report) reach: Reach,
+    pub(in crate::analysis::report) reach: AffectedClients,
 }
 
 impl Known {

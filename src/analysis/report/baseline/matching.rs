@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 use super::entry::{BaselineRoot, Known};
 use crate::{
     analysis::finding::{FileId, Finding},
-    analysis::report::reach::Reach,
+    analysis::report::reach::AffectedClients,
     analysis::report::{Report, client_names::ClientNames, keys::short_digest},
     analysis::rule::former_ids::current_and_former_ids,
     base::source::Source,
@@ -85,7 +85,7 @@ pub(super) fn match_findings(
             continue;
         }
 
-        let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(Reach::joined);
+        let joined = parts.iter().map(|index| rest[**index].0.reach.clone()).reduce(AffectedClients::joined);
         *is_covered = joined
             .is_some_and(|reach| reach.covers(&current.reach, client_names.in_use(finding.file)))
             && parts.into_iter().all(|index| try_decrement(rest[*index].1));

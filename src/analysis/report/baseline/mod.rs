@@ -15,7 +15,7 @@ use thiserror::Error;
 
 pub(super) use self::entry::baseline_entries;
 pub use self::entry::{BaselineRoot, Known};
-use super::{Reach, Report, write_json};
+use super::{AffectedClients, Report, write_json};
 use crate::{
     analysis::finding::Finding,
     analysis::rule::Rule,
@@ -49,7 +49,7 @@ struct Entry {
     role: String,
     keys: BTreeMap<String, Option<String>>,
     #[serde(flatten)]
-    reach: Reach,
+    reach: AffectedClients,
     /// The number of identical findings that this entry covers.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     count: usize,

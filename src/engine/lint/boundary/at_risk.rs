@@ -137,7 +137,7 @@ fn connect_prefix(row: &ListedClient, inventory: &Inventory) -> Option<&'static 
     clients_of(row, inventory).find_map(|id| {
         let file = &inventory.files[id.file];
         match file.client(id).classification.kind.role()? {
-            Role::Connector if file.parts()[id.part].worker().is_some_and(forbids) => {
+            Role::Connector if file.part(id).worker().is_some_and(forbids) => {
                 Some("`consumer.` on the worker")
             }
             Role::Connector => Some("`consumer.override.`"),

@@ -84,7 +84,7 @@ impl<'a> ReaderFindings<'a> {
     }
 
     fn describe(&self, writer: Writer<'_>) -> &'static str {
-        let document = &self.inventory.files[writer.id.file].parts()[writer.id.part];
+        let document = writer.id.document(&self.inventory.files);
         if writer.is_by_window {
             "a producer with a saved transaction window"
         } else if writer.row.inner.is_some() || Host::of(document) == Some(Host::Flink) {
@@ -96,7 +96,7 @@ impl<'a> ReaderFindings<'a> {
 
     /// Adds the line that makes the writer transactional, or else the writer's own place, as a related location.
     fn point_to_writer(&self, finding: &mut Finding, writer: Writer<'_>) {
-        let document = &self.inventory.files[writer.id.file].parts()[writer.id.part];
+        let document = writer.id.document(&self.inventory.files);
         let participants = self.writer_test.participants(writer.id);
         let index = writer.row.releases.newest().and_then(|release| {
             participants[0].resolve(release, |_, client| Some(client.entry(key::TRANSACTIONAL_ID)?.index))?
@@ -123,7 +123,7 @@ impl<'a> ReaderFindings<'a> {
     /// line there fixes them all.
     fn move_defaults_to_base_environment(&mut self) {
         let is_base = |id: &&ClientId| {
-            let part = &self.inventory.files[id.file].parts()[id.part];
+            let part = id.document(&self.inventory.files);
             part.profile(None).is_none() && part.identity().container.is_none()
         };
         for clients in self.with_default.values() {
@@ -143,7 +143,7 @@ impl<'a> ReaderFindings<'a> {
         let files = &self.inventory.files;
         let mut repeats = Vec::new();
         for (id, in_code) in &self.by_client {
-            let part = &files[id.file].parts()[id.part];
+            let part = id.document(files);
             let Some(client) = part.client().filter(|client| client.call.is_some()) else { continue };
             let layers = client.layers.iter().filter_map(|layer| layer.document.as_ref());
             let loaded_files = layers.filter_map(|layer| self.inventory.index_of(layer.source()));

@@ -99,7 +99,7 @@ impl<'a> MemberFiles<'a> {
 /// Lists the rows of some loaded files as a run over the whole project shows them.
 fn list_rows(files: BTreeSet<usize>, inventory: &Inventory, context: &Context) -> Vec<ListedClient> {
     let mut files: Vec<_> = files.into_iter().map(|index| &inventory.files[index]).collect();
-    files.sort_by_key(|file| &file.task.input.shown);
+    files.sort_by_key(|file| file.name());
     let rows = parallel::map(files, |file| merge_branches(list_every_client(file, context)));
     let mut rows = rows_to_show(redundant_rows::mark_as_in_directory(rows.concat(), inventory));
     rows.retain(|row| !row.is_outside_source && !row.is_anticipated());

@@ -101,14 +101,13 @@ impl<'a> WriterTest<'a> {
     }
 
     fn is_writer(&self, id: ClientId, row: &ListedClient) -> bool {
-        is_writer(row, &self.inventory.files[id.file].parts()[id.part], || self.participants(id))
+        is_writer(row, id.document(&self.inventory.files), || self.participants(id))
     }
 
     /// Returns the producer or its framework, and then the worker of a connector.
     pub(super) fn participants(&self, id: ClientId) -> Vec<Participant> {
         let files = &self.inventory.files;
-        let config =
-            |id: ClientId| (Arc::clone(&files[id.file].task), files[id.file].parts()[id.part].shared_copy());
+        let config = |id: ClientId| (Arc::clone(&files[id.file].task), id.document(files).shared_copy());
         let worker = self.workers.get(&id).copied().map(config);
         participants_of(&files[id.file].client(id).classification.roles(), &config(id), worker.as_ref())
     }

@@ -48,7 +48,7 @@ fn describe_missing_client(
     lookup: &Lookup,
 ) -> Option<String> {
     let file = members.file(path).filter(|file| wants_warnings(file))?;
-    let name = &file.task.input.shown;
+    let name = file.name();
     let role = if key == Role::Consumer { Role::Consumer } else { Role::Producer };
     let rows = members.rows(key, path, role);
     if rows.iter().any(|row| row.role.is_some()) {

@@ -47,7 +47,7 @@ pub(crate) fn resolve(
 
         let mut document = files[file].document.copy();
         for (connector, worker) in pairs_of_file {
-            document.set_worker(connector.part, files[worker.file].parts()[worker.part].shared_copy());
+            document.set_worker(connector.part, worker.document(files).shared_copy());
         }
         files[file].document = Arc::new(document);
     }
@@ -70,7 +70,7 @@ impl EntryIndex {
         for (index, file) in files.iter().enumerate().filter(|(_, file)| file.has_clients()) {
             let ids = (0..file.parts().len()).map(|part| ClientId { file: index, part });
             for id in ids.filter(|id| file.client(*id).classification.kind.role() == Some(role)) {
-                let anchors = file.parts()[id.part].entries().map(FileSpan::from);
+                let anchors = file.part(id).entries().map(FileSpan::from);
                 entries.extend(anchors.filter_map(|at| Some((*by_name.get(at.source.name())?, at.span, id))));
             }
         }
@@ -89,7 +89,7 @@ impl EntryIndex {
 
 fn worker_release(worker: ClientId, files: &[LoadedFile]) -> ReleaseSelection {
     let file = &files[worker.file];
-    let release = file.task.applied.releases_for(&file.parts()[worker.part]);
+    let release = file.task.applied.releases_for(file.part(worker));
     match release.from {
         ReleaseOrigin::Nobody | ReleaseOrigin::Unclear | ReleaseOrigin::TooOld => release,
         ReleaseOrigin::Settings | ReleaseOrigin::File | ReleaseOrigin::BuildFiles => {

@@ -66,6 +66,13 @@ pub(crate) struct ClientId {
     pub(crate) part: usize,
 }
 
+impl ClientId {
+    /// Returns the part that holds this client's settings.
+    pub(crate) fn document(self, files: &[LoadedFile]) -> &Document {
+        files[self.file].part(self)
+    }
+}
+
 impl LoadedFile {
     pub(crate) fn new_requested(
         task: Arc<Task>,
@@ -108,6 +115,16 @@ impl LoadedFile {
         self.document.parts_or_self()
     }
 
+    /// Returns the document of one of this file's clients.
+    pub(crate) fn part(&self, id: ClientId) -> &Document {
+        &self.parts()[id.part]
+    }
+
+    /// Returns the file's path as the output shows it.
+    pub(crate) fn name(&self) -> &str {
+        &self.task.input.shown
+    }
+
     /// Returns the whole file as input for rules. `index` is its position among the loaded files.
     pub(crate) fn rule_input(&self, index: usize) -> File<'_> {
         File { id: FileId(index), document: &self.document, classification: &self.classification }
@@ -116,12 +133,12 @@ impl LoadedFile {
     /// Returns one of this file's clients as input for rules.
     pub(crate) fn client(&self, id: ClientId) -> File<'_> {
         let classification = self.classification.parts.get(id.part).unwrap_or(&self.classification);
-        File { id: FileId(id.file), document: &self.parts()[id.part], classification }
+        File { id: FileId(id.file), document: self.part(id), classification }
     }
 
     /// Returns one of this file's clients together with the file.
     pub(crate) fn client_part(&self, id: ClientId) -> ClientPart<'_> {
-        ClientPart { part: &self.parts()[id.part], file: &self.document }
+        ClientPart { part: self.part(id), file: &self.document }
     }
 
     /// Returns the role of a checked file that consists of a single standalone configuration, and otherwise

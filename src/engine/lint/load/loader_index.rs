@@ -50,6 +50,6 @@ impl<'a> LoaderIndex<'a> {
     }
 
     fn document(&self, id: ClientId) -> &'a Document {
-        &self.files[id.file].parts()[id.part]
+        id.document(self.files)
     }
 }

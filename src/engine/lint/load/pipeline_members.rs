@@ -98,7 +98,7 @@ impl<'a> ClientIndex<'a> {
     /// Records that the files of `configuration` contribute to `client`. The two differ for a connector's worker.
     fn add_contributors(&mut self, configuration: ClientId, client: ClientId) {
         let Inventory { files, cache, renders, .. } = self.inventory;
-        let part = &files[configuration.file].parts()[configuration.part];
+        let part = configuration.document(files);
         let layers = part.client().into_iter().flat_map(LayeredClient::sources);
         let sources: HashMap<_, _> =
             layers.chain([part.source()]).map(|source| (source.name(), source)).collect();
@@ -148,8 +148,7 @@ impl<'a> ClientIndex<'a> {
         let Inventory { files, cache, .. } = self.inventory;
         let module = owning_module(path, None, cache);
         let mut names = module.and_then(|module| self.services.get(&module)).cloned().unwrap_or_default();
-        names
-            .extend(self.contributed_by(path).map(|id| &*files[id.file].parts()[id.part].identity().service));
+        names.extend(self.contributed_by(path).map(|id| &*id.document(files).identity().service));
         names.into_iter().filter_map(|name| self.by_service.get(name))
     }
 
@@ -159,7 +158,7 @@ impl<'a> ClientIndex<'a> {
         let source = file.document.source();
         let own_listeners = Listener::AllIn(source.clone());
         let is_declared = |id: &ClientId| {
-            let part = &self.inventory.files[id.file].parts()[id.part];
+            let part = id.document(&self.inventory.files);
             let mut listeners = part.client().into_iter().flat_map(|client| &client.listeners);
             part.source().name() == source.name()
                 || listeners.any(|listener| own_listeners.includes(listener.name()))

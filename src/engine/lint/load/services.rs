@@ -40,7 +40,7 @@ struct Located<'a> {
 /// Gives every client of a run its identity.
 pub(super) fn identify(files: &[LoadedFile], renders: &Renders, cache: &Files) {
     let mut files: Vec<&LoadedFile> = files.iter().collect();
-    files.sort_by_key(|file| &file.task.input.shown);
+    files.sort_by_key(|file| file.name());
     let located = parallel::map(files.clone(), |file| locate_all(file, cache));
     let located = in_rendered_environments(located, &files, renders);
 
@@ -67,7 +67,7 @@ pub(super) fn identify(files: &[LoadedFile], renders: &Renders, cache: &Files) {
             let span = gap.as_ref().map_or_else(|| first_span(part), |gap| gap.span);
             let has_fixed_place =
                 call.is_some() || (active_profiles(part).is_empty() && part.declared().is_none());
-            let place = has_fixed_place.then_some((&file.task.input.shown, span, call));
+            let place = has_fixed_place.then_some((file.name(), span, call));
             // Each render has its own copy of a manifest, but not of the code.
             let render = if call.is_some() {
                 None

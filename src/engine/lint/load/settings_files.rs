@@ -81,7 +81,7 @@ impl<'a> ClientsInCode<'a> {
     pub(crate) fn new(rows: &[(ClientId, &'a ListedClient)], inventory: &'a Inventory) -> Self {
         let mut by_module = HashMap::<PathBuf, Vec<_>>::new();
         for (id, row) in rows.iter().filter(|(_, row)| row.call.is_some()) {
-            let part = &inventory.files[id.file].parts()[id.part];
+            let part = id.document(&inventory.files);
             if let Some(client) = part.client().filter(|client| client.inference.is_none()) {
                 let module =
                     module_or_directory(&inventory.cache.path(part.source()), &inventory.cache).into();
@@ -100,7 +100,7 @@ impl<'a> ClientsInCode<'a> {
             return false;
         }
 
-        let part = &file.parts()[id.part];
+        let part = file.part(id);
         if let Some(declared) = part.declared() {
             return self.by_module.values().flatten().any(|(other, client)| {
                 other.role == row.role && declared.sources().all(|file| client.loads(file.name()))
@@ -227,7 +227,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
     let dependents = inventory.dependents();
     let mut in_code = HashMap::<_, Vec<&Finding>>::new();
     for (id, finding) in findings.iter().filter(|(id, finding)| id.file != finding.file.0) {
-        if client_in_code(&files[id.file].parts()[id.part]).is_some() {
+        if client_in_code(id.document(files)).is_some() {
             in_code.entry((finding.file, finding.rule, finding.span)).or_default().push(finding);
         }
     }

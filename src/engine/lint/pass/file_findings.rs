@@ -14,7 +14,7 @@ use super::{
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        report::{Causes, FindingFacts, FindingKey, Reach},
+        report::{AffectedClients, Causes, FindingFacts, FindingKey},
         rule::{Clause, Violation, with_profile_suffix},
         suppress::{self, Suppressed},
     },
@@ -69,8 +69,8 @@ pub(super) fn apply_file_settings(
         let environments = rendered_environments(&violation, files);
         let ClientViolation { violation, client, also_in, problems, .. } = violation;
         let Violation { finding, mut advice, evidence, shortfall, lowered, corrections, .. } = violation;
-        let part = &files[client.file].parts()[client.part];
-        let clients = also_in.iter().chain([&client]).map(|id| &files[id.file].parts()[id.part]);
+        let part = client.document(files);
+        let clients = also_in.iter().chain([&client]).map(|id| id.document(files));
 
         // Complete the message and the help.
         let mut finding = with_profile_suffix(finding, part);
@@ -103,7 +103,7 @@ pub(super) fn apply_file_settings(
             findings.evidence.insert_shortfall(&finding, *shortfall);
         }
 
-        let mut reach = Reach::of(clients.clone());
+        let mut reach = AffectedClients::of(clients.clone());
         if is_about_client(&finding, part, &file.document) {
             reach = reach.with_names(clients);
         }

@@ -144,11 +144,11 @@ fn correct_by_surroundings<'a>(
     let cache = &inventory.cache;
     violations.retain(|violation| !assumptions.is_superseded(violation.finding(), violation.client));
     violations.retain_mut(|ClientViolation { violation, client, .. }| {
-        project_text::stands_despite_lookups(violation, file, &file.parts()[client.part], cache)
+        project_text::stands_despite_lookups(violation, file, file.part(*client), cache)
     });
 
     for ClientViolation { violation, client, .. } in violations {
-        let part = &file.parts()[client.part];
+        let part = file.part(*client);
         downgrade_if_protocol_is_deployed(violation, part, inventory, in_containers);
         downgrade_if_production_sets_key(violation, part, &inventory.files);
         project_text::downgrade_if_login_is_supplied(violation, file, cache);
@@ -277,7 +277,7 @@ fn add_window_results(
 
 /// Whether a base revision has a client only to compare a new environment with. It never ran, so it had no finding.
 fn is_only_anticipated(client: ClientId, files: &[LoadedFile]) -> bool {
-    let declared = files[client.file].parts()[client.part].declared();
+    let declared = client.document(files).declared();
     declared.is_some_and(|declared| declared.added_later_by().is_some())
 }
 

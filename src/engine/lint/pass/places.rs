@@ -52,7 +52,7 @@ pub(super) fn move_to_suppressing_file(violation: &mut Violation, client: Client
         suppressed.pop()
     };
 
-    let declared = inventory.files[client.file].parts()[client.part].declared();
+    let declared = client.document(&inventory.files).declared();
     let own_files = declared.into_iter().flat_map(|client| client.own_files().rev());
     let mut others = vec![client.file];
     others.extend(own_files.filter_map(|source| inventory.index_of(source)));
@@ -76,7 +76,7 @@ pub(super) fn anchor_requirement(violation: &mut Violation, client: ClientId, fi
     let Some(facts) = &violation.shortfall else { return };
     let demands = facts.demands().to_vec();
 
-    let part = &files[client.file].parts()[client.part];
+    let part = client.document(files);
     violation.anchor_requirement(part, &|finding| is_covered_by_comment(finding, &demands, files));
 }
 

@@ -230,7 +230,7 @@ impl Pass {
         self.fits = windows.fits;
         self.errors.extend(windows.errors);
         for (client, gap) in windows.gaps {
-            let path = &inventory.files[client.file].task.input.shown;
+            let path = inventory.files[client.file].name();
             self.skipped.not_checked.push(NotChecked::new(path, gap));
         }
         for client in self.clients.iter_mut().filter(|client| client.needs_window) {
@@ -252,8 +252,7 @@ impl Pass {
         for index in order {
             let file = &files[index];
             let readers = dependents.get(&index).into_iter().flatten().map(|index| &files[*index]);
-            let reader =
-                readers.filter(|other| other.is_checked()).min_by_key(|other| &other.task.input.shown);
+            let reader = readers.filter(|other| other.is_checked()).min_by_key(|other| other.name());
             let owner = if file.is_checked() { Some(file) } else { reader };
 
             let has_affected_client = owner.is_some() && file.affected.contains(&true);
@@ -261,7 +260,7 @@ impl Pass {
                 ids[index] = Some(self.add_to_report(file, owner.unwrap_or(file)));
                 // A file that is only listed for a finding may have been skipped as a whole.
                 if owner.is_none() && file.document.gaps().is_empty() {
-                    let path = &file.task.input.shown;
+                    let path = file.name();
                     self.skipped
                         .not_checked
                         .extend(file_gaps(file).into_iter().map(|gap| NotChecked::new(path, gap)));
@@ -359,7 +358,7 @@ impl Pass {
         }
 
         for (file, _) in inventory.files.iter().zip(ids).filter(|(_, id)| id.is_none()) {
-            if names.remove(&file.task.input.shown) {
+            if names.remove(file.name()) {
                 self.keep_unread(file);
             }
         }
@@ -453,7 +452,7 @@ fn load_inventory(
 }
 
 fn log_reading(file: &LoadedFile, context: &Context) {
-    let name = &file.task.input.shown;
+    let name = file.name();
     let why = match file.interest {
         Interest::Requested => "it is among the paths to check",
         Interest::Related => "another file may depend on it",
@@ -492,7 +491,7 @@ fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
         !file.task.applied.partial.is_empty() && file.is_checked() && file.affected.contains(&true)
     };
     let compared = parallel::map(inventory.files.iter().filter(is_partial).collect(), |file| {
-        (&file.task.input.shown, context.patch_differences(&file.task, &file.rule_input(0)))
+        (file.name(), context.patch_differences(&file.task, &file.rule_input(0)))
     });
 
     let mut differences = Differences::default();
@@ -501,7 +500,7 @@ fn patch_differences(inventory: &Inventory, context: &Context) -> Differences {
             .renders
             .files
             .get(name)
-            .map_or_else(|| name.clone(), |file| locations::manifest_name(file, inventory));
+            .map_or_else(|| name.to_owned(), |file| locations::manifest_name(file, inventory));
         differences.add(name, differing);
     }
     differences

@@ -111,7 +111,7 @@ impl Subjects {
         files: &[LoadedFile],
     ) {
         let Some(unread) = files[client.file].unread_clients.get() else { return };
-        let part = |id: &ClientId| &files[id.file].parts()[id.part];
+        let part = |id: &ClientId| id.document(files);
         let unread = unread.iter().find(|(gap, _)| finding.keys.is_empty() && gap.span == finding.span);
         let first = unread.map_or(part(&client).identity(), |(_, identity)| identity);
 

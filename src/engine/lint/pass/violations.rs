@@ -40,7 +40,7 @@ pub(super) fn merge_deployed_defaults(
     by_file: Vec<Vec<ClientViolation>>,
     files: &[LoadedFile],
 ) -> Vec<ClientViolation> {
-    let part = |violation: &ClientViolation| &files[violation.client.file].parts()[violation.client.part];
+    let part = |violation: &ClientViolation| violation.client.document(files);
     let key = |candidate: &ClientViolation| {
         let Violation { finding: Finding { message, keys, .. }, shortfall, .. } = &candidate.violation;
         let is_unset = shortfall.as_ref().is_some_and(|shortfall| !shortfall.is_set) && !keys.is_empty();
@@ -93,7 +93,7 @@ pub(super) fn merge_inherited_from_workers(
 pub(super) fn rendered_environment(client: ClientId, files: &[LoadedFile]) -> Option<&String> {
     let file = &files[client.file];
     let unread = || file.unread_clients.get()?.first()?.1.rendered.as_ref();
-    Some(&file.parts()[client.part].identity().rendered.as_ref().or_else(unread)?.name)
+    Some(&file.part(client).identity().rendered.as_ref().or_else(unread)?.name)
 }
 
 /// Merges identical findings of several clients at one location. Keeps the most severe, preferring a client
@@ -111,10 +111,10 @@ pub(super) fn merge_duplicates(
         let severity = std::cmp::Reverse(violation.finding.severity);
         // Prefer the application's client to its container's, because its help text suits the application's
         // files.
-        let directory = |index: usize| Path::new(&files[index].task.input.shown).parent();
+        let directory = |index: usize| Path::new(files[index].name()).parent();
         let is_remote = directory(client.file) != directory(violation.finding.file.0);
-        let profile = file.parts()[client.part].profile(None);
-        (severity, violation.evidence, profile, is_remote, &file.task.input.shown)
+        let profile = file.part(*client).profile(None);
+        (severity, violation.evidence, profile, is_remote, file.name())
     });
 
     let mut merged: Vec<ClientViolation> = Vec::with_capacity(violations.len());
@@ -125,7 +125,7 @@ pub(super) fn merge_duplicates(
             Entry::Occupied(first) if violation.is_duplicate_of(&merged[*first.get()]) => {
                 let first = &mut merged[*first.get()];
                 // The services that load a shared line may use different releases.
-                if files[violation.client.file].parts()[violation.client.part].declared().is_some() {
+                if violation.client.document(files).declared().is_some() {
                     let finding = &mut first.violation.finding;
                     finding.clients = finding.clients.union(violation.finding().clients);
                 }
@@ -161,7 +161,7 @@ impl ClientViolation {
         let file = &files[self.violation.finding.file.0].task;
         let of_client = |id: &ClientId| {
             let listing = &files[id.file];
-            FindingSettings::of_client(listing.parts()[id.part].declared(), &listing.task, file)
+            FindingSettings::of_client(listing.part(*id).declared(), &listing.task, file)
         };
         self.also_in.iter().map(of_client).fold(of_client(&self.client), FindingSettings::and)
     }
@@ -203,7 +203,7 @@ impl ClientViolation {
         }
 
         let Some(fix) = self.violation.finding.fix.as_mut().filter(|fix| fix.safe) else { return };
-        if let Some(declared) = files[self.client.file].parts()[self.client.part].declared() {
+        if let Some(declared) = self.client.document(files).declared() {
             fix.safe = fix.edits.iter().all(|edit| {
                 let name = files[edit.file.0].document.source().name();
                 let is_own = declared.own_files().any(|source| source.name() == name);

@@ -95,9 +95,7 @@ impl Listing {
             .filter_map(|(input, error)| report_unreadable(input, error, &mut failed, notices))
             .collect();
         for file in &inventory.files {
-            gaps.extend(
-                file.document.gaps().into_iter().map(|gap| NotChecked::new(&file.task.input.shown, gap)),
-            );
+            gaps.extend(file.document.gaps().into_iter().map(|gap| NotChecked::new(file.name(), gap)));
         }
         failed |= report_limits(&gaps, notices);
 

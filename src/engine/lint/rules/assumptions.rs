@@ -102,7 +102,7 @@ impl<'a> Assumptions<'a> {
         let Inventory { files, cache, .. } = self.inventory;
         let file = &files[consumer.file];
         let path = cache.path(file.document.source());
-        let value = file.parts()[consumer.part].last(key).map(|entry| entry.value);
+        let value = file.part(consumer).last(key).map(|entry| entry.value);
         files.iter().flat_map(LoadedFile::parts).any(|part| {
             part.client().is_some_and(|client| {
                 client.metadata.reader == Some(ClientKind::Consumer)

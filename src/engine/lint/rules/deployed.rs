@@ -72,6 +72,12 @@ pub(crate) struct DeployedClient {
 }
 
 impl DeployedClient {
+    /// Returns the part that holds the client's settings.
+    pub(crate) fn document(&self) -> &Document {
+        let (_, document) = &self.config;
+        document
+    }
+
     /// Whether the file at an absolute path configures the client or its worker.
     pub(crate) fn reads(&self, path: &Path) -> bool {
         self.files.iter().chain(&self.worker_files).any(|file| file == path)
@@ -90,7 +96,7 @@ impl Configuration {
         let file = &inventory.files[id.file];
         Self {
             task: Arc::clone(&file.task),
-            document: file.parts()[id.part].shared_copy(),
+            document: file.part(id).shared_copy(),
             roles: file.client(id).classification.roles(),
         }
     }
@@ -120,7 +126,7 @@ impl DeployedClients {
         is_wanted: impl Fn(&PathBuf) -> bool,
     ) -> Self {
         let Inventory { files, links, cache, .. } = inventory;
-        let document = |id: ClientId| &files[id.file].parts()[id.part];
+        let document = |id: ClientId| id.document(files);
         let with_task = |id: ClientId| (Arc::clone(&files[id.file].task), document(id).shared_copy());
         let is_affected = |id: &ClientId| files[id.file].affected[id.part];
         let paths = |id: ClientId| {
@@ -260,7 +266,7 @@ impl<'a> Neighbours<'a> {
         for group in pairs.chain(ClientGroup::all(files, links, context)) {
             match group {
                 ClientGroup::Cluster([producer, broker]) => {
-                    let document = &files[broker.file].parts()[broker.part];
+                    let document = broker.document(files);
                     neighbours.brokers.entry(producer).or_default().push(document);
                 }
                 ClientGroup::Files(members) | ClientGroup::Pipeline(members, _) => {
@@ -313,7 +319,7 @@ fn index_by_member(
 
 fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
     let Some(file) = index.file(path) else { return Vec::new() };
-    let name = |id: &ClientId| &inventory.files[id.file].task.input.shown;
+    let name = |id: &ClientId| inventory.files[id.file].name();
     let mut clients = sorted_unique(index.contributed_by(path));
     clients.sort_by_key(|id| (*name(id) != file.task.input.shown, name(id)));
 

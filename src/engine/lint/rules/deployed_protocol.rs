@@ -150,7 +150,7 @@ fn index_by_module(Inventory { files, .. }: &Inventory) -> HashMap<&Path, Vec<De
         if let Some(module) = client.deployed_module.as_deref()
             && let Some(container) = &client.container
         {
-            let part = &files[id.file].parts()[id.part];
+            let part = id.document(files);
             by_module.entry(module).or_default().push(Deployed { part, client, container });
         }
     }

@@ -143,7 +143,7 @@ fn part_requirements(
     // If the part only stands in for a client in code, the requirements that they share are checked on that client.
     if let Some(real) = file.real_clients.get(&index) {
         let real_file = &inventory.files[real.file];
-        let real_part = &real_file.parts()[real.part];
+        let real_part = real_file.part(*real);
         let checked = select_requirements(real_file, real_part, real_part.identity(), inventory, lookup);
         requirements.retain(|requirement| {
             checked
@@ -186,10 +186,7 @@ fn record_shortfalls(file: &LoadedFile, violations: &[Violation], evaluation: &m
 /// Whether a requirement is not proved only because a template names a connector's worker, although that worker was
 /// found. Before preset 2026.6, the worker's own findings stand for the connector's.
 fn doubts_linked_worker(violation: &Violation, connector: ClientId, inventory: &Inventory) -> bool {
-    let layers = inventory.files[connector.file].parts()[connector.part]
-        .client()
-        .into_iter()
-        .flat_map(|client| &client.layers);
+    let layers = connector.document(&inventory.files).client().into_iter().flat_map(|client| &client.layers);
     violation
         .shortfall
         .as_ref()
@@ -272,7 +269,7 @@ pub(super) fn selecting_paths(
     inventory: &Inventory,
     lookup: &Lookup,
 ) -> Vec<PathBuf> {
-    let mut paths = vec![normalize_path(lookup.here.join(&file.task.input.shown))];
+    let mut paths = vec![normalize_path(lookup.here.join(file.name()))];
     if part.client().is_none() {
         paths.extend(file.named_modules.iter().map(|module| module.join(MAIN_RESOURCES)));
     }
@@ -337,7 +334,7 @@ pub(crate) fn list_all_clients(
 ) -> Vec<ListedClient> {
     let files = inventory.files.iter().filter(|file| file.interest != Interest::Excluded);
     let mut files: Vec<&LoadedFile> = files.filter(|file| file.affected.contains(&true)).collect();
-    files.sort_by_key(|file| &file.task.input.shown);
+    files.sort_by_key(|file| file.name());
     let rows = parallel::map(files, |file| merge_branches(list_file_clients(file, context, detail)));
     let rows = rows.into_iter().flatten().collect();
     let rows = redundant_rows::mark(rows, inventory);

@@ -56,7 +56,7 @@ impl<'a> ClientGroup<'a> {
             for (paths, facts) in context.pipelines.groups() {
                 let mut members: Vec<_> =
                     paths.iter().filter_map(|path| by_path.get(path)).flatten().copied().collect();
-                members.sort_by_key(|member| &member.file.task.input.shown);
+                members.sort_by_key(|member| member.file.name());
                 groups.extend(
                     Member::by_environment(members)
                         .into_iter()
@@ -153,7 +153,7 @@ fn multi_file_applications(files: &[LoadedFile]) -> impl Iterator<Item = Vec<Cli
             }
         }
     }
-    members.sort_by_key(|(_, id)| &files[id.file].task.input.shown);
+    members.sort_by_key(|(_, id)| files[id.file].name());
     group_by_key(members)
         .into_iter()
         .map(|(_, clients)| clients)

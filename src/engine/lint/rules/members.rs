@@ -69,7 +69,7 @@ impl<'a> Member<'a> {
     }
 
     fn declared(self) -> Option<&'a DeclaredClient> {
-        self.file.parts()[self.id.part].declared()
+        self.file.part(self.id).declared()
     }
 
     pub(super) const fn role(self) -> Option<Role> {

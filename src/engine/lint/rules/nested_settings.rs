@@ -31,7 +31,7 @@ use crate::{
 /// Reports each inherited requirement that no longer checks a client because of a nested `role`.
 pub(super) fn hidden_by_role(file: &LoadedFile, id: FileId) -> Vec<(Finding, Shortfall)> {
     let applied = &file.task.applied;
-    let path = Path::new(&file.task.input.shown);
+    let path = Path::new(file.name());
     let role = &applied.settings.role;
     let Some(outer) = applied.project.requiring_ancestor(path) else { return Vec::new() };
     let expected = outer.settings(path).role.value;
@@ -99,7 +99,7 @@ fn find_nested_project<'a>(
     lookup: &Lookup,
 ) -> Option<(&'a Path, Arc<Project>)> {
     let declared = part.declared().into_iter().flat_map(|client| client.own_files().rev());
-    let names = [file.task.input.shown.as_str()].into_iter().chain(declared.map(Source::name));
+    let names = [file.name()].into_iter().chain(declared.map(Source::name));
     names.map(Path::new).find_map(|path| {
         let project = lookup.project(normalize_path(lookup.here.join(path)).parent()?).ok()?;
         project.requiring_ancestor(path)?;

@@ -199,7 +199,7 @@ impl WindowResults {
     fn report_status(&mut self, saved: &SavedClient<'_>, input: &Input, inventory: &Inventory) -> Fit {
         match &saved.window.status {
             WindowStatus::Fits | WindowStatus::Uncertain(_) => {
-                let part = saved.client.id.map(|id| &inventory.files[id.file].parts()[id.part]);
+                let part = saved.client.id.map(|id| id.document(&inventory.files));
                 Fit::of_passing(&saved.window, part.and_then(Document::client))
             }
             WindowStatus::Rejected => Fit::Rejected,
@@ -232,7 +232,7 @@ impl WindowResults {
         let SavedClient { located, client, .. } = *saved;
         let fit = ClientFit::new(&located.name, fit, &saved.window);
 
-        let merged = client.merged.iter().map(|id| inventory.files[id.file].parts()[id.part].identity());
+        let merged = client.merged.iter().map(|id| id.document(&inventory.files).identity());
         for identity in merged.chain([&client.listed.identity]) {
             self.fits.clients.insert(Arc::clone(identity), fit.clone());
         }

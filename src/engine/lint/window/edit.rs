@@ -8,7 +8,7 @@ use super::{
     code_edits::{indentation, insert_builder_call, insert_similar_line, replace_arithmetic},
     error::SizingError,
     participant::{Participant, sets_timeout_in_code},
-    reach::{Reach, Reloader},
+    reach::{EditReach, Reloader},
     reload::apply,
     sizer::Sizer,
     transactional::TransactionUse,
@@ -33,7 +33,7 @@ pub(super) struct TriedEdit {
     pub(super) source: Source,
     pub(super) change: Change,
     pub(super) timeout: Millis,
-    pub(super) reach: Rc<Reach>,
+    pub(super) reach: Rc<EditReach>,
 }
 
 /// The outcome of trying an edit in memory.
@@ -124,7 +124,7 @@ impl<'a> TimeoutWriter<'a> {
     /// Returns the owner's branches that need a timeout, each before and after the edit.
     fn transactional_branches<'r>(
         &self,
-        reach: &'r Reach,
+        reach: &'r EditReach,
     ) -> Vec<(&'r Participant, Option<&'r Participant>)> {
         let mut branches = reach.branches_of(&self.owner);
 

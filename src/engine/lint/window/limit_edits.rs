@@ -6,7 +6,7 @@ use super::{
     error::SizingError,
     participant::Participant,
     query::Query,
-    reach::{Reach, Reloader, describe_clients},
+    reach::{EditReach, Reloader, describe_clients},
     reload::{EditedFiles, apply},
     sizer::Sizer,
 };
@@ -192,7 +192,7 @@ fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
 
 /// Whether an edit gives `client` the required value, and lowers it for no sized client. Sized code that loads the file
 /// must not replace it with a lower one.
-fn only_raises(limit: &PauseLimit, client: &Participant, query: &Query, reach: &Reach) -> bool {
+fn only_raises(limit: &PauseLimit, client: &Participant, query: &Query, reach: &EditReach) -> bool {
     let value = |reader: &Participant| reader.duration(query.request.client, limit.client, limit.id);
     let new_values = |reader| reach.branches_of(reader).into_iter().map(|(_, new)| new.and_then(value));
     if new_values(client).next() != Some(limit.required) {

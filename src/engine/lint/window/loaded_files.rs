@@ -31,7 +31,7 @@ pub(super) fn loading_writers<'a>(
 
     let mut writers = Vec::new();
     for client in producers.reading(&file.path) {
-        if !file.config.1.is_loaded_by(&client.config.1) || main_participant(client).role != role {
+        if !file.document().is_loaded_by(client.document()) || main_participant(client).role != role {
             continue;
         }
         match TransactionUse::of(client) {

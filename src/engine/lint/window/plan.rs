@@ -156,26 +156,26 @@ pub(super) enum FoundEdit {
     Planned(Rc<PlannedEdit>),
     /// The window has no new timeout, or its client already has that timeout.
     NotNeeded,
-    Refused(Refusal),
+    Refused(EditRefusal),
 }
 
 /// The outcome of trying one place for a window's edit.
 enum Placement {
     Usable(PlannedEdit),
-    Refused(Refusal),
+    Refused(EditRefusal),
     /// The client would not get the timeout from this place, or the retry with another window's value failed.
     NoEffect,
 }
 
 /// The reason why a window gets no edit.
-pub(super) enum Refusal {
+pub(super) enum EditRefusal {
     /// These pipelines use the line, and no advised value suits them all.
     Conflict(Vec<String>),
     Obstacle(Obstacle),
     Other(String),
 }
 
-impl Refusal {
+impl EditRefusal {
     pub(super) fn reason(&self) -> String {
         match self {
             Self::Conflict(names) => {
@@ -394,10 +394,10 @@ impl<'a> Planner<'a> {
 
         let Some(owner) = query.owner() else {
             let reason = "there is no client file to write the timeout to";
-            return Ok(FoundEdit::Refused(Refusal::Other(reason.into())));
+            return Ok(FoundEdit::Refused(EditRefusal::Other(reason.into())));
         };
         if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key()), self.sizer) {
-            return Ok(FoundEdit::Refused(Refusal::Obstacle(obstacle)));
+            return Ok(FoundEdit::Refused(EditRefusal::Obstacle(obstacle)));
         }
 
         let writer = self.writer_for(owner, query);
@@ -419,7 +419,7 @@ impl<'a> Planner<'a> {
         advised: Millis,
     ) -> Result<FoundEdit, SizingError> {
         let mut last_resort = None;
-        let mut last_refusal = Refusal::Other(NO_EDIT.into());
+        let mut last_refusal = EditRefusal::Other(NO_EDIT.into());
         for place in 0..writer.possible_edits(advised).len() {
             self.try_pending_together(place)?;
             match self.edit_at(writer, query, place, advised)? {
@@ -477,7 +477,7 @@ impl<'a> Planner<'a> {
     ) -> Result<Placement, SizingError> {
         let mut edit = match writer.try_edit(place, advised)? {
             Attempt::Works(edit) => edit,
-            Attempt::Harmful(reason) => return Ok(Placement::Refused(Refusal::Other(reason))),
+            Attempt::Harmful(reason) => return Ok(Placement::Refused(EditRefusal::Other(reason))),
             Attempt::NoEffect => return Ok(Placement::NoEffect),
         };
 
@@ -490,7 +490,7 @@ impl<'a> Planner<'a> {
         let Some(timeout) = values.into_iter().rfind(|value| users.iter().all(|user| user.accepts(*value)))
         else {
             let names = users.iter().filter_map(|user| Some(user.newest().pipeline.as_ref()?.name.clone()));
-            return Ok(Placement::Refused(Refusal::Conflict(sorted_unique(names))));
+            return Ok(Placement::Refused(EditRefusal::Conflict(sorted_unique(names))));
         };
         if timeout != advised {
             let Attempt::Works(retried) = writer.try_edit(place, timeout)? else {
@@ -528,7 +528,7 @@ impl<'a> Planner<'a> {
         if !shortened.is_empty() {
             let reason =
                 format!("the edit would also shorten the timeout of {}", describe_clients(&shortened));
-            return Placement::Refused(Refusal::Other(reason));
+            return Placement::Refused(EditRefusal::Other(reason));
         }
 
         if !others.is_empty() {
@@ -574,8 +574,8 @@ pub(super) fn risks_of(window: &CheckedWindow<'_>, outcome: &FoundEdit) -> Vec<R
     match outcome {
         FoundEdit::Planned(edit) => edit.risks.clone(),
         // `--unsafe-fixes` would not make these edits either.
-        FoundEdit::Refused(Refusal::Conflict(_) | Refusal::Obstacle(_)) => Vec::new(),
-        FoundEdit::NotNeeded | FoundEdit::Refused(Refusal::Other(_)) => {
+        FoundEdit::Refused(EditRefusal::Conflict(_) | EditRefusal::Obstacle(_)) => Vec::new(),
+        FoundEdit::NotNeeded | FoundEdit::Refused(EditRefusal::Other(_)) => {
             window.new_timeout().map(|timeout| Risk::of(window, timeout)).unwrap_or_default()
         }
     }
@@ -586,7 +586,7 @@ fn assignment(window: &CheckedWindow<'_>, timeout: Millis) -> String {
     timeout.format_assignment(key.unwrap_or_default())
 }
 
-fn describe_refusal(window: &CheckedWindow<'_>, refusal: &Refusal) -> String {
+fn describe_refusal(window: &CheckedWindow<'_>, refusal: &EditRefusal) -> String {
     let query = window.newest();
     let Some(owner) = query.owner() else { return refusal.reason() };
     let Some(timeout) = window.new_timeout() else { return refusal.reason() };

@@ -30,7 +30,7 @@ pub(super) struct Reloader<'a> {
 }
 
 /// The effect of an edit on the readers of its file.
-pub(super) struct Reach {
+pub(super) struct EditReach {
     before: Rc<Readers>,
     /// The clients that get a new effective value.
     pub(super) changed: Vec<ChangedClient>,
@@ -83,7 +83,11 @@ impl<'a> Reloader<'a> {
 
     /// Reloads all readers of the `changed` files, whatever their role, and lists those whose effective values change.
     /// `clients` are the ones that the edit is for.
-    pub(super) fn reach(&self, clients: &[&Participant], changed: &[&Source]) -> Result<Reach, SizingError> {
+    pub(super) fn reach(
+        &self,
+        clients: &[&Participant],
+        changed: &[&Source],
+    ) -> Result<EditReach, SizingError> {
         Ok(self.reach_and_readers(clients, changed)?.0)
     }
 
@@ -92,7 +96,7 @@ impl<'a> Reloader<'a> {
         &self,
         clients: &[&Participant],
         changed: &[&Source],
-    ) -> Result<(Reach, Readers), SizingError> {
+    ) -> Result<(EditReach, Readers), SizingError> {
         let before = self.readers(clients, changed)?;
         let texts: Vec<_> = self.edited.iter().chain(changed.iter().copied()).collect();
         // A new key may show which role a plain file has. The file is still compared in the roles that it had before.
@@ -100,7 +104,7 @@ impl<'a> Reloader<'a> {
         let after = reload(self.sizer, &expected, &inputs_for(self.sizer, clients, changed), &texts)?;
 
         let changed = changed_clients(&before, &after);
-        Ok((Reach { before, changed }, after))
+        Ok((EditReach { before, changed }, after))
     }
 
     /// Names the clients that an edit for `client` would change, although this run does not load them. The edit ends at
@@ -150,7 +154,7 @@ fn changed_clients(before: &Readers, after: &Readers) -> Vec<ChangedClient> {
     changed
 }
 
-impl Reach {
+impl EditReach {
     /// Returns the reach of a part of the edit, which changes only these clients.
     pub(super) fn with_only(&self, changed: Vec<ChangedClient>) -> Self {
         Self { before: Rc::clone(&self.before), changed }

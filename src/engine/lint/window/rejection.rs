@@ -6,7 +6,7 @@ use super::{
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
     obstacles::Obstacle,
     pipeline::LocatedPipeline,
-    plan::{FoundEdit, Planner, Refusal, risks_of},
+    plan::{EditRefusal, FoundEdit, Planner, risks_of},
     proved::{ProvedProblem, TimeoutBounds},
     query::Query,
     risk::Risk,
@@ -89,7 +89,7 @@ impl SavedClient<'_> {
         // An edit of a shared line may have the value that another window advises.
         let advised = edit.map(|edit| edit.timeout).or(self.window.new_timeout());
         let remedy = match outcome {
-            Some(FoundEdit::Refused(conflict @ Refusal::Conflict(_))) => {
+            Some(FoundEdit::Refused(conflict @ EditRefusal::Conflict(_))) => {
                 format!(
                     "change the saved inputs, or give each client its own timeout, because {}",
                     conflict.reason()
@@ -120,7 +120,7 @@ impl SavedClient<'_> {
         }
 
         let Some(outcome) = outcome else { return };
-        if let FoundEdit::Refused(Refusal::Obstacle(Obstacle::Replaced(reason))) = outcome {
+        if let FoundEdit::Refused(EditRefusal::Obstacle(Obstacle::Replaced(reason))) = outcome {
             violation.advise(Clause::Note(reason.clone()));
         }
 

@@ -14,7 +14,7 @@ use std::{
 use super::{
     error::SizingError,
     participant::Participant,
-    reach::{Reach, Reloader},
+    reach::{EditReach, Reloader},
     reload::{EditedFiles, Readers},
     sizer::Sizer,
 };
@@ -55,7 +55,7 @@ impl PossibleEdit {
 /// The trials on one state of the files.
 pub(super) struct Trials<'a> {
     pub(super) reloader: Reloader<'a>,
-    reaches: RefCell<BTreeMap<EditKey, Rc<Reach>>>,
+    reaches: RefCell<BTreeMap<EditKey, Rc<EditReach>>>,
 }
 
 impl<'a> Trials<'a> {
@@ -69,7 +69,7 @@ impl<'a> Trials<'a> {
         owner: &Participant,
         edit: &PossibleEdit,
         changed: &Source,
-    ) -> Result<Rc<Reach>, SizingError> {
+    ) -> Result<Rc<EditReach>, SizingError> {
         if let Some(cached) = self.reaches.borrow().get(&edit.key())
             && cached.has_reader(owner)
         {
@@ -153,7 +153,7 @@ impl<'a> Batch<'a> {
     }
 
     /// Returns the reach that each edit would have alone, or `None` if the other edits obscure it.
-    fn split(&self, reach: &Reach, after: &Readers) -> Vec<Option<Reach>> {
+    fn split(&self, reach: &EditReach, after: &Readers) -> Vec<Option<EditReach>> {
         let mut entangled = BTreeSet::new();
 
         // A new line can hide another edit of the client's files, which would reach the client if it were made alone.

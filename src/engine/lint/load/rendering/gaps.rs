@@ -114,7 +114,7 @@ pub(crate) fn mark_ambiguous_workers(
         }
 
         // Give the connector a copy of its worker in which those keys are unknown.
-        let part = &files[worker.file].parts()[worker.part];
+        let part = worker.document(files);
         let Some(mut client) = part.client().cloned() else { continue };
         let client_keys: Option<Vec<_>> = keys.iter().map(|key| client_key(key).map(str::to_owned)).collect();
         client.layers.push(match client_keys {

@@ -140,7 +140,7 @@ fn with_patch_target((file, value): (FileId, Span), inventory: &Inventory) -> (F
 
 /// Returns the display path of the chart or kustomization of a rendered file.
 pub(crate) fn manifest_name(file: &RenderedFile, inventory: &Inventory) -> String {
-    let loaded = file_id(file.manifest(), inventory).map(|id| inventory.files[id.0].task.input.shown.clone());
+    let loaded = file_id(file.manifest(), inventory).map(|id| inventory.files[id.0].name().to_owned());
     loaded.unwrap_or_else(|| inventory.cache.name(file.manifest()))
 }
 
@@ -150,7 +150,7 @@ pub(crate) fn move_finding(
     client: ClientId,
     inventory: &Inventory,
 ) -> Vec<(FileId, Span)> {
-    let part = &inventory.files[client.file].parts()[client.part];
+    let part = client.document(&inventory.files);
     let document = |id: FileId| &*inventory.files[id.0].document;
     let is_rendered = |id: FileId| inventory.renders.file(document(id)).is_some();
     let first = document(violation.finding.file);
