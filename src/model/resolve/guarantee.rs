@@ -313,15 +313,10 @@ fn describe_deciding_setting(client: &Effective<'_>) -> String {
     let cause = match client.guarantees.idempotent {
         Some(true) => assignment(key::ENABLE_IDEMPOTENCE).map(|line| format!("{line} requires it")),
         Some(false) => {
-            let has_weak_acks = client.guarantees.acknowledged_by.is_some_and(|by| by != Acknowledged::All);
-            let key = if has_weak_acks {
-                key::ACKS
-            } else if disables_idempotence(client, key::RETRIES) {
-                key::RETRIES
-            } else {
-                key::ENABLE_IDEMPOTENCE
-            };
-            assignment(key).map(|line| format!("{line} rules it out"))
+            let weak = [key::ACKS, key::RETRIES].into_iter().filter(|key| disables_idempotence(client, *key));
+            weak.chain([key::ENABLE_IDEMPOTENCE])
+                .find_map(assignment)
+                .map(|line| format!("{line} rules it out"))
         }
         None => None,
     };

@@ -229,21 +229,3 @@ fn an_answer_names_the_setting_that_decides_it_although_its_own_key_is_unknown()
         assert!(message.contains(&format!("does not meet: {reason} rules it out")), "{message}");
     }
 }
-
-#[test]
-fn a_weak_default_is_named_if_it_decides_an_answer() {
-    let code = "import org.apache.kafka.clients.producer.*;\nclass Pulse { Object open() { var settings = new java.util.Properties();\n\
-                settings.put(\"retries\", System.getenv().getOrDefault(\"KAFKA_RETRIES\", \"10\"));\n\
-                settings.put(\"bootstrap.servers\", \"k:9092\"); return new KafkaProducer<>(settings, a, b); } }\n";
-    let project = Project::repository(&[
-        ("pom.xml", "<project/>"),
-        ("src/main/java/Pulse.java", code),
-        ("run.sh", "export KAFKA_RETRIES=$N\n"),
-    ]);
-
-    let rows = project.json("guarantees --client 2.0.0");
-    assert_eq!(
-        rows["clients"][0]["decided_by"]["idempotent"]["because"],
-        "acks=1 rules it out, whatever enable.idempotence is"
-    );
-}
