@@ -326,8 +326,12 @@ impl<'a> Loss<'a> {
         match (current, removed) {
             (Some(SettingLine { remedy: Some(line), key, .. }), _) => self.step_to_set(key, line),
             (None, Some(SettingLine { remedy: Some(line), key, .. })) => {
-                // If the client's prefix or channel changed, the old spelling would not bring the guarantee back.
-                let is_respelled = before.lines.remedies != now.lines.remedies;
+                // The old spelling would not bring the guarantee back if the file's prefix changed, or if it names a
+                // channel that was renamed. A line that all channels share still works.
+                let has_new_spelling = before.lines.remedies != now.lines.remedies;
+                let is_own_line = before.lines.remedies.iter().any(|(_, own)| own == line);
+                let names_old_channel = is_own_line && before.name != now.name;
+                let is_respelled = has_new_spelling && (now.is_of_plain_file() || names_old_channel);
                 let respelled = now.lines.remedies.iter().find(|(name, _)| is_respelled && name == key);
                 self.step_to_set(key, respelled.map_or(line, |(_, line)| line))
             }
