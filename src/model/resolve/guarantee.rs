@@ -297,8 +297,24 @@ fn disables_idempotence(client: &Effective<'_>, key: KeyId) -> bool {
     }
 }
 
-/// Names the setting that decides a producer's guarantee although the guarantee's own key is unknown.
-fn describe_deciding_setting(client: &Effective<'_>) -> String {
+/// Explains a guarantee that is decided although the value of its own key is unknown.
+fn describe_answer_without_value(setting: &Setting<'_>, client: &Effective<'_>) -> String {
+    let name = setting.definition.key.name();
+    if let Some(cause) = describe_deciding_setting(client) {
+        return format!("{cause}, whatever {name} is");
+    }
+
+    // No setting rules idempotence out, so the release's default does.
+    let is_off = client.guarantees.idempotent == Some(false);
+    let is_off_by_default = setting.definition.default.value() == Value::Boolean(false);
+    if setting.definition.key == key::ENABLE_IDEMPOTENCE && is_off && is_off_by_default {
+        return format!("{name} defaults to false in this release of {}", client.version.family());
+    }
+    format!("other settings decide it, whatever {name} is")
+}
+
+/// Names the setting that decides a producer's guarantee.
+fn describe_deciding_setting(client: &Effective<'_>) -> Option<String> {
     let assignment = |key: KeyId| {
         let setting = client.setting(key)?;
         if client.certainty(key) != Certainty::Certain {
@@ -308,9 +324,9 @@ fn describe_deciding_setting(client: &Effective<'_>) -> String {
     };
 
     if client.guarantees.transactional == Some(true) {
-        return "transactions require it".into();
+        return Some("transactions require it".into());
     }
-    let cause = match client.guarantees.idempotent {
+    match client.guarantees.idempotent {
         Some(true) => assignment(key::ENABLE_IDEMPOTENCE).map(|line| format!("{line} requires it")),
         Some(false) => {
             let weak = [key::ACKS, key::RETRIES].into_iter().filter(|key| disables_idempotence(client, *key));
@@ -319,8 +335,7 @@ fn describe_deciding_setting(client: &Effective<'_>) -> String {
                 .map(|line| format!("{line} rules it out"))
         }
         None => None,
-    };
-    cause.unwrap_or_else(|| "other settings decide it".into())
+    }
 }
 
 fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: bool) -> (Basis, String) {
@@ -371,7 +386,7 @@ fn describe_setting(setting: &Setting<'_>, client: &Effective<'_>, is_decided: b
         return (Basis::NotSet, format!("{name} is not set"));
     }
     if setting.value == Value::Unknown {
-        return other(format!("{}, whatever {name} is", describe_deciding_setting(client)));
+        return other(describe_answer_without_value(setting, client));
     }
     (Basis::Default, format!("{name} defaults to {value} in this release of {}", client.version.family()))
 }

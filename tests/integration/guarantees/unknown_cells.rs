@@ -229,3 +229,21 @@ fn an_answer_names_the_setting_that_decides_it_although_its_own_key_is_unknown()
         assert!(message.contains(&format!("does not meet: {reason} rules it out")), "{message}");
     }
 }
+
+#[test]
+fn the_default_is_named_if_no_setting_rules_idempotence_out() {
+    let code = "import org.apache.kafka.clients.producer.*;\nclass Pulse { Object open() { var settings = new java.util.Properties();\n\
+                settings.put(\"retries\", System.getenv().getOrDefault(\"KAFKA_RETRIES\", \"10\"));\n\
+                settings.put(\"bootstrap.servers\", \"k:9092\"); return new KafkaProducer<>(settings, a, b); } }\n";
+    let project = Project::repository(&[
+        ("pom.xml", "<project/>"),
+        ("src/main/java/Pulse.java", code),
+        ("run.sh", "export KAFKA_RETRIES=$N\n"),
+    ]);
+
+    let rows = project.json("guarantees --client 2.0.0");
+    assert_eq!(
+        rows["clients"][0]["decided_by"]["idempotent"]["because"],
+        "enable.idempotence defaults to false in this release of kafka-clients"
+    );
+}
