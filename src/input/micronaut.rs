@@ -100,8 +100,11 @@ pub(crate) fn bind(environment: &Environment, annotated: &[AnnotatedClient]) -> 
     if environment.text("kafka.enabled").as_deref() == Some("false") {
         return BoundClients::default();
     }
+
     let mut shared = environment.definitions_under("kafka");
-    shared.retain(|found| !RESERVED.iter().any(|name| found.property.name_after("kafka").starts_with(name)));
+    shared.retain(|definition| {
+        !RESERVED.iter().any(|name| definition.property.name_after("kafka").starts_with(name))
+    });
     let mut maps = Maps::new();
     for (role, prefix) in MAPS {
         for definition in environment.definitions_under(prefix) {
@@ -111,11 +114,13 @@ pub(crate) fn bind(environment: &Environment, annotated: &[AnnotatedClient]) -> 
         }
     }
     let binder = MicronautBinder { environment, shared, maps };
+
     let has_streams_map = binder.maps.keys().any(|(role, _)| *role == ClientKind::Streams);
     let declared = annotated.iter().filter(|client| client.role != ClientKind::Streams || !has_streams_map);
     let selected: Vec<_> = declared.map(|client| (client, binder.select_named_config(client))).collect();
     let mut clients: Vec<_> =
         selected.iter().filter_map(|(client, map)| binder.build_annotated_client(client, *map)).collect();
+
     for &(role, name) in binder.maps.keys() {
         let uses = |wanted| selected.iter().any(|(client, map)| client.role == role && *map == wanted);
         if !uses(MapSelection::Map(name)) {
@@ -125,15 +130,18 @@ pub(crate) fn bind(environment: &Environment, annotated: &[AnnotatedClient]) -> 
             );
         }
     }
+
     if binder.maps.is_empty() {
         // The shared settings that no annotated client gets are checked on their own.
-        let is_unused =
-            |setting: &LayerSetting| annotated.iter().all(|one| is_for_other_role(&setting.key, one.role));
-        let rest =
-            binder.build_client(ClientKind::Clients, None).filter(|all| all.settings.iter().any(is_unused));
-        clients.extend(rest.and_then(|all| match annotated.first().map(|client| client.role) {
+        let is_unused = |setting: &LayerSetting| {
+            annotated.iter().all(|client| is_for_other_role(&setting.key, client.role))
+        };
+        let rest = binder
+            .build_client(ClientKind::Clients, None)
+            .filter(|draft| draft.settings.iter().any(is_unused));
+        clients.extend(rest.and_then(|draft| match annotated.first().map(|client| client.role) {
             // Without any of Kafka's keys, the prefix belongs to the application.
-            None => Some(ClientDraft { is_unused: !all.settings.iter().any(is_kafka_property), ..all }),
+            None => Some(ClientDraft { is_unused: !draft.settings.iter().any(is_kafka_property), ..draft }),
             Some(ClientKind::Producer) => binder.build_client(ClientKind::Consumer, None),
             Some(_) => binder.build_client(ClientKind::Producer, None),
         }));
@@ -166,14 +174,17 @@ impl<'a> MicronautBinder<'a> {
     fn select_named_config(&self, client: &AnnotatedClient) -> MapSelection<'a> {
         let mut names =
             self.maps.keys().filter(|(role, _)| *role == client.role).map(|(_, name)| *name).peekable();
+        if names.peek().is_none() {
+            return MapSelection::None;
+        }
+
         let id = match client.id.as_deref().map(|id| self.environment.resolve(id)) {
-            _ if names.peek().is_none() => return MapSelection::None,
             Some(LayerValue::Known(id)) => Some(id),
             Some(_) => return MapSelection::Unknown,
-            None => self
-                .environment
-                .text("micronaut.application.name")
-                .filter(|_| client.role == ClientKind::Consumer),
+            None => {
+                let application_name = self.environment.text("micronaut.application.name");
+                if client.role == ClientKind::Consumer { application_name } else { None }
+            }
         };
         let find = |id: &str| names.clone().find(|name| relaxed_name(name) == relaxed_name(id));
         id.as_deref().and_then(find).or_else(|| find("default")).map_or(MapSelection::None, MapSelection::Map)
@@ -181,8 +192,12 @@ impl<'a> MicronautBinder<'a> {
 
     fn build_client(&self, role: ClientKind, name: Option<&'a str>) -> Option<ClientDraft> {
         let map_entries = name.and_then(|name| self.maps.get(&(role, name))).map_or(&[][..], Vec::as_slice);
-        let prefix = MAPS.iter().find(|(known, _)| *known == role).zip(name);
-        let map = prefix.map_or("kafka".into(), |((_, prefix), name)| format!("{prefix}.{name}"));
+        let prefix = MAPS.iter().find(|(map_role, _)| *map_role == role);
+        let map = match (prefix, name) {
+            (Some((_, prefix)), Some(name)) => format!("{prefix}.{name}"),
+            _ => "kafka".into(),
+        };
+
         let mut settings = framework_defaults(
             &[("bootstrap.servers", "localhost:9092")],
             FrameworkDefault::Micronaut.reason(),
@@ -194,10 +209,15 @@ impl<'a> MicronautBinder<'a> {
                 "a listener always has a group",
             ));
         }
-        settings
-            .extend(self.shared.iter().map(|found| self.environment.passthrough_setting(*found, "kafka")));
+
+        settings.extend(
+            self.shared.iter().map(|definition| self.environment.passthrough_setting(*definition, "kafka")),
+        );
         settings.retain(|setting| !is_for_other_role(&setting.key, role));
-        settings.extend(map_entries.iter().map(|found| self.environment.passthrough_setting(*found, &map)));
+        settings.extend(
+            map_entries.iter().map(|definition| self.environment.passthrough_setting(*definition, &map)),
+        );
+
         let declared = map_entries.iter().chain(&self.shared).chain(self.maps.values().flatten()).next()?;
         let name = name.map(|name| format!("client {name}"));
         Some(ClientDraft { name, settings, ..ClientDraft::new(Host::Micronaut, role, &map, *declared) })
@@ -208,10 +228,9 @@ impl<'a> MicronautBinder<'a> {
         client: &AnnotatedClient,
         selection: MapSelection<'a>,
     ) -> Option<ClientDraft> {
-        let mut draft = self.build_client(
-            client.role,
-            if let MapSelection::Map(name) = selection { Some(name) } else { None },
-        )?;
+        let name = if let MapSelection::Map(name) = selection { Some(name) } else { None };
+        let mut draft = self.build_client(client.role, name)?;
+
         let resolved = |setting: &LayerSetting| match &setting.value {
             LayerValue::Known(text) => {
                 LayerSetting { value: self.environment.resolve(text), ..setting.clone() }
@@ -222,6 +241,7 @@ impl<'a> MicronautBinder<'a> {
         draft.settings.extend(client.overrides.iter().map(resolved));
         draft.depends_on.push(client.file.clone());
         draft.caveats.clone_from(&client.caveats);
+
         let is_open = client.is_open || selection == MapSelection::Unknown;
         draft.overridden_by = is_open.then_some(if client.role == ClientKind::Streams {
             "code changes the Streams configuration"
@@ -237,12 +257,16 @@ impl<'a> MicronautBinder<'a> {
 
 fn null_value_problems(environment: &Environment) -> Vec<Problem> {
     let by_name = group_by_key(
-        environment.definitions_under("kafka").iter().map(|found| (&*found.property.name, found.property)),
+        environment
+            .definitions_under("kafka")
+            .iter()
+            .map(|definition| (&*definition.property.name, definition.property)),
     );
     let winners = by_name.into_iter().filter_map(|(_, mut properties)| properties.pop());
     let is_setting =
         |name: &str| name.match_indices('.').any(|(dot, _)| KeyId::named(&name[dot + 1..]).is_some());
     let nulls = winners.filter(|property| property.shape == Shape::Null && is_setting(&property.name));
+
     let problem = |property: &Property| {
         property
             .problem(rule_id::MICRONAUT_VALUE_NULL)

@@ -38,11 +38,12 @@ impl Assembler for Applications {
         if !served.is_empty() {
             return served;
         }
+
         let has_standard_name =
             path.file_name().and_then(|name| name.to_str()).is_some_and(is_application_file);
-        let is_importable = path
-            .extension()
-            .is_none_or(|extension| EXTENSIONS.iter().chain(&["env"]).any(|known| extension == *known));
+        let is_importable = path.extension().is_none_or(|extension| {
+            EXTENSIONS.iter().chain(&["env"]).any(|importable| extension == *importable)
+        });
         let mut roots = if is_importable {
             files.cached(directory, || NearbyRoots::of(directory, files)).0.clone()
         } else {
@@ -53,9 +54,11 @@ impl Assembler for Applications {
             roots.sort_unstable();
             roots.dedup();
         }
+
         roots.retain(|root| {
             may_use_kafka(root, files) && loads_file(&Application::for_root(root, files), path, files)
         });
+
         // Tests read the main resources too, but leave their clients to the main application.
         let only_inherits = |root: &PathBuf| {
             ResourceLayout::for_source_set(root, files).inherited.is_some() && !path.starts_with(root)
@@ -124,14 +127,21 @@ impl Applications {
 
 /// Returns the root of the application whose files are in a directory.
 fn application_root(directory: &Path, files: &Files) -> PathBuf {
-    let directory = directory.parent().filter(|_| directory.ends_with("config")).unwrap_or(directory);
+    let directory = match directory.parent() {
+        Some(parent) if directory.ends_with("config") => parent,
+        _ => directory,
+    };
     let resources = directory.join(MAIN_RESOURCES);
     if files.file_system().is_directory(&resources) { resources } else { directory.into() }
 }
 
 /// Returns `root` and, if it holds a module's main resources, the resources of the module's tests.
 fn main_and_test_roots(root: PathBuf, files: &Files) -> Vec<PathBuf> {
-    let sources = root.ancestors().nth(2).filter(|_| root.ends_with(MAIN_RESOURCES));
+    if !root.ends_with(MAIN_RESOURCES) {
+        return vec![root];
+    }
+
+    let sources = root.ancestors().nth(2);
     let sets = sources.map(|sources| subdirectories(sources, files)).unwrap_or_default();
     let tests = sets.iter().filter(|set| SourceSet::at(set).is_some_and(|set| set.is_test(files)));
     [root].into_iter().chain(tests.map(|set| set.join("resources"))).collect()
@@ -145,6 +155,7 @@ impl NearbyRoots {
         /// The cached application root for a directory, if any. It is found by probing file names, which is
         /// cheaper than listing a large directory.
         struct Root(Option<PathBuf>);
+
         let probe = |directory: &Path| {
             let root = application_root(directory, files);
             let has_main_file = || {
@@ -158,6 +169,7 @@ impl NearbyRoots {
             };
             Root((root.ends_with("resources") || has_main_file()).then_some(root))
         };
+
         let resources =
             directory.ancestors().find(|ancestor| ancestor.ends_with("resources")).map(Path::to_owned);
         let nearest = || {
@@ -176,6 +188,7 @@ impl NearbyRoots {
 /// applications.
 pub(crate) fn may_use_kafka(root: &Path, files: &Files) -> bool {
     struct MayUseKafka(bool);
+
     let search = || {
         let layout = ResourceLayout::for_source_set(root, files);
         let paths = application_files(&layout, files);
@@ -187,12 +200,13 @@ pub(crate) fn may_use_kafka(root: &Path, files: &Files) -> bool {
                 )
             })
         };
-        MayUseKafka(
-            paths.iter().any(mentions)
-                || repository_for_client(root, files).is_some()
-                || !paths.is_empty() && !super::library_bindings::levels(root, files).is_empty()
-                || !paths.is_empty() && layout.inherited.is_some_and(|main| may_use_kafka(&main, files)),
-        )
+        if paths.iter().any(mentions) || repository_for_client(root, files).is_some() {
+            return MayUseKafka(true);
+        }
+
+        let has_library_bindings = || !super::library_bindings::levels(root, files).is_empty();
+        let inherits_kafka = || layout.inherited.is_some_and(|main| may_use_kafka(&main, files));
+        MayUseKafka(!paths.is_empty() && (has_library_bindings() || inherits_kafka()))
     };
     files.cached(root, search).0
 }
@@ -210,20 +224,30 @@ fn is_standalone_config(path: &Path, has_standard_name: bool, files: &Files) -> 
     let is_code = path
         .extension()
         .is_some_and(|extension| SOURCE_CODE.iter().chain(&["json", "xml"]).any(|code| extension == *code));
-    !is_code
-        && files.scan(path).is_ok_and(|source| detect::may_have_framework_properties(&source))
-        && (is_yaml(path)
-            || files.scan(path).is_ok_and(|source| is_unnamed_yaml(&source))
-            || files.document(path).is_ok_and(|document| document.syntax() == Syntax::Properties))
-        && files.load(path, is_yaml(path)).is_ok_and(|file| {
-            file.exceeds_limit()
-                || detect::framework_from_properties(&[&file]).is_some_and(|framework| {
-                    has_standard_name
-                        || detect::configures_kafka(&file)
-                            && (framework.host() != Host::Spring
-                                || FileUse::of(&file.document, Loading::NotSeen) == FileUse::Framework)
-                })
-        })
+    if is_code || !files.scan(path).is_ok_and(|source| detect::may_have_framework_properties(&source)) {
+        return false;
+    }
+
+    let is_yaml_or_properties = is_yaml(path)
+        || files.scan(path).is_ok_and(|source| is_unnamed_yaml(&source))
+        || files.document(path).is_ok_and(|document| document.syntax() == Syntax::Properties);
+    if !is_yaml_or_properties {
+        return false;
+    }
+
+    let Ok(file) = files.load(path, is_yaml(path)) else { return false };
+    // Any property may follow the place where reading stopped.
+    if file.exceeds_limit() {
+        return true;
+    }
+
+    let Some(framework) = detect::framework_from_properties(&[&file]) else { return false };
+    if has_standard_name {
+        return true;
+    }
+    detect::configures_kafka(&file)
+        && (framework.host() != Host::Spring
+            || FileUse::of(&file.document, Loading::NotSeen) == FileUse::Framework)
 }
 
 /// Whether a file has Kafka properties for the framework, even if no client uses them under the chosen profiles.
@@ -255,12 +279,14 @@ fn application_file_document(
     files: &Files,
 ) -> Arc<Document> {
     let document = &file.document;
-    let parsed = (document.syntax() == Syntax::Yaml)
-        .then(|| files.document(&files.path(document.source())).ok())
-        .flatten();
+    if document.syntax() != Syntax::Yaml {
+        return Arc::clone(document);
+    }
+    let parsed = files.document(&files.path(document.source())).ok();
     let Some(parsed) = parsed.filter(|parsed| !parsed.parts().is_empty()) else {
         return Arc::clone(document);
     };
+
     let framework_entries = document
         .entries()
         .filter(|entry| ["spring.", "camel.", "mp.", "%"].iter().any(|prefix| entry.key.starts_with(prefix)));

@@ -49,6 +49,7 @@ pub(crate) fn environment_clients(container: &LayeredClient) -> Vec<LayeredClien
         variables: &variables,
         is_deployed: true,
     };
+
     let framework_clients = |framework: &dyn AppFramework| {
         let environment = Environment { is_fragment: true, ..framework.environments(&context).pop()? };
         let bind = |environment: &Environment| {
@@ -76,10 +77,9 @@ pub(super) fn add_gaps(clients: &mut [LayeredClient], environment: &Environment)
     let Some(first) = clients.first_mut() else { return };
     for (source, gap) in environment.unresolved.iter().chain(environment.exceeded.get()) {
         // The module reports the gaps in its own files.
-        if environment.sources().all(|own| own.name() != source.name()) {
-            first
-                .gaps
-                .push(Gap { span: gap.span.filter(|_| source.name() == first.file.name()), ..gap.clone() });
+        if environment.sources().all(|loaded| loaded.name() != source.name()) {
+            let span = if source.name() == first.file.name() { gap.span } else { None };
+            first.gaps.push(Gap { span, ..gap.clone() });
         }
     }
 }

@@ -26,7 +26,10 @@ pub(super) fn clients(environment: &Environment, framework: Host, reads_literals
         let first = name.split('.').next().unwrap_or_default();
         let is_custom =
             !FRAMEWORK_PREFIXES.contains(&first) && (first != "kafka" || framework == Host::Spring);
-        let Some((prefix, key)) = split_prefix_and_key(name).filter(|_| is_custom) else { continue };
+        if !is_custom {
+            continue;
+        }
+        let Some((prefix, key)) = split_prefix_and_key(name) else { continue };
         if is_own_option(&definition, prefix, key) {
             continue;
         }
@@ -34,6 +37,7 @@ pub(super) fn clients(environment: &Environment, framework: Host, reads_literals
             blocks.entry((prefix, role)).or_default().push((key, definition));
         }
     }
+
     // `retries` may be the application's own option rather than Kafka's.
     let is_delivery = |(key, _): &(KeyId, PropertyDefinition<'_>)| {
         DeliveryUse::Guarantee.includes(key.name()) && *key != key::RETRIES
@@ -44,7 +48,7 @@ pub(super) fn clients(environment: &Environment, framework: Host, reads_literals
     });
     // Variables may override a block, but on their own they are more likely to fill placeholders.
     blocks.retain(|_, block| {
-        block.iter().any(|(_, found)| environment.levels[found.rank].source.file.is_some())
+        block.iter().any(|(_, definition)| environment.levels[definition.rank].source.file.is_some())
     });
     // A section without delivery settings only holds what the sections below it share.
     let with_children: BTreeSet<_> = blocks
@@ -52,37 +56,35 @@ pub(super) fn clients(environment: &Environment, framework: Host, reads_literals
         .flat_map(|&(prefix, role)| prefix.match_indices('.').map(move |(end, _)| (&prefix[..end], role)))
         .collect();
     blocks.retain(|name, block| !with_children.contains(name) || block.iter().any(is_delivery));
-    let needs_binding = |(key, found): &(KeyId, PropertyDefinition<'_>)| {
-        let file = environment.levels[found.rank].source.file.as_ref();
-        reads_literals && file.is_some_and(|file| file.document.syntax() == Syntax::Properties)
-            || !found.property.name.ends_with(key.name())
-            || found.property.text.contains("${")
+
+    let needs_binding = |(key, definition): &(KeyId, PropertyDefinition<'_>)| {
+        let file = environment.levels[definition.rank].source.file.as_ref();
+        let is_in_properties_file = file.is_some_and(|file| file.document.syntax() == Syntax::Properties);
+        (reads_literals && is_in_properties_file)
+            || !definition.property.name.ends_with(key.name())
+            || definition.property.text.contains("${")
     };
     let decides_delivery =
         |(key, _): &(KeyId, PropertyDefinition<'_>)| DeliveryUse::Guarantee.includes(key.name());
     if !blocks.values().any(|block| block.iter().any(decides_delivery) && block.iter().any(needs_binding)) {
         return Vec::new();
     }
+
     let client = |((prefix, role), block): ((&str, ClientKind), Vec<(KeyId, PropertyDefinition<'_>)>)| {
         let mut draft = ClientDraft::new(Host::Application, role, prefix, block[0].1);
         draft.name = Some(prefix.to_owned());
         for (key, definition) in block {
             let mut setting = environment.setting(definition, key.name());
-            match &mut setting.value {
-                // Outside a block that names its role, it may be the client's setting or the application's.
-                _ if key == key::RETRIES && role_in_prefix(prefix).is_none() => {
+            if key == key::RETRIES && role_in_prefix(prefix).is_none() {
+                // Outside a block that names its role, `retries` may be the client's setting or the application's.
+                setting.value = LayerValue::Unknown;
+            } else if let LayerValue::Known(text) = &mut setting.value {
+                if has_unit(text) || text.is_empty() {
+                    // The application may bind the value to a duration, a size or an enum.
                     setting.value = LayerValue::Unknown;
-                }
-                // The application may bind the value to a duration, a size or an enum.
-                LayerValue::Known(text) if has_unit(text) || text.is_empty() => {
-                    setting.value = LayerValue::Unknown;
-                }
-                LayerValue::Known(text)
-                    if DeliveryUse::Guarantee.includes(key.name()) || key == key::AUTO_OFFSET_RESET =>
-                {
+                } else if DeliveryUse::Guarantee.includes(key.name()) || key == key::AUTO_OFFSET_RESET {
                     *text = text.to_lowercase().replace("read-", "read_");
                 }
-                _ => {}
             }
             draft.settings.push(setting);
         }
@@ -103,7 +105,7 @@ fn is_own_option(
         && !property.name[prefix.len()..].to_ascii_lowercase().contains("enable")
         && !["true", "false"].iter().any(|value| text.contains(value))
         && prefix.rsplit('.').next().is_some_and(|last| {
-            last.starts_with("topic") || role_in_prefix(prefix).is_none() && !last.ends_with("afka")
+            last.starts_with("topic") || (role_in_prefix(prefix).is_none() && !last.ends_with("afka"))
         })
 }
 

@@ -38,7 +38,7 @@ pub(super) fn framework_from_properties(files: &[&ConfigFile]) -> Option<&'stati
 /// SmallRye, so nothing that is known about Quarkus applies to them.
 fn names_other_connector(entry: Entry<'_>) -> bool {
     ["helidon-kafka", "liberty-kafka"].iter().any(|name| {
-        entry.key.contains(name) || entry.key.ends_with(".connector") && entry.value.trim() == *name
+        entry.key.contains(name) || (entry.key.ends_with(".connector") && entry.value.trim() == *name)
     })
 }
 
@@ -50,10 +50,10 @@ pub(super) fn is_for_other_framework(file: &ConfigFile, framework: &dyn AppFrame
 }
 
 pub(super) fn framework_from_build_file(versions: &Versions) -> &'static dyn AppFramework {
-    let is_spring =
-        !versions.inputs.contains(InputKind::OtherFrameworks) || versions.get("spring-boot").is_some();
+    if !versions.inputs.contains(InputKind::OtherFrameworks) || versions.get("spring-boot").is_some() {
+        return &Spring;
+    }
     match (versions.get("quarkus"), versions.get("micronaut-kafka")) {
-        _ if is_spring => &Spring,
         (Some(_), _) => &Quarkus,
         (None, Some(_)) => &Micronaut,
         (None, None) => &Spring,

@@ -30,6 +30,7 @@ pub(crate) fn bind_applications(
     let mut clients = Vec::new();
     let mut gaps = Vec::new();
     let mut embedded = Vec::new();
+
     let mounted = mount_usages(deployment, neighbours);
     for (index, client) in deployment.clients.iter().enumerate() {
         let start =
@@ -38,6 +39,7 @@ pub(crate) fn bind_applications(
         if usage.is_some_and(|(usage, _)| *usage == MountUsage::Combined) {
             continue;
         }
+
         let is_application = client.metadata.reader == Some(ClientKind::Application);
         if client.embedded_file().is_some() && (is_application || is_application_file(&client.metadata.name))
         {
@@ -49,10 +51,15 @@ pub(crate) fn bind_applications(
             let created =
                 deployment.mounts.get(&index).and_then(|mounts| mounted_clients(&container, mounts));
             let created = created.unwrap_or_else(|| environment_clients(&container));
-            gaps.extend(unknown_properties_gap(client).filter(|_| created.is_empty()));
+            if let Some(gap) = unknown_properties_gap(client)
+                && created.is_empty()
+            {
+                gaps.push(gap);
+            }
             clients.extend(created);
         }
     }
+
     for (offset, files) in group_by_key(embedded) {
         let (files, usages): (Vec<_>, Vec<_>) = files.into_iter().unzip();
         let mut created = embedded_file_clients(offset, &files, &mut gaps);
@@ -70,6 +77,7 @@ pub(crate) fn bind_applications(
                 );
             }
         }
+
         let used: HashSet<usize> = created.iter().flat_map(key_offsets).collect();
         // An `application.properties` that no framework reads is checked as a plain file.
         let plain = files.into_iter().filter(|file| {
@@ -103,11 +111,11 @@ fn mount_usages(
         for (index, mounts) in &manifest.mounts {
             let container = &manifest.clients[*index];
             let mut has_clients = None;
-            for file in mounts
+            let files_of_deployment = mounts
                 .files
                 .iter()
-                .filter(|file| file.manifest.as_ref().unwrap_or(&container.file).name() == name)
-            {
+                .filter(|file| file.manifest.as_ref().unwrap_or(&container.file).name() == name);
+            for file in files_of_deployment {
                 let is_overridden =
                     *has_clients.get_or_insert_with(|| mounted_clients(container, mounts).is_some());
                 let usage = match (manifest.modules.contains_key(index), is_overridden) {
@@ -115,9 +123,10 @@ fn mount_usages(
                     (false, true) => MountUsage::Combined,
                     (false, false) => MountUsage::Separate,
                 };
-                let (known, modules) =
+
+                let (greatest, modules) =
                     usages.entry(file.text.outer_span(Span::at(0))).or_insert((usage, Vec::new()));
-                *known = usage.max(*known);
+                *greatest = usage.max(*greatest);
                 modules.extend(manifest.modules.get(index).into_iter().flat_map(|link| link.modules.clone()));
             }
         }
@@ -146,6 +155,7 @@ fn embedded_file_clients(offset: usize, files: &[&LayeredClient], gaps: &mut Vec
         Some((Path::new("/").join(&file.metadata.name), Arc::new(parsed)))
     });
     let open_reason = files.iter().flat_map(|file| file.open_reasons()).last();
+
     let mut clients = Vec::new();
     for (index, (loaded, layout)) in group_into_applications(loaded.collect()).into_iter().enumerate() {
         let id = format!("{}#{offset}.{index}", files[0].file.name());
@@ -183,11 +193,14 @@ fn group_into_applications(files: LoadedFiles) -> Vec<(Arc<LoadedFiles>, Resourc
     let named: Vec<_> =
         files.iter().filter(|(path, _)| has_standard_name(path)).map(|(_, file)| &**file).collect();
     let main = detect::framework_from_properties(&named);
-    let groups: (LoadedFiles, LoadedFiles) = files
+    let (of_main_framework, of_other_framework): (LoadedFiles, LoadedFiles) = files
         .into_iter()
         .partition(|(_, file)| main.is_none_or(|main| !detect::is_for_other_framework(file, main)));
+
     let mut applications = Vec::new();
-    for files in [groups.0, groups.1].map(Arc::new).iter().filter(|files| !files.is_empty()) {
+    for files in
+        [of_main_framework, of_other_framework].map(Arc::new).iter().filter(|files| !files.is_empty())
+    {
         let standalone = files
             .keys()
             .filter(|path| !has_standard_name(path))

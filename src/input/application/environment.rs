@@ -43,24 +43,33 @@ impl ModuleEnvironment {
     pub(crate) fn new(mut container: LayeredClient, link: &ModuleLink, module: &Path, files: &Files) -> Self {
         let resources = module.join(MAIN_RESOURCES);
         container.deployed_module = Some(module.into());
-        let variables = container.layers.iter_mut().flat_map(|layer| &mut layer.settings);
-        for variable in variables.filter(|_| !link.is_certain) {
-            variable.value = LayerValue::Unknown;
-            if let LayerOrigin::File(location) = &mut variable.origin {
-                location.editable = Editable::NONE;
+
+        if !link.is_certain {
+            for variable in container.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
+                variable.value = LayerValue::Unknown;
+                if let LayerOrigin::File(location) = &mut variable.origin {
+                    location.editable = Editable::NONE;
+                }
             }
         }
+
         let kustomization = files.path(&container.file).with_file_name("kustomization.yaml");
-        container.replicas.take_if(|_| {
-            !link.is_certain || files.scan(&kustomization).is_ok_and(|own| own.contains_any(&["replicas"]))
-        });
+        let may_be_rescaled =
+            || files.scan(&kustomization).is_ok_and(|source| source.contains_any(&["replicas"]));
+        if container.replicas.is_some() && (!link.is_certain || may_be_rescaled()) {
+            container.replicas = None;
+        }
+
+        // A declared variable only applies if the container lacks it, or if the container is known to run the module
+        // and sets the variable to an unknown value.
         let declared = files.project().declared_service(&resources);
         let mut supplied = declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
         supplied.retain(|variable| {
-            let own = container.settings().rfind(|own| own.key == variable.key);
-            own.is_none_or(|own| link.is_certain && known_text(own).is_none())
+            let in_container = container.settings().rfind(|setting| setting.key == variable.key);
+            in_container.is_none_or(|setting| link.is_certain && known_text(setting).is_none())
         });
         container.layers.push(ClientLayer::new(supplied));
+
         if link.has_image_variables {
             container.layers.insert(0, ClientLayer::open("the Dockerfile sets environment variables"));
         }
@@ -167,6 +176,7 @@ fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &A
             has_prefix(variable, &["SPRING_CLOUD_CONFIG_"])
                 || known_text(variable).is_some_and(are_outside_locations)
         });
+
     let below: [(bool, UnreadSource); 6] = [
         (link.has_other_files, "a volume or the Dockerfile may supply configuration files".into()),
         (link.has_outside_files, UnreadSource::outside("a volume may supply configuration files")),
@@ -188,26 +198,30 @@ fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &A
         ..0,
         below.into_iter().filter(|(applies, _)| *applies).map(|(_, source)| ClientLayer::open(source)),
     );
-    container.layers.extend(link.has_outside_options.then(|| {
-        ClientLayer::open(UnreadSource::outside("JVM options from outside the repository may set properties"))
-    }));
-    container.layers.extend(link.has_setting_arguments.then(|| ClientLayer::open(SETTING_ARGUMENTS)));
+
+    if link.has_outside_options {
+        let options = UnreadSource::outside("JVM options from outside the repository may set properties");
+        container.layers.push(ClientLayer::open(options));
+    }
+    if link.has_setting_arguments {
+        container.layers.push(ClientLayer::open(SETTING_ARGUMENTS));
+    }
 }
 
 /// Whether a mounted application file has a client's setting, a profile, or a property that a placeholder may use.
 fn may_change_clients(name: &str, text: &str, base: &Application, files: &Files) -> bool {
     let file = ConfigFile::parse(&Source::new(name, text.into()), is_yaml(Path::new(name)));
-    let own: Vec<_> =
+    let module_texts: Vec<_> =
         base.own_files(files).map(|source| variable_name(&String::from_utf8_lossy(source.bytes()))).collect();
     let fills_placeholder = |key: &str| {
         let name = variable_name(key);
-        own.iter().any(|text| text.contains(&format!("{{{name}")))
+        module_texts.iter().any(|text| text.contains(&format!("{{{name}")))
     };
     !file.is_complete()
         || file.document.entries().any(|entry| {
             is_setting_name(entry.key)
                 || entry.key.contains("profile")
-                || !is_address_name(entry.key) && fills_placeholder(entry.key)
+                || (!is_address_name(entry.key) && fills_placeholder(entry.key))
         })
 }
 
@@ -220,11 +234,10 @@ fn in_container(
 ) -> Application {
     let Application { layout, framework, versions, .. } = base;
     let variables: Vec<LayerSetting> = container.settings().cloned().collect();
+
     let variable = profile_variable(framework.host(), &variables);
-    let from_image = link
-        .image_argument_profiles
-        .as_deref()
-        .or(link.image_profiles.as_deref().filter(|_| variable.is_none()));
+    let image_default = if variable.is_none() { link.image_profiles.as_deref() } else { None };
+    let from_image = link.image_argument_profiles.as_deref().or(image_default);
     // A Dockerfile may add an environment to check, but must not take the container out of a requirement.
     let choices = match (link.argument_profiles.as_deref(), from_image) {
         (None, Some(names))
@@ -234,29 +247,32 @@ fn in_container(
         {
             vec![None, Some(names)]
         }
-        (own, from_image) => vec![own.or(from_image)],
+        (from_arguments, from_image) => vec![from_arguments.or(from_image)],
     };
+
     let is_unknown =
         |variable: &LayerSetting| variable.key.contains("PROFILE") && known_text(variable).is_none();
     let environments = choices.into_iter().flat_map(|chosen| {
-        let is_deployed = chosen.map_or_else(
-            || {
+        let is_deployed = match chosen {
+            Some(names) => !names.is_empty(),
+            None => {
                 !variables.iter().any(is_unknown)
                     && variable.is_none_or(|variable| known_text(variable).is_some())
-            },
-            |names| !names.is_empty(),
-        );
-        let chosen = chosen.filter(|_| is_deployed).map(split_list);
-        let requested = files.project().profiles().filter(|_| !is_deployed || variable.is_none());
+            }
+        };
+        let chosen = if is_deployed { chosen.map(split_list) } else { None };
+        let requested = if is_deployed && variable.is_some() { None } else { files.project().profiles() };
         let profiles = chosen.as_deref().or(requested);
         let context = LaunchContext { files, layout, versions, profiles, variables: &variables, is_deployed };
         launch(*framework, &context)
     });
+
     let scenarios = environments.map(|environment| Scenario {
         environment,
         versions: Arc::clone(versions),
         unread: container.open_layers().collect(),
     });
+
     // A key that a fix adds to the application's files also reaches the container.
     let mut template = LayeredClient { name: None, insertion: None, layers: Vec::new(), ..container.clone() };
     let first = base.own_files(files).next().map(|source| files.path(source));

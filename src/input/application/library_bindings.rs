@@ -15,18 +15,21 @@ use crate::input::{
 
 /// Returns the levels with the bindings of the libraries that the application in `resources` includes.
 pub(super) fn levels(resources: &Path, files: &Files) -> Vec<Level> {
-    let module = resources
-        .ancestors()
-        .nth(3)
-        .filter(|_| resources.ends_with(MAIN_RESOURCES) && files.project().reads_build_files());
-    let Some(dependencies) = module.map(|module| Dependencies::transitive(module, files)) else {
+    if !resources.ends_with(MAIN_RESOURCES) || !files.project().reads_build_files() {
         return Vec::new();
-    };
-    let libraries =
-        dependencies.modules.iter().filter(|_| dependencies.has_library(&["binder-kafka", "stream-kafka"]));
-    let found =
+    }
+    let Some(module) = resources.ancestors().nth(3) else { return Vec::new() };
+
+    // Only an application with the Kafka binder reads the bindings of its libraries.
+    let dependencies = Dependencies::transitive(module, files);
+    if !dependencies.has_library(&["binder-kafka", "stream-kafka"]) {
+        return Vec::new();
+    }
+
+    let libraries = dependencies.modules.iter();
+    let binding_files =
         libraries.flat_map(|library| files.cached(library, || BindingFiles::of(library, files)).0.clone());
-    found
+    binding_files
         .map(|file| Level { is_from_library: true, ..Level::new(Arc::new(binding_properties(&file)), false) })
         .collect()
 }

@@ -61,16 +61,15 @@ impl FileUse {
             }
         };
 
-        let may_have_weak_client = bare.contains(&key::RETRIES)
-            && looks_like_client_file(file)
-            && (is_named_for("producer", file) || !is_named_for("consumer", file))
-            && file.last(key::RETRIES.name()).is_some_and(|entry| entry.value.trim() == "0");
+        let may_have_weak_client = may_disable_producer_retries(&bare, file);
 
+        // Without a framework's Kafka keys, the bare keys are either a plain client's or the application's own.
         if !has_framework_key {
-            let is_of_application = !bare.contains(&key::BOOTSTRAP_SERVERS) && !may_have_weak_client;
-            return if is_of_application && !has_client { Self::Framework } else { Self::PlainClient };
+            let may_be_client = has_client || may_have_weak_client || bare.contains(&key::BOOTSTRAP_SERVERS);
+            return if may_be_client { Self::PlainClient } else { Self::Framework };
         }
 
+        // The file has both kinds of keys.
         let name = file.file_name();
         let is_named_for_framework = has_application_file_name(name) || name.starts_with("microprofile-");
         if is_named_for_framework {
@@ -130,7 +129,15 @@ fn without_placeholder_values(mut keys: Vec<KeyId>, file: &Document) -> Vec<KeyI
 
 /// Whether an application would not have a setting of this name for itself.
 pub(crate) fn is_only_for_clients(key: KeyId) -> bool {
-    key.name().ends_with("serializer") || key != key::RETRIES && DeliveryUse::Code.includes(key.name())
+    key.name().ends_with("serializer") || (key != key::RETRIES && DeliveryUse::Code.includes(key.name()))
+}
+
+/// Whether a file has a bare `retries=0` and looks like a plain producer's.
+fn may_disable_producer_retries(bare: &[KeyId], file: &Document) -> bool {
+    bare.contains(&key::RETRIES)
+        && looks_like_client_file(file)
+        && (is_named_for("producer", file) || !is_named_for("consumer", file))
+        && file.last(key::RETRIES.name()).is_some_and(|entry| entry.value.trim() == "0")
 }
 
 fn is_named_for(role: &str, file: &Document) -> bool {

@@ -1,4 +1,10 @@
 //! Finds the applications in a project, decides which framework runs each, and assembles their clients.
+//!
+//! The input is an application's configuration files, and the variables of a container that runs it. The output is a
+//! `LayeredClient` for each client that the framework creates, under each set of profiles.
+//!
+//! Read `module.rs` first, which loads one [`Application`]. `assembler.rs` finds the applications that load a file,
+//! and `environment.rs` runs an application in a container.
 
 mod assembler;
 mod container;

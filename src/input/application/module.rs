@@ -85,11 +85,12 @@ impl Application {
                 ResourceLayout::for_source_set(root, files)
             };
             served::attach_repository(&mut layout, files);
+
             let first = application_files(&layout, files).into_iter().next().unwrap_or_else(|| root.into());
             let project = files.project();
             let versions = versions_for(&first, files);
             let id = files.name(if is_file || layout.inherited.is_some() { root } else { &layout.module });
-            let declared = project.declared_service(&first).filter(|_| layout.inherited.is_none());
+            let declared = if layout.inherited.is_none() { project.declared_service(&first) } else { None };
             Self { id, declared, ..Self::load(files, layout, versions, project.profiles()) }
                 .with_declared_variables(files)
                 .with_library_bindings(files)
@@ -98,8 +99,8 @@ impl Application {
 
     /// Returns the files that any profile loads, except those of a config server.
     pub(super) fn own_files<'a>(&'a self, files: &'a Files) -> impl Iterator<Item = &'a Source> {
-        let all = self.members.values().map(|file| file.document.source());
-        all.filter(|source| !self.layout.is_served(&files.path(source)))
+        let sources = self.members.values().map(|file| file.document.source());
+        sources.filter(|source| !self.layout.is_served(&files.path(source)))
     }
 
     /// Whether a placeholder in one of the application's files reads `key`.
@@ -111,31 +112,27 @@ impl Application {
     /// Puts the variables that `[[service]]` declares on top of every scenario.
     fn with_declared_variables(mut self, files: &Files) -> Self {
         let variables = &self.declared.as_deref().map(DeclaredService::variables).unwrap_or_default();
-        if !variables.is_empty() {
-            let Self { layout, versions, framework, .. } = &self;
-            let is_deployed = profile_variable(framework.host(), variables).is_some();
-            let context = LaunchContext {
-                files,
-                layout,
-                versions,
-                profiles: files.project().profiles(),
-                variables,
-                is_deployed,
-            };
-            let scenario =
-                |environment| Scenario { environment, versions: Arc::clone(versions), unread: Vec::new() };
-            self.scenarios = launch(*framework, &context).into_iter().map(scenario).collect();
+        if variables.is_empty() {
+            return self;
         }
+
+        let Self { layout, versions, framework, .. } = &self;
+        let is_deployed = profile_variable(framework.host(), variables).is_some();
+        let profiles = files.project().profiles();
+        let context = LaunchContext { files, layout, versions, profiles, variables, is_deployed };
+        let scenario =
+            |environment| Scenario { environment, versions: Arc::clone(versions), unread: Vec::new() };
+        self.scenarios = launch(*framework, &context).into_iter().map(scenario).collect();
         self
     }
 
     /// Puts the bindings of the library modules below every scenario.
     pub(super) fn with_library_bindings(mut self, files: &Files) -> Self {
         let levels = super::library_bindings::levels(&self.layout.resources, files);
-        for Scenario { environment, .. } in
-            self.scenarios.iter_mut().filter(|_| self.layout.single_file.is_none())
-        {
-            environment.levels.splice(..0, levels.iter().cloned());
+        if self.layout.single_file.is_none() {
+            for Scenario { environment, .. } in &mut self.scenarios {
+                environment.levels.splice(..0, levels.iter().cloned());
+            }
         }
         self
     }
@@ -151,6 +148,7 @@ impl Application {
             }
             bound
         };
+
         let mut clients = build_clients(&environments, &bind, self.container.as_ref());
         if let Some(declared) = &self.declared {
             for client in &mut clients {
@@ -173,10 +171,14 @@ impl Application {
         let paths = application_files(&layout, files).into_iter().chain(inherited);
         let named: Vec<Arc<ConfigFile>> =
             paths.filter_map(|path| files.load(&path, is_yaml(&path)).ok()).collect();
-        let framework =
-            detect::framework_from_properties(&named.iter().map(|file| &**file).collect::<Vec<_>>());
-        let framework = if layout.repository.is_some() { Some(&Spring as _) } else { framework };
-        let framework = framework.unwrap_or_else(|| detect::framework_from_build_file(&versions));
+
+        let framework: &'static dyn AppFramework = if layout.repository.is_some() {
+            &Spring
+        } else {
+            detect::framework_from_properties(&named.iter().map(|file| &**file).collect::<Vec<_>>())
+                .unwrap_or_else(|| detect::framework_from_build_file(&versions))
+        };
+
         let context = LaunchContext {
             files,
             layout: &layout,
@@ -185,8 +187,10 @@ impl Application {
             variables: &[],
             is_deployed: false,
         };
-        let mut environments = framework.environments(&context);
+        let environments = framework.environments(&context);
         let requested = profiles.map(|_| framework.environments(&LaunchContext { profiles, ..context }));
+
+        // The files and profiles of an application include those that were not requested.
         let levels =
             environments.iter().chain(requested.iter().flatten()).flat_map(|environment| &environment.levels);
         let ignored = environments.iter().flat_map(|environment| &environment.ignored);
@@ -195,20 +199,23 @@ impl Application {
             .chain(ignored.map(|(file, _)| Arc::clone(file)))
             .map(|file| (file.document.source().name().to_owned(), file))
             .collect();
-        let profiles = environments.iter().flat_map(|environment| environment.profiles.clone()).collect();
-        environments = requested.unwrap_or(environments);
+        let defined_profiles =
+            environments.iter().flat_map(|environment| environment.profiles.clone()).collect();
+
         let versions = Arc::new(versions);
-        let scenarios = environments
+        let scenarios = requested
+            .unwrap_or(environments)
             .into_iter()
             .map(|environment| Scenario { environment, versions: Arc::clone(&versions), unread: Vec::new() })
             .collect();
+
         Self {
             id: String::new(),
             scenarios,
             layout,
             framework,
             versions,
-            profiles,
+            profiles: defined_profiles,
             members,
             container: None,
             declared: None,
@@ -242,10 +249,12 @@ impl Application {
             }
             bound
         };
+
         let mut clients = self.build_clients(&bind_all);
         if self.container.is_none() {
             clients.extend(self.clients_for_broken_files(&clients));
         }
+
         let is_deployed = |client: &&LayeredClient| client.profiles.active.iter().any(|name| name != "test");
         let deployed: HashSet<_> =
             clients.iter().filter(is_deployed).map(|client| client.name.clone()).collect();
@@ -303,14 +312,13 @@ impl Application {
         for Scenario { environment, .. } in &self.scenarios {
             for (file, gap) in &environment.ignored {
                 let source = file.document.source();
-                gaps.extend(
-                    detect::mentions_any(source, &["kafka", "messaging"])
-                        .then_some(((source.name(), gap), source)),
-                );
+                if detect::mentions_any(source, &["kafka", "messaging"]) {
+                    gaps.insert((source.name(), gap), source);
+                }
             }
-            for (source, gap) in
-                environment.unresolved.iter().filter(|_| has_clients).chain(environment.exceeded.get())
-            {
+
+            let unresolved = if has_clients { environment.unresolved.as_slice() } else { &[] };
+            for (source, gap) in unresolved.iter().chain(environment.exceeded.get()) {
                 gaps.insert((source.name(), gap), source);
             }
         }
@@ -321,7 +329,7 @@ impl Application {
 /// Returns the frameworks, binders and input kinds that apply to a file.
 pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
     let project = files.project();
-    let directory = path.parent().filter(|_| project.reads_build_files());
+    let directory = if project.reads_build_files() { path.parent() } else { None };
     let (bootstrap_sources, has_bootstrap_starter) =
         directory.map(|directory| bootstrap_sources(directory, files)).unwrap_or_default();
     Versions {

@@ -38,8 +38,11 @@ pub(super) fn mounted_clients(
 ) -> Option<Vec<LayeredClient>> {
     let arguments = || mounts.arguments.iter().map(|(name, value)| (variable_name(name), &**value));
     let variables: Vec<LayerSetting> = container.settings().cloned().collect();
-    let given = variables.iter().map(|one| (variable_name(&one.key), known_text(one).unwrap_or(UNKNOWN)));
+    let given = variables
+        .iter()
+        .map(|variable| (variable_name(&variable.key), known_text(variable).unwrap_or(UNKNOWN)));
     let given: Vec<_> = given.chain(arguments()).collect();
+
     let texts: Vec<String> = mounts.files.iter().map(|file| variable_name(file.text.text())).collect();
     let is_setting = |name: &str| {
         !LOCATIONS.contains(&name)
@@ -49,12 +52,13 @@ pub(super) fn mounted_clients(
                     .any(|text| text.contains(&format!("_{name}")) || text.contains(&format!("{{{name}"))))
     };
     let has_client_variables = configured_frameworks(container).next().is_some();
-    if !(has_client_variables
+    let changes_clients = has_client_variables
         || container.is_open()
-        || given.iter().any(|(name, _)| is_setting(name) || PROFILES.contains(&&**name)))
-    {
+        || given.iter().any(|(name, _)| is_setting(name) || PROFILES.contains(&&**name));
+    if !changes_clients {
         return None;
     }
+
     let (files, layout) = load(container, &mounts.files)?;
     let base = Application::load(&files, layout, Versions::default(), None);
     if configured_frameworks(container).any(|used| used.host() != base.framework.host()) {
@@ -70,6 +74,7 @@ pub(super) fn mounted_clients(
     if arguments().any(|(name, _)| is_setting(&name) && !PROFILES.contains(&&*name)) {
         container.layers.push(ClientLayer::open(SETTING_ARGUMENTS));
     }
+
     let argument = arguments().rfind(|(name, _)| PROFILES.contains(&&**name)).map(|(_, value)| value);
     let chosen = argument.filter(|value| !value.contains('$') && !value.contains(UNKNOWN)).map(split_list);
     let context = LaunchContext {
@@ -81,6 +86,7 @@ pub(super) fn mounted_clients(
         // Otherwise the image may select any profile.
         is_deployed: profile_variable(base.framework.host(), &variables).and_then(known_text).is_some(),
     };
+
     let is_fragment = has_client_variables
         && !given.iter().any(|(name, list)| name == LOCATIONS[0] && !list.contains("classpath:"));
     let scenarios = launch(base.framework, &context).into_iter().map(|environment| Scenario {
@@ -88,6 +94,7 @@ pub(super) fn mounted_clients(
         versions: Arc::clone(&base.versions),
         unread: Vec::new(),
     });
+
     let application = Application {
         id: container.application.clone().unwrap_or_default(),
         scenarios: scenarios.collect(),
@@ -99,6 +106,7 @@ pub(super) fn mounted_clients(
         }),
         ..base
     };
+
     let mut clients = application.clients();
     for (source, mut gap) in application.gaps(true) {
         gap.span.take_if(|_| source.name() != container.file.name());
@@ -117,11 +125,14 @@ fn load(container: &LayeredClient, mounted: &[MountedFile]) -> Option<(LoadedFil
     let path = |file: &MountedFile| Path::new("/").join(file.name());
     let is_standard =
         |file: &MountedFile| is_application_file(file.name()) && file.directory() == mounted[0].directory();
-    let layout = match mounted {
-        _ if mounted.iter().all(is_standard) => ResourceLayout::for_resources(Path::new("/")),
-        [only] => ResourceLayout::for_single_file(&path(only)),
-        _ => return None,
+    let layout = if mounted.iter().all(is_standard) {
+        ResourceLayout::for_resources(Path::new("/"))
+    } else if let [only] = mounted {
+        ResourceLayout::for_single_file(&path(only))
+    } else {
+        return None;
     };
+
     let files = mounted.iter().map(|file| {
         let manifest = file.manifest.as_ref().unwrap_or(&container.file);
         let parsed = ConfigFile::parse_embedded(manifest, file.name(), file.text.clone());

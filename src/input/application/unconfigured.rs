@@ -24,21 +24,26 @@ pub(crate) fn unconfigured_clients(
     let Some(property) = Property::from_variable(anchor) else { return Vec::new() };
     let path = files.path(property.location.source());
     let application = Application::for_source_file(&path, files);
+    let mentions_kafka = |application: &Application| may_use_kafka(&application.layout.resources, files);
+
     // If every file needs a profile, the default environment has no line to list its clients at.
-    let has_default_file = |found: &Application| {
-        found.scenarios.first().is_none_or(|first| !first.environment.all_definitions().is_empty())
+    let has_default_file = |application: &Application| {
+        application.scenarios.first().is_none_or(|first| !first.environment.all_definitions().is_empty())
     };
-    if application
-        .as_ref()
-        .is_some_and(|found| may_use_kafka(&found.layout.resources, files) && has_default_file(found))
+    if let Some(application) = &application
+        && mentions_kafka(application)
+        && has_default_file(application)
     {
         return Vec::new();
     }
+
     let versions = versions_for(&path, files);
     // The profiles of an application that mentions Kafka have clients of their own.
-    let count =
-        |found: &Application| if may_use_kafka(&found.layout.resources, files) { 1 } else { usize::MAX };
-    let scenarios = application.iter().flat_map(|found| found.scenarios.iter().take(count(found)));
+    let scenarios = application.iter().flat_map(|application| {
+        let count = if mentions_kafka(application) { 1 } else { usize::MAX };
+        application.scenarios.iter().take(count)
+    });
+
     let at = property.file_span();
     let levels = scenarios.clone().take(1).flat_map(|scenario| &scenario.environment.levels);
     let variables = levels.filter(|level| level.source.file.is_none()).cloned();
@@ -50,6 +55,7 @@ pub(crate) fn unconfigured_clients(
         unresolved: scenarios.flat_map(|scenario| scenario.environment.unresolved.clone()).collect(),
         ..Environment::default()
     };
+
     let bind = |environment: &Environment| {
         if declared.channels.attachable.is_empty() {
             Spring::bind_with_code(environment, &versions, declared)
@@ -58,14 +64,15 @@ pub(crate) fn unconfigured_clients(
         }
     };
     let mut clients = build_clients(&[&environment], &bind, None);
+
     for client in &mut clients {
-        if let Some(service) = application.as_ref().and_then(|found| found.declared.as_ref()) {
+        if let Some(service) = application.as_ref().and_then(|application| application.declared.as_ref()) {
             client.file = at.source.clone();
             client.site = Some(at.span);
             service.mark_settings(client);
         }
         client.insertion = None;
-        client.application = application.as_ref().map(|found| found.id.clone());
+        client.application = application.as_ref().map(|application| application.id.clone());
     }
     clients
 }

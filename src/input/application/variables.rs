@@ -28,17 +28,22 @@ pub(super) fn launch(framework: &dyn AppFramework, context: &LaunchContext<'_>) 
     if framework.host() != Host::Micronaut {
         return framework.environments(context);
     }
+
     let selected = profile_variable(Host::Micronaut, context.variables).and_then(known_text);
     let selected = context.is_deployed.then(|| split_list(selected.unwrap_or_default()));
     let profiles = context.profiles.or(selected.as_deref());
     let mut environments = framework.environments(&LaunchContext { profiles, ..*context });
+    if context.variables.is_empty() {
+        return environments;
+    }
+
     let properties = context
         .variables
         .iter()
         .filter_map(Property::from_variable)
         .map(|variable| Property { name: variable.name.to_ascii_lowercase().replace('_', "."), ..variable });
     let level = Level::new(Arc::new(PropertySource::from_variables(properties.collect())), false);
-    for environment in environments.iter_mut().filter(|_| !context.variables.is_empty()) {
+    for environment in &mut environments {
         environment.levels.push(level.clone());
     }
     environments
@@ -51,9 +56,12 @@ pub(super) fn is_application_variable(setting: &LayerSetting, environment: &Envi
         .rank()
         .and_then(|rank| environment.levels.get(rank))
         .is_some_and(|level| level.source.file.is_none());
-    let Some(name) = setting.location().map(|at| at.raw_key.as_str()).filter(|_| is_variable) else {
+    if !is_variable {
         return false;
-    };
+    }
+
+    let Some(location) = setting.location() else { return false };
+    let name = location.raw_key.as_str();
     KeyId::named(&setting.key).is_none()
         && !setting.key.contains("registry")
         && (name.starts_with("KAFKA_") || environment.sources().any(|source| mentions_any(source, &[name])))

@@ -255,9 +255,12 @@ impl Files {
             .to_str()
             .zip(self.working_dir.to_str())
             .and_then(|(path, working_dir)| path.strip_prefix(working_dir)?.strip_prefix('/'));
-        if let Some(suffix) = suffix.filter(|_| self.working_dir.is_absolute()) {
+        if let Some(suffix) = suffix
+            && self.working_dir.is_absolute()
+        {
             return slash_path(Path::new(suffix));
         }
+
         let levels = if self.uses_parent_paths { usize::MAX } else { 1 };
         let relative = self.working_dir.ancestors().take(levels).enumerate().find_map(|(up, ancestor)| {
             path.strip_prefix(ancestor).ok().map(|suffix| "../".repeat(up) + &slash_path(suffix))
@@ -348,8 +351,10 @@ impl Files {
     pub(crate) fn ancestors<'p>(&self, directory: &'p Path) -> impl Iterator<Item = &'p Path> {
         struct IsRepository(bool);
         std::iter::successors(Some(directory), |directory| {
+            let parent = directory.parent()?;
             let probe = || IsRepository(self.file_system.is_repository(directory));
-            directory.parent().filter(|_| !self.cached(directory, probe).0)
+            let is_repository = self.cached(directory, probe).0;
+            (!is_repository).then_some(parent)
         })
     }
 

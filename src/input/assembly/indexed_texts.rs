@@ -30,7 +30,8 @@ pub(crate) struct IndexedTexts {
 impl IndexedTexts {
     pub(crate) fn new(sources: impl Iterator<Item = Source>, files: &Files) -> Self {
         let keep = |source: Source| {
-            (files.path(&source), Some(source).filter(|own| own.bytes().len() < MAX_KEPT_BYTES))
+            let is_small = source.bytes().len() < MAX_KEPT_BYTES;
+            (files.path(&source), is_small.then_some(source))
         };
         Self { texts: sources.map(keep).collect(), searches: AtomicUsize::new(0), by_ending: OnceLock::new() }
     }
@@ -51,11 +52,11 @@ impl IndexedTexts {
         files: &Files,
     ) -> impl Iterator<Item = (&Path, Source)> {
         let is_worth_indexing = self.searches.fetch_add(1, Ordering::Relaxed) >= SEARCHES_BEFORE_INDEX;
-        let indices = match ending_of(word.as_bytes()).filter(|_| is_worth_indexing) {
-            Some(ending) => {
+        let indices = match ending_of(word.as_bytes()) {
+            Some(ending) if is_worth_indexing => {
                 self.by_ending.get_or_init(|| self.index(files)).get(&ending).cloned().unwrap_or_default()
             }
-            None => (0..self.texts.len()).collect(),
+            _ => (0..self.texts.len()).collect(),
         };
         indices.into_iter().filter_map(|index| Some((&*self.texts[index].0, self.get(index, files)?)))
     }
@@ -76,7 +77,9 @@ impl IndexedTexts {
         {
             for ending in source.bytes().split(|byte| !is_key_char(char::from(*byte))).filter_map(ending_of) {
                 let indices = by_ending.entry(ending).or_default();
-                indices.extend(Some(index).filter(|new| indices.last() != Some(new)));
+                if indices.last() != Some(&index) {
+                    indices.push(index);
+                }
             }
         }
         by_ending

@@ -33,7 +33,7 @@ pub(crate) fn merge_into(
         for document in assembly.claimed {
             let claimed = &mut merged.entry(files.path(document.source())).or_default().claimed;
             let size = |document: &Document| (document.parts().len(), document.entries().len());
-            if claimed.as_ref().is_none_or(|known| size(known) < size(&document)) {
+            if claimed.as_ref().is_none_or(|earlier| size(earlier) < size(&document)) {
                 *claimed = Some(document);
             }
         }

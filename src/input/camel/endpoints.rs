@@ -7,6 +7,7 @@ use crate::base::source::Span;
 const SCHEME: &str = "kafka:";
 /// The code fragments that can precede an endpoint URI in a Camel route.
 const ROUTE_STEPS: [&str; 6] = ["from(", "fromF(", ".to(", ".toD(", ".toF(", " uri="];
+const BROKERS_OPTIONS: [&str; 3] = ["?brokers=", "&brokers=", "&amp;brokers="];
 /// The maximum number of bytes to search for the `brokers` option in a line.
 const MAX_URI: usize = 1024;
 
@@ -17,11 +18,11 @@ pub(crate) fn find_endpoint_uri(text: &[u8]) -> Option<Span> {
         let (before, rest) = text.split_at(*at);
         let [before @ .., b'"' | b'\''] = before else { return false };
         let line = rest[..rest.len().min(MAX_URI)].split(|byte| *byte == b'\n').next().unwrap_or_default();
+
         let is_address = line.get(SCHEME.len()).is_some_and(u8::is_ascii_digit);
-        !is_address && ROUTE_STEPS.iter().any(|step| before.trim_ascii_end().ends_with(step.as_bytes()))
-            || ["?brokers=", "&brokers=", "&amp;brokers="]
-                .iter()
-                .any(|option| memmem::find(line, option.as_bytes()).is_some())
+        let is_in_route =
+            !is_address && ROUTE_STEPS.iter().any(|step| before.trim_ascii_end().ends_with(step.as_bytes()));
+        is_in_route || BROKERS_OPTIONS.iter().any(|option| memmem::find(line, option.as_bytes()).is_some())
     };
     memmem::find_iter(text, SCHEME).find(is_endpoint).map(|at| Span::new(at, at + SCHEME.len()))
 }

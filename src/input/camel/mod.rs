@@ -1,4 +1,8 @@
 //! Camel's Kafka component: the options under `camel.component.kafka`, in whichever framework hosts it.
+//!
+//! Start at `clients`, which takes the properties of one `Environment` and returns a `ClientDraft` for each of the
+//! component's clients. `options.tsv` has the Kafka key and the default of each option. `endpoints.rs` finds the
+//! `kafka:` URIs of routes, whose options are not read.
 
 mod endpoints;
 
@@ -87,12 +91,15 @@ struct Component<'a> {
 pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<ClientDraft> {
     let definitions = environment.definitions_under(PREFIX);
     let Some(&declared) = definitions.first() else { return Vec::new() };
+
     // Camel's own main class loads the same files, but binds them itself.
     let is_spring_boot = environment.dialect == ConfigDialect::Spring
         && (versions.get("spring-boot").is_some()
             || ["spring", "camel.springboot"]
                 .iter()
                 .any(|prefix| !environment.definitions_under(prefix).is_empty()));
+
+    // Separate the component's options from the entries of `additional-properties`.
     let mut component = Component::default();
     let mut problems = Vec::new();
     for definition in definitions {
@@ -111,6 +118,7 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
             _ => component.options.entry(relaxed_name(name)).or_default().push(definition),
         }
     }
+
     let pairs = [(ClientKind::Producer, ClientKind::Consumer), (ClientKind::Consumer, ClientKind::Producer)];
     let mut roles: Vec<ClientKind> = pairs
         .into_iter()
@@ -120,6 +128,7 @@ pub(crate) fn clients(environment: &Environment, versions: &Versions) -> Vec<Cli
     if roles.is_empty() {
         roles.push(ClientKind::Clients);
     }
+
     let client = |role| ClientDraft {
         settings: component.settings(role, environment, versions),
         problems: problems.clone(),
@@ -161,19 +170,24 @@ impl Component<'_> {
             if is_reference { LayerSetting { value: LayerValue::Unknown, ..setting } } else { setting }
         };
         let option_settings = |name: &str, key: &str| -> Vec<LayerSetting> {
-            self.options.get(name).into_iter().flatten().map(|found| bind(*found, key)).collect()
+            self.options.get(name).into_iter().flatten().map(|definition| bind(*definition, key)).collect()
         };
+
         let protocol = option_settings("securityprotocol", "").pop();
         let protocol = protocol.as_ref().map_or(Some("PLAINTEXT"), known_text);
         let is_manual = option_settings("allowmanualcommit", "").last().and_then(known_text) == Some("true")
             || self.options.contains_key("offsetrepository");
+
+        // Select the options that reach this client.
         let table = if role == ClientKind::Consumer { role } else { ClientKind::Producer };
-        let mut settings = Vec::new();
         let mut rows: Vec<&CamelOption> = OPTIONS.iter().filter(|option| option.role == table).collect();
         rows.retain(|option| protocol.is_none_or(|protocol| protocol.contains(option.protocol)));
+
+        // An option has several rows if its default differs between Camel versions.
+        let mut settings = Vec::new();
         for rows in rows.chunk_by(|a, b| a.name == b.name) {
             let key = rows[0].key;
-            let explicit = option_settings(&rows[0].name, rows[0].key);
+            let explicit = option_settings(&rows[0].name, key);
             // Camel leaves out empty options, and `none` does not disable host name verification.
             let is_omitted = |text: &str| {
                 if key.starts_with("ssl.endpoint") {
@@ -185,19 +199,19 @@ impl Component<'_> {
             if explicit.last().and_then(known_text).is_some_and(is_omitted) {
                 continue;
             }
+
             let default = if is_manual && key == "enable.auto.commit" {
                 Some(LayerValue::Unknown)
             } else {
                 default_value(rows, versions)
             };
-            let default = default.filter(|_| role != ClientKind::Clients && rows[0].protocol.is_empty());
-            settings.extend(
-                default
-                    .map(|value| LayerSetting::from_framework(key, value, FrameworkDefault::Camel.reason()))
-                    .into_iter()
-                    .chain(explicit),
-            );
+            let gets_default = role != ClientKind::Clients && rows[0].protocol.is_empty();
+            if gets_default && let Some(value) = default {
+                settings.push(LayerSetting::from_framework(key, value, FrameworkDefault::Camel.reason()));
+            }
+            settings.extend(explicit);
         }
+
         let additional = self.additional.iter().filter(|(key, _)| !is_for_other_role(key, role));
         settings.extend(additional.map(|&(key, definition)| bind(definition, key)));
         settings

@@ -15,6 +15,7 @@ pub(crate) fn profiles_at(source: &Source, offset: usize) -> Vec<String> {
     if let Some(profile) = profile_of(source.file_name()) {
         return vec![profile.into()];
     }
+
     let file = ConfigFile::parse(source, is_yaml(source.name().as_ref()));
     let Some((entry, leaf)) = file.entries().take_while(|(entry, _)| entry.key_span.start < offset).last()
     else {
@@ -23,6 +24,7 @@ pub(crate) fn profiles_at(source: &Source, offset: usize) -> Vec<String> {
     if let Some((profiles, _)) = entry.key.strip_prefix('%').and_then(|key| key.split_once('.')) {
         return split_list(profiles);
     }
+
     let conditions = ["spring.config.activate.on-profile", "spring.profiles"].map(relaxed_name);
     file.entries()
         .filter(|(other, at)| at.section == leaf.section && conditions.contains(&relaxed_name(other.key)))

@@ -40,12 +40,14 @@ pub(crate) fn build_clients(
     };
     // A mistake outside every profile is reported without a profile.
     bound.sort_by_key(|(environment, bound)| is_specific(environment, bound));
+
     let assignments = collect_assignments(&bound);
-    let known: BTreeSet<String> =
+    let known_profiles: BTreeSet<String> =
         environments.iter().flat_map(|environment| profile_names(environment)).collect();
-    let known: Arc<[String]> = known.into_iter().collect();
+    let known_profiles: Arc<[String]> = known_profiles.into_iter().collect();
     let unmentioned: Arc<[String]> =
-        environments.iter().filter_map(|one| one.unmentioned_profile.clone()).collect();
+        environments.iter().filter_map(|environment| environment.unmentioned_profile.clone()).collect();
+
     let mut clients = Vec::<LayeredClient>::new();
     let mut seen = HashMap::new();
     for (environment, bound) in bound {
@@ -58,15 +60,17 @@ pub(crate) fn build_clients(
         // change.
         let needs_all = drafts.iter().any(|(fingerprint, _)| !seen.contains_key(fingerprint))
             && drafts.iter().any(|(_, draft)| draft.is_set_in_file("transactional.id"));
+
         for (fingerprint, draft) in drafts {
             let first = *seen.entry(fingerprint).or_insert(clients.len());
-            if let Some(equal) = clients.get_mut(first).filter(|_| !needs_all) {
+            if !needs_all && let Some(equal) = clients.get_mut(first) {
                 let mut names = profile_names(environment);
                 names.retain(|name| !equal.profiles.active.contains(name));
                 equal.profiles.active.append(&mut names);
                 equal.profiles.is_default_launch |= is_default_launch;
                 continue;
             }
+
             let assignments = Arc::clone(&assignments[&draft_id(&draft)]);
             let mut client = match container {
                 Some(container) => new_client_for_container(&draft, container),
@@ -74,9 +78,10 @@ pub(crate) fn build_clients(
             };
             client.metadata.profile.clone_from(&profile);
             client.profiles.active = profile_names(environment);
-            client.profiles.known = Arc::clone(&known);
+            client.profiles.known = Arc::clone(&known_profiles);
             client.profiles.is_default_launch = is_default_launch;
             client.profiles.unmentioned = Arc::clone(&unmentioned);
+
             let mut client = finish_client(client, draft, environment);
             // Anything that may override the container's variables may also override the properties that they
             // set.
@@ -96,7 +101,7 @@ fn bind_all<'a>(
     environments: &[&'a Environment],
     bind: &dyn Fn(&Environment) -> BoundClients,
 ) -> Vec<(&'a Environment, BoundClients)> {
-    let mut all = Vec::new();
+    let mut by_environment = Vec::new();
     let mut size = 0;
     for &environment in environments {
         let mut bound = bind(environment);
@@ -106,20 +111,22 @@ fn bind_all<'a>(
             draft.if_imported = same
                 .flat_map(ClientDraft::delivery_settings)
                 .filter(|other| {
-                    draft.winning_setting(&other.key).and_then(|own| own.value.text()) != other.value.text()
+                    draft.winning_setting(&other.key).and_then(|setting| setting.value.text())
+                        != other.value.text()
                 })
                 .filter_map(|other| Some((other.key.clone(), other.value.text()?)))
                 .collect();
             draft.problems.extend(environment.problems.iter().chain(&bound.problems).cloned());
+
             size += draft.settings.len() + draft.problems.len();
             if size > SETTINGS.max {
                 environment.exceeded.get_or_init(|| (draft.declared.0.source.clone(), SETTINGS.exceeded()));
-                return all;
+                return by_environment;
             }
         }
-        all.push((environment, bound));
+        by_environment.push((environment, bound));
     }
-    all
+    by_environment
 }
 
 fn draft_id(draft: &ClientDraft) -> DraftId {
@@ -127,15 +134,15 @@ fn draft_id(draft: &ClientDraft) -> DraftId {
 }
 
 fn collect_assignments(bound: &[(&Environment, BoundClients)]) -> HashMap<DraftId, Arc<Assignments>> {
-    let mut all: HashMap<DraftId, Assignments> = HashMap::new();
+    let mut by_draft: HashMap<DraftId, Assignments> = HashMap::new();
     for (environment, bound) in bound {
         let sources: Arc<[_]> = environment.levels.iter().map(|level| Arc::clone(&level.source)).collect();
         for draft in &bound.clients {
-            let keys = all.entry(draft_id(draft)).or_default();
+            let keys = by_draft.entry(draft_id(draft)).or_default();
             for setting in &draft.settings {
-                let Some((location, rank)) = setting.location().zip(setting.rank()) else {
-                    continue;
-                };
+                let Some(location) = setting.location() else { continue };
+                let Some(rank) = setting.rank() else { continue };
+
                 let assignment = KeyAssignment {
                     raw_key: location.raw_key.clone(),
                     rank,
@@ -146,7 +153,7 @@ fn collect_assignments(bound: &[(&Environment, BoundClients)]) -> HashMap<DraftI
             }
         }
     }
-    all.into_iter().map(|(id, keys)| (id, Arc::new(keys))).collect()
+    by_draft.into_iter().map(|(id, keys)| (id, Arc::new(keys))).collect()
 }
 
 /// Returns the index of the property source under which a client is reported. This is the highest-priority
@@ -176,15 +183,17 @@ fn fingerprint(draft: &ClientDraft, environment: &Environment) -> u64 {
         environment.unresolved.iter().all(|(_, gap)| gap.is_outside),
     )
         .hash(&mut hasher);
+
     for setting in &draft.settings {
         let position = setting.location().map(|location| (location.source().name(), location.value_span));
         (&setting.key, setting.value.text(), position).hash(&mut hasher);
     }
-    draft.caveats.iter().for_each(|caveat| (&caveat.reason, caveat.effect).hash(&mut hasher));
-    draft
-        .problems
-        .iter()
-        .for_each(|found| (found.file.as_ref().map(Source::name), found.span).hash(&mut hasher));
+    for caveat in &draft.caveats {
+        (&caveat.reason, caveat.effect).hash(&mut hasher);
+    }
+    for problem in &draft.problems {
+        (problem.file.as_ref().map(Source::name), problem.span).hash(&mut hasher);
+    }
     hasher.finish()
 }
 
@@ -197,12 +206,16 @@ fn is_shared(level: &Level) -> bool {
 /// In that case, a file of the client's module is preferred, because the module's build determines the release. The
 /// next choice is a served file that belongs only to the client's service.
 fn listing_level<'a>(owner: &'a Level, environment: &'a Environment) -> &'a Level {
+    if owner.served.is_none() {
+        return owner;
+    }
+
     let others =
         environment.levels.iter().filter(|level| level.source.file.is_some() && !level.is_from_library);
     let preference = |level: &&Level| {
         (level.served.is_none(), !is_shared(level), level.is_profile_specific == owner.is_profile_specific)
     };
-    others.filter(|_| owner.served.is_some()).chain([owner]).max_by_key(preference).unwrap_or(owner)
+    others.chain([owner]).max_by_key(preference).unwrap_or(owner)
 }
 
 fn new_client_for_file(
@@ -218,17 +231,20 @@ fn new_client_for_file(
         .find(|level| level.source.file.is_some() && !level.is_from_library)
         .unwrap_or(level);
     let home = listing_level(level, environment);
+
     // A key that is added to a shared file would reach other services.
     let can_insert =
-        !is_shared(level) || !is_shared(home) && home.is_profile_specific == level.is_profile_specific;
+        !is_shared(level) || (!is_shared(home) && home.is_profile_specific == level.is_profile_specific);
     let level = if is_shared(level) { home } else { level };
     let target = Arc::clone(&level.source);
+
     let declared = &draft.declared.0;
     let file = home.source.file.as_ref().map_or(&declared.source, |file| file.document.source()).clone();
     let nests_keys = environment.dialect == ConfigDialect::SmallRye;
     let is_properties = target.file.as_ref().is_some_and(|file| file.document.syntax() == Syntax::Properties);
     let needs_brackets =
         draft.framework == Host::Camel && (is_properties || environment.dialect == ConfigDialect::Spring);
+
     LayeredClient {
         site: (declared.source.name() == file.name()).then_some(declared.span),
         insertion: can_insert.then(|| {
@@ -273,17 +289,19 @@ fn open_lower_layers(
         // Variables are a small part of an application, so only the defaults that the written answers need are kept.
         defaults.retain(|setting| DeliveryUse::Code.includes(&setting.key));
     }
+
     let open = ClientLayer::open(UnreadSource::outside(APPLICATION_FILES));
     client.layers.splice(..0, [ClientLayer::new(defaults), open.clone()]);
     if environment.has_only_variables() {
         return None;
     }
+
     // The missing files are unlikely to define an environment variable.
     let assumed = draft.delivery_settings().filter(|setting| {
         setting
             .provenance
             .iter()
-            .flat_map(|own| &own.unset_names)
+            .flat_map(|provenance| &provenance.unset_names)
             .any(|name| name.contains(char::is_lowercase))
     });
     let keys: Vec<_> = assumed.map(|setting| setting.key.clone()).collect();
@@ -296,7 +314,7 @@ fn finish_client(
     environment: &Environment,
 ) -> LayeredClient {
     let placeholders =
-        environment.is_fragment.then(|| open_lower_layers(&mut client, &mut draft, environment)).flatten();
+        if environment.is_fragment { open_lower_layers(&mut client, &mut draft, environment) } else { None };
     let mut layers = build_layers(draft.settings, environment);
     if let Some(reason) = draft.open {
         // Insert the open layer above the framework's defaults, which are the first layer.
@@ -307,6 +325,7 @@ fn finish_client(
     client.lacks_only_module =
         environment.is_fragment && !environment.has_only_variables() && client.open_reasons().count() == 1;
     client.layers.extend(placeholders);
+
     client.if_imported = draft.if_imported;
     client.profiles.served_files.extend(environment.levels.iter().filter_map(|level| {
         let profile = level.served.as_ref()?.profile.clone()?;
@@ -316,6 +335,7 @@ fn finish_client(
     client.shared_files =
         shared.filter_map(|level| Some(level.source.file.as_ref()?.document.source().clone())).collect();
     client.served_name.clone_from(&environment.served_name);
+
     client.channel = draft.channel;
     client.is_binding = draft.is_binding;
     client.caveats = draft.caveats;
@@ -324,11 +344,13 @@ fn finish_client(
     client.is_unused = draft.is_unused;
     client.replicas = client.replicas.or(draft.replicas);
     client.depends_on.extend(draft.depends_on);
+
     if draft.framework == Host::Application {
         client.inference = Some(Inference::CustomMap);
         client.metadata.is_completed = true;
         client.insertion = Some(Arc::new(OwnNames::of(client.settings(), draft.map.join(".") + ".")));
     }
+
     client.name = client.nested_name(draft.name);
     client.problems.extend(draft.problems);
     client.depends_on.extend(environment.sources().cloned());

@@ -93,9 +93,12 @@ impl ClientDraft {
 
     /// Returns the winning setting of each key about delivery, possibly more than once.
     pub(super) fn delivery_settings(&self) -> impl Iterator<Item = &LayerSetting> {
-        let all =
-            self.settings.iter().filter(|one| DeliveryUse::Decisive.keys().any(|key| one.key.ends_with(key)));
-        all.filter_map(|one| self.winning_setting(&one.key))
+        let is_about_delivery =
+            |setting: &&LayerSetting| DeliveryUse::Decisive.keys().any(|key| setting.key.ends_with(key));
+        self.settings
+            .iter()
+            .filter(is_about_delivery)
+            .filter_map(|setting| self.winning_setting(&setting.key))
     }
 
     /// Whether `key` is set explicitly in a configuration file.

@@ -120,7 +120,8 @@ impl Environment {
         is_exact: impl Fn(&Property) -> bool,
     ) -> Vec<PropertyDefinition<'a>> {
         let mut priorities: HashMap<&str, usize> = HashMap::new();
-        let mut found = Vec::new();
+        let mut definitions = Vec::new();
+
         for (rank, level) in self.levels.iter().enumerate() {
             let is_relaxed = self.dialect != ConfigDialect::SmallRye || level.source.file.is_none();
             for property in candidates(&level.source).filter(|property| is_relaxed || is_exact(property)) {
@@ -131,10 +132,10 @@ impl Environment {
                     }
                     *highest = priority;
                 }
-                found.push(PropertyDefinition { property, rank: level.copy_of.unwrap_or(rank) });
+                definitions.push(PropertyDefinition { property, rank: level.copy_of.unwrap_or(rank) });
             }
         }
-        found
+        definitions
     }
 
     /// Resolves the property `name` to a setting with the same key.
@@ -164,6 +165,7 @@ impl Environment {
             self.exceeded.get_or_init(|| (source, limit.exceeded().at(span)));
             LayerValue::Unknown
         });
+
         // Output shows the values of other keys, so they must not receive a secret.
         let has_secret = definitions.iter().any(|reference| is_secret_key(&reference.property.name));
         let value = if has_secret && KeyId::named(key).is_some() && !is_secret_key(key) {
@@ -171,16 +173,18 @@ impl Environment {
         } else {
             value
         };
+
         let mut location = property.location.clone();
         location.via = definitions.last().map(|reference| reference.property.file_span()).or(location.via);
         location.editable.value &= !property.text.contains("${");
         // Other environments and profiles give the same line another value.
         location.editable.removal &= definitions.iter().all(|reference| {
             let level = &self.levels[reference.rank];
-            reference.rank == rank || level.source.file.is_some() && !level.is_profile_specific
+            reference.rank == rank || (level.source.file.is_some() && !level.is_profile_specific)
         });
         // The framework may use its own property name for each key, so a fix cannot rename the key.
         location.editable.key = false;
+
         let referenced = definitions.iter().map(|reference| reference.rank).collect();
         let provenance = Some(Arc::new(Provenance {
             rank,
@@ -228,6 +232,7 @@ impl Environment {
             None if self.has_only_variables() => PlaceholderLookup::Unknown,
             None => PlaceholderLookup::Absent,
         };
+
         let mut expansion = Expansion::new(&mut lookup, self.dialect == ConfigDialect::Micronaut);
         let value = expansion.evaluate(text);
         let unset_names = expansion.unset_names;

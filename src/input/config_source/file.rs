@@ -86,12 +86,13 @@ impl ConfigFile {
             )?
         } else {
             let has_sections = document.comments().any(|comment| is_separator(&document.text(comment.span)));
-            let after = after.or_else(|| neighbours.last().copied().filter(|_| has_sections));
+            let after = if after.is_none() && has_sections { neighbours.last().copied() } else { after };
             document.with_entry(
                 after.map(|index| document.entry(index)),
                 NewEntry { key: &join_path(path), ..new },
             )?
         };
+
         match &self.embedded {
             Some((_, text)) => text.outer_change(change),
             None => Some(change),
@@ -162,7 +163,7 @@ impl ConfigFiles for Files {
         })?;
         // The general reader converts YAML in UTF-16.
         let is_utf16 = matches!(source.bytes(), [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-        let converted = is_utf16.then(|| self.document(path).ok()).flatten();
+        let converted = if is_utf16 { self.document(path).ok() } else { None };
         Ok(self.cached(path, || {
             let source = converted.as_ref().map_or(&source, |file| file.source());
             if is_yaml && source.contains_any(&["\\${"]) && is_expanded_by_build(path, self) {

@@ -59,6 +59,7 @@ impl LaunchContext<'_> {
                 .flat_map(|directory| self.files.file_names(directory))
                 .collect(),
         };
+
         let served = self.layout.repository.iter().flat_map(|repository| {
             let module = repository.clients.iter().find(|(resources, _)| *resources == self.layout.resources);
             repository.profiles(module.map_or(self.layout.served_name.as_slice(), |(_, names)| names))
@@ -74,12 +75,14 @@ impl LaunchContext<'_> {
         implied: Option<&str>,
         activate: &dyn Fn(&[String]) -> Environment,
     ) {
-        let is_specific = |one: &Environment| one.levels.iter().any(|level| level.is_profile_specific);
+        let is_specific =
+            |environment: &Environment| environment.levels.iter().any(|level| level.is_profile_specific);
         if !environments.iter().any(is_specific) {
             return;
         }
+
         for name in self.files.required_profiles(self.layout).into_iter().chain(implied.map(String::from)) {
-            if environments.iter().all(|known| !known.profiles.contains(&name)) {
+            if environments.iter().all(|environment| !environment.profiles.contains(&name)) {
                 let added = activate(std::slice::from_ref(&name));
                 if is_specific(&added) || is_specific(&environments[0]) {
                     environments.push(Environment { unmentioned_profile: Some(name), ..added });
@@ -92,11 +95,9 @@ impl LaunchContext<'_> {
     /// `kafka-prod.yml`.
     pub(crate) fn profile_variants(&self, path: &Path) -> Vec<String> {
         let name = path.file_name().and_then(|name| name.to_str()).filter(|name| !is_application_file(name));
-        let Some(((stem, extension), directory)) =
-            name.and_then(|name| name.rsplit_once('.')).zip(path.parent())
-        else {
-            return Vec::new();
-        };
+        let Some((stem, extension)) = name.and_then(|name| name.rsplit_once('.')) else { return Vec::new() };
+        let Some(directory) = path.parent() else { return Vec::new() };
+
         let prefix = format!("{stem}-");
         let suffix = format!(".{extension}");
         let names = self.files.file_names(directory);

@@ -77,7 +77,11 @@ impl Insertion for PropertyInsertion {
     }
 
     fn insert(&self, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<(Source, Change)> {
-        let file = self.target.file.as_ref().filter(|_| !self.may_shadow_other_profile(new.key))?;
+        let file = self.target.file.as_ref()?;
+        if self.may_shadow_other_profile(new.key) {
+            return None;
+        }
+
         let mut neighbours: Vec<usize> =
             self.target.properties().map(|property| property.location.entry().index).collect();
         neighbours.sort_unstable();

@@ -84,7 +84,7 @@ impl ResourceLayout {
 }
 
 fn source_set_of(resources: &Path) -> Option<SourceSet<'_>> {
-    resources.parent().filter(|_| resources.ends_with("resources")).and_then(SourceSet::at)
+    if resources.ends_with("resources") { SourceSet::at(resources.parent()?) } else { None }
 }
 
 /// Returns the part of a configuration file's stem that follows `application` or `bootstrap`.

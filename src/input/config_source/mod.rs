@@ -1,6 +1,10 @@
 //! Configuration loading shared by the application frameworks. Files become property sources, the sources of
 //! one profile set form an [`Environment`] that resolves placeholders, and an [`AppFramework`] binds that to
 //! clients.
+//!
+//! The input is a [`LaunchContext`]: an application's files, versions, profiles and variables. The output is its
+//! layered clients. Read `framework.rs` first, then `environment.rs`. `clients.rs` has the last step,
+//! [`build_clients`].
 
 mod activation;
 pub(crate) mod audit;

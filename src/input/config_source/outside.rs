@@ -59,7 +59,7 @@ pub(crate) fn are_outside_locations(list: &str) -> bool {
 impl Environment {
     /// Records each enabled outside source as an unresolved import, because it may set any property.
     pub(crate) fn with_outside_sources(mut self) -> Self {
-        let found: Vec<_> = if self.dialect == ConfigDialect::Spring {
+        let definitions: Vec<_> = if self.dialect == ConfigDialect::Spring {
             SPRING_SOURCES
                 .iter()
                 .filter_map(|&(prefix, needs_address)| self.spring_source(prefix, needs_address))
@@ -68,7 +68,9 @@ impl Environment {
             let enabled = SWITCHES.iter().filter(|name| !self.is_false(name));
             enabled.filter_map(|name| self.get(name).pop().or(self.definitions_under(name).pop())).collect()
         };
-        let properties: Vec<_> = found.into_iter().map(|found| found.property.clone()).collect();
+        let properties: Vec<_> =
+            definitions.into_iter().map(|definition| definition.property.clone()).collect();
+
         for property in &properties {
             let is_outside = IN_PROJECT.iter().all(|start| !property.name.starts_with(start));
             self.record_unread_source(property, "adds properties that are not read", is_outside);
@@ -77,8 +79,8 @@ impl Environment {
     }
 
     /// Whether Spring's bootstrap context has a property. It loads its sources before any `application` file.
-    pub(crate) fn is_read_early(&self, found: &PropertyDefinition<'_>) -> bool {
-        let file = self.levels[found.rank].source.file.as_ref();
+    pub(crate) fn is_read_early(&self, definition: &PropertyDefinition<'_>) -> bool {
+        let file = self.levels[definition.rank].source.file.as_ref();
         file.is_none_or(|file| is_bootstrap_file(file.document.source().file_name()))
     }
 
@@ -86,22 +88,26 @@ impl Environment {
     fn spring_source(&self, prefix: &str, needs_address: bool) -> Option<PropertyDefinition<'_>> {
         // In a bootstrap file, the server's address is enough, because its source is enabled by default.
         let server = prefix.strip_suffix(".config").unwrap_or(prefix);
-        let is_in_bootstrap_file = |found: &PropertyDefinition<'_>| {
-            self.levels[found.rank].source.file.is_some() && self.is_read_early(found)
+        let is_in_bootstrap_file = |definition: &PropertyDefinition<'_>| {
+            self.levels[definition.rank].source.file.is_some() && self.is_read_early(definition)
         };
         let early = self.definitions_under(server).into_iter().filter(is_in_bootstrap_file);
+
         // Without a bootstrap file, an address comes too late for anything but an import.
         let has_bootstrap_file = self.sources().any(|file| is_bootstrap_file(file.file_name()));
-        let own = self.definitions_under(prefix).into_iter().filter(|_| has_bootstrap_file || !needs_address);
-        let shown = early.chain(own).find(|found| {
-            let name = &found.property.name;
+        let under_prefix =
+            if has_bootstrap_file || !needs_address { self.definitions_under(prefix) } else { Vec::new() };
+        let shown = early.chain(under_prefix).find(|definition| {
+            let name = &definition.property.name;
             !name.contains(".discovery.") && !name.contains(".import-check.") && !self.is_false(name)
         })?;
+
         let is_disabled = [server, prefix].iter().any(|prefix| {
             let mut switches = self.get(&format!("{prefix}.enabled"));
             switches.retain(|switch| self.is_read_early(switch) || !self.is_read_early(&shown));
             switches.last().is_some_and(|switch| switch.property.text.trim().eq_ignore_ascii_case("false"))
         });
+
         // An import such as `nacos:orders.yml` has its own gap.
         let scheme = format!("{}:", server.rsplit('.').next().unwrap_or_default());
         let is_imported =
@@ -111,6 +117,8 @@ impl Environment {
 
     /// Whether a property is literally false. A placeholder lets a deployment enable the source.
     fn is_false(&self, name: &str) -> bool {
-        self.get(name).last().is_some_and(|found| found.property.text.trim().eq_ignore_ascii_case("false"))
+        self.get(name)
+            .last()
+            .is_some_and(|definition| definition.property.text.trim().eq_ignore_ascii_case("false"))
     }
 }

@@ -46,13 +46,15 @@ impl<'a, 'l> Expansion<'a, 'l> {
     }
 
     pub(super) fn evaluate(&mut self, text: &str) -> Result<LayerValue, Limit> {
-        Ok(match self.expand(text, 0)? {
-            _ if self.is_random => LayerValue::Random,
-            text if text == UNKNOWN => LayerValue::Unknown,
-            text if text.contains(UNKNOWN) => {
-                LayerValue::Partial(text.split(UNKNOWN).map(str::to_owned).collect())
-            }
-            text => LayerValue::Known(text),
+        let expanded = self.expand(text, 0)?;
+        Ok(if self.is_random {
+            LayerValue::Random
+        } else if expanded == UNKNOWN {
+            LayerValue::Unknown
+        } else if expanded.contains(UNKNOWN) {
+            LayerValue::Partial(expanded.split(UNKNOWN).map(str::to_owned).collect())
+        } else {
+            LayerValue::Known(expanded)
         })
     }
 
@@ -82,32 +84,33 @@ impl<'a, 'l> Expansion<'a, 'l> {
         if name.contains(UNKNOWN) || self.active.contains(&name) {
             return Ok(UNKNOWN.into());
         }
-        match ((self.lookup)(&name), default) {
-            (PlaceholderLookup::Found(text), _) => {
-                self.size += text.len();
-                if self.size > SIZE.max {
-                    return Err(SIZE);
-                }
-                self.active.push(name);
-                let expanded = self.expand(text, depth);
-                self.active.pop();
-                expanded
+
+        let lookup = (self.lookup)(&name);
+        if let PlaceholderLookup::Found(text) = lookup {
+            self.size += text.len();
+            if self.size > SIZE.max {
+                return Err(SIZE);
             }
-            _ if name.starts_with("random.") || name == "quarkus.uuid" => {
-                self.is_random = true;
-                Ok(UNKNOWN.into())
+            self.active.push(name);
+            let expanded = self.expand(text, depth);
+            self.active.pop();
+            return expanded;
+        }
+
+        if name.starts_with("random.") || name == "quarkus.uuid" {
+            self.is_random = true;
+            return Ok(UNKNOWN.into());
+        }
+
+        // The default only applies if the name is certainly not defined.
+        let (PlaceholderLookup::Absent, Some(default)) = (lookup, default) else { return Ok(UNKNOWN.into()) };
+        self.unset_names.push(name);
+        match default.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')) {
+            Some(quoted) if self.chains_defaults => Ok(quoted.into()),
+            None if self.chains_defaults && split_outside_braces(default, b':').is_some() => {
+                self.expand_placeholder(default, depth + 1)
             }
-            (PlaceholderLookup::Absent, Some(default)) => {
-                self.unset_names.push(name);
-                match default.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')) {
-                    Some(quoted) if self.chains_defaults => Ok(quoted.into()),
-                    None if self.chains_defaults && split_outside_braces(default, b':').is_some() => {
-                        self.expand_placeholder(default, depth + 1)
-                    }
-                    _ => self.expand(default, depth),
-                }
-            }
-            _ => Ok(UNKNOWN.into()),
+            _ => self.expand(default, depth),
         }
     }
 }

@@ -83,19 +83,18 @@ impl PropertySource {
     pub(crate) fn new(file: Option<Arc<ConfigFile>>, properties: impl IntoIterator<Item = Property>) -> Self {
         let mut by_name: BTreeMap<String, Vec<Property>> = BTreeMap::new();
         for property in properties {
-            let known = by_name.entry(relaxed_name(&property.name)).or_default();
-            match known
+            let definitions = by_name.entry(relaxed_name(&property.name)).or_default();
+            let same_list = definitions
                 .last_mut()
-                .filter(|list| list.is_list() && property.is_list() && list.name == property.name)
-            {
-                Some(list) => {
-                    list.text.extend([",", &property.text]);
-                    if file.is_some() && property.location.entry().key_span.is_empty() {
-                        list.location.value_span =
-                            list.location.value_span.cover(property.location.value_span);
-                    }
-                }
-                None => known.push(property),
+                .filter(|list| list.is_list() && property.is_list() && list.name == property.name);
+            let Some(list) = same_list else {
+                definitions.push(property);
+                continue;
+            };
+
+            list.text.extend([",", &property.text]);
+            if file.is_some() && property.location.entry().key_span.is_empty() {
+                list.location.value_span = list.location.value_span.cover(property.location.value_span);
             }
         }
         Self { file, by_name, ..Self::default() }
@@ -111,7 +110,9 @@ impl PropertySource {
     /// Applies `order` to the definitions of each property that is defined more than once. The definition
     /// placed last takes effect.
     pub(crate) fn order_spellings(mut self, order: impl Fn(&mut Vec<Property>)) -> Self {
-        self.by_name.values_mut().filter(|spellings| spellings.len() > 1).for_each(order);
+        for spellings in self.by_name.values_mut().filter(|spellings| spellings.len() > 1) {
+            order(spellings);
+        }
         self
     }
 

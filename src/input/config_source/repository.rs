@@ -54,8 +54,8 @@ pub(crate) struct ServedScope {
 impl ConfigRepository {
     /// Returns the locations that the server searches for a request, from the lowest priority to the highest.
     pub(crate) fn search(&self, names: &[String], profiles: &[String]) -> Vec<&SearchLocation> {
-        let position = |value: Option<&String>, all: &[String]| {
-            value.map_or(Some(0), |value| all.iter().position(|one| one == value))
+        let position = |value: Option<&String>, requested: &[String]| {
+            value.map_or(Some(0), |value| requested.iter().position(|name| name == value))
         };
         let matching = self.locations.iter().enumerate().filter_map(|(index, at)| {
             let name = position(at.application.as_ref(), names)?;
@@ -73,25 +73,25 @@ impl ConfigRepository {
             |at: &&SearchLocation| at.application.as_ref().is_none_or(|name| names.contains(name));
         for location in self.locations.iter().filter(is_searched) {
             // Only files that start with one of the names matter, unless the directory itself is for a profile.
-            let prefixes = names.iter().map(String::as_str).chain([if location.profile.is_some() {
-                ""
-            } else {
-                "application"
-            }]);
+            let shared_prefix = if location.profile.is_some() { "" } else { "application" };
+            let prefixes = names.iter().map(String::as_str).chain([shared_prefix]);
             let below = prefixes.flat_map(|prefix| {
                 self.files.range(location.directory.join(prefix)..).take_while(move |(path, _)| {
                     path.strip_prefix(&location.directory)
                         .is_ok_and(|rest| rest.to_string_lossy().starts_with(prefix))
                 })
             });
+
             for (path, owner) in below {
                 let is_foreign =
                     |owner: &String| !names.contains(owner) && self.certain_names.contains(owner);
                 if path.parent() == Some(&location.directory) && !owner.as_ref().is_some_and(is_foreign) {
                     profiles.extend(location.profile.clone());
-                    profiles.extend(profile_in_name(path, names).map(|own| match &location.profile {
-                        Some(outer) if outer != own => format!("{outer} & {own}"),
-                        _ => own.to_owned(),
+                    profiles.extend(profile_in_name(path, names).map(|of_file| match &location.profile {
+                        Some(of_directory) if of_directory != of_file => {
+                            format!("{of_directory} & {of_file}")
+                        }
+                        _ => of_file.to_owned(),
                     }));
                 }
             }

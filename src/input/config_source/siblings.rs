@@ -23,7 +23,7 @@ pub(crate) struct ProfileFile {
 /// Finds the files for `profile` in the build's other modules, keeping those that may configure Kafka.
 pub(super) fn profile_files(module: &Path, profile: &str, files: &Files) -> Vec<ProfileFile> {
     let Some(root) = build_root(module, files) else { return Vec::new() };
-    let all = files.cached(root, || -> Vec<ProfileFile> {
+    let files_in_build = files.cached(root, || -> Vec<ProfileFile> {
         JvmModules::below(root, files)
             .0
             .iter()
@@ -33,7 +33,7 @@ pub(super) fn profile_files(module: &Path, profile: &str, files: &Files) -> Vec<
     let may_configure_kafka = |file: &&ProfileFile| {
         files.scan(&file.path).ok().is_none_or(|source| source.contains_any(&["afka", "bindings", "import"]))
     };
-    let others = all.iter().filter(|file| file.profile == profile && file.module != module);
+    let others = files_in_build.iter().filter(|file| file.profile == profile && file.module != module);
     others.filter(may_configure_kafka).cloned().collect()
 }
 

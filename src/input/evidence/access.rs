@@ -123,7 +123,7 @@ fn whole_words<'t>(
     is_in_word: fn(char) -> bool,
 ) -> impl Iterator<Item = (usize, &'t str, &'t str)> {
     let places =
-        text.match_indices(word).map(move |(at, found)| (at, &text[..at], &text[at + found.len()..]));
+        text.match_indices(word).map(move |(at, matched)| (at, &text[..at], &text[at + matched.len()..]));
     places.filter(move |(_, before, after)| !before.ends_with(is_in_word) && !after.starts_with(is_in_word))
 }
 
@@ -134,12 +134,16 @@ fn classify_expression<'t>(text: &str, before: &'t str, after: &'t str) -> Acces
     if let Some(name) = before.strip_suffix('=').and_then(assigned_name) {
         return Access::Named(name);
     }
-    if let Some((receiver, rest)) = before.strip_suffix('[').map(last_name).zip(after.strip_prefix(']')) {
-        return classify_index(text, receiver, rest.trim_start());
+
+    if let Some(before_bracket) = before.strip_suffix('[')
+        && let Some(rest) = after.strip_prefix(']')
+    {
+        return classify_index(text, last_name(before_bracket), rest.trim_start());
     }
     if let Some(value) = paired_value(before, after) {
         return Access::Written(value);
     }
+
     match before.strip_suffix('(') {
         Some(callee) if after.starts_with([')', ',']) => classify_first_argument(text, &Call::ending(callee)),
         _ => Access::Other,

@@ -45,14 +45,17 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
     if only_quotes_settings(source.bytes()) {
         return Vec::new();
     }
+
     let is_code = is_source_code(source.file_name()) && !is_module_file(source.file_name());
     let text = without_comments(source.file_name(), source.bytes());
     let text = if is_code { text } else { settings_text(&text) };
     let outline = Outline::new(&text);
+
     let squashed = squash(wanted);
-    let mut found = Vec::new();
     let last_word = squash(wanted.rsplit(['.', '-']).next().unwrap_or(wanted));
     let is_candidate = |name: &str| strip_ending(name, &last_word).is_some();
+
+    let mut assignments = Vec::new();
     for (index, line) in outline.lines.iter().enumerate() {
         for_each_name(line.code, index, is_candidate, |name, offset| {
             let Some(has_prefix) = compare(name, wanted, &squashed, &outline) else { return };
@@ -61,13 +64,14 @@ pub(crate) fn find_assignments(source: &Source, wanted: &str) -> Vec<Assignment>
                 return;
             }
             let Some(value) = assigned_value(name, is_code, &outline) else { return };
+
             let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
             let at = FileSpan { source: source.clone(), span };
             let section = outline.section(index).into();
-            found.push(Assignment { at, value: value.into(), has_prefix, section });
+            assignments.push(Assignment { at, value: value.into(), has_prefix, section });
         });
     }
-    found
+    assignments
 }
 
 /// Returns whether `name` is `wanted` with a prefix, or `None` if it is another name.
@@ -75,11 +79,13 @@ fn compare(name: &Name<'_>, wanted: &str, squashed: &str, outline: &Outline<'_>)
     let Some(prefix) = strip_ending(name.text, squashed) else {
         return (wanted.contains('.') && outline.key_path(name).ends_with(squashed)).then_some(false);
     };
-    if prefix.ends_with("env.vars.") || prefix.ends_with('.') && is_variable(&name.text[prefix.len()..]) {
+    let is_nested_variable = prefix.ends_with('.') && is_variable(&name.text[prefix.len()..]);
+    if is_nested_variable || prefix.ends_with("env.vars.") {
         return Some(false);
     }
+
     let is_plain = matches!(prefix, "" | "--" | "-D");
-    Some(!is_plain || is_variable(wanted) && !is_variable(name.text))
+    Some(!is_plain || (is_variable(wanted) && !is_variable(name.text)))
 }
 
 /// Returns the value that a line gives to a name, or `None` if it gives none.

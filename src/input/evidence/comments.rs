@@ -32,11 +32,13 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
     if let Some(mark) = text.get_mut(..3).filter(|start| *start == "\u{feff}".as_bytes()) {
         mark.fill(b' ');
     }
+
     let mut at = 0;
     let mut is_line_start = true;
     let mut quote = None;
     // A block without an end is not a comment. Remembering that keeps the time linear.
     let mut missing_ends = Vec::new();
+
     while let Some(&byte) = text.get(at) {
         let mut length = 0;
         match byte {
@@ -47,15 +49,16 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
             b'\n' => (is_line_start, quote) = (true, None),
             b' ' | b'\t' => {}
             0x80.. => (text[at], is_line_start) = (b'?', false),
-            _ if byte.is_ascii_alphanumeric() && !is_line_start => {}
+            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' if !is_line_start => {}
             _ => {
                 let rest = &text[at..];
                 let ends_code =
                     |byte: u8| is_code && !is_python && b";,{})".contains(&byte) && rest[0] == b'/';
                 let may_follow = at == 0 || text[at - 1].is_ascii_whitespace() || ends_code(text[at - 1]);
-                let block = block_at(rest, is_line_start, is_code, is_python);
-                if let Some((start, end)) =
-                    block.filter(|(_, end)| quote.is_none() && !missing_ends.contains(end))
+
+                if let Some((start, end)) = block_at(rest, is_line_start, is_code, is_python)
+                    && quote.is_none()
+                    && !missing_ends.contains(&end)
                 {
                     match memmem::find(&rest[start.len()..], end.as_bytes()) {
                         Some(inner) => length = start.len() + inner + end.len(),
@@ -69,7 +72,10 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
                 is_line_start &= length > 0;
             }
         }
-        text[at..at + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+
+        for byte in text[at..at + length].iter_mut().filter(|byte| **byte != b'\n') {
+            *byte = b' ';
+        }
         at += length.max(1);
     }
     String::from_utf8(text).unwrap_or_default()
@@ -80,27 +86,32 @@ pub(crate) fn without_comments(file_name: &str, bytes: &[u8]) -> String {
 pub(super) fn settings_text(text: &str) -> String {
     const TOOLS: [&str; 6] =
         ["-console-consumer", "-console-producer", "er-perf-test", "kafka-verifiable-", "kafkacat", "kcat"];
+
     // `${A:-1}` is 1 in a shell, but -1 in Spring.
     let is_shell =
         text.contains(":-1}") && ["export ", "ENV ", "exec "].iter().any(|word| text.contains(word));
     let unescaped = text.replace("\\n", " \n");
     let mut bytes = if is_shell { unescaped.replace(":-1}", ":1} ") } else { unescaped }.into_bytes();
+
     for start in TOOLS.iter().flat_map(|tool| memmem::find_iter(text.as_bytes(), tool)) {
-        let name = text[start..].bytes().take(40).position(|byte| byte == b' ' || byte == b'\n');
-        let mut at = start + name.unwrap_or(0);
+        let name_length = text[start..].bytes().take(40).position(|byte| byte == b' ' || byte == b'\n');
+        let mut at = start + name_length.unwrap_or(0);
         if !matches!(bytes[at..], [b' ', b'-' | b'\\', ..]) {
             continue;
         }
+
         while let Some(&byte) = bytes.get(at).filter(|byte| !b"\n;&|".contains(byte)) {
             if text.as_bytes()[at - 1].is_ascii_whitespace() && is_for_another_program(&text[at..]) {
                 break;
             }
             bytes[at] = b' ';
-            at += 1 + if byte == b'\\' {
-                bytes[at + 1..].iter().take(2).position(|next| *next == b'\n').map_or(0, |end| end + 1)
-            } else {
-                0
-            };
+            at += 1;
+            // A backslash continues the command on the next line.
+            if byte == b'\\'
+                && let Some(line_end) = bytes[at..].iter().take(2).position(|next| *next == b'\n')
+            {
+                at += line_end + 1;
+            }
         }
     }
     String::from_utf8(bytes).unwrap_or_default()
@@ -111,7 +122,7 @@ fn is_for_another_program(rest: &str) -> bool {
     let after_variable = rest.trim_start_matches(|next| matches!(next, 'A'..='Z' | '0'..='9' | '_' | '"'));
     after_variable.starts_with('=')
         || rest.starts_with("--spring.")
-        || rest.starts_with("-D") && !rest.starts_with("-D ")
+        || (rest.starts_with("-D") && !rest.starts_with("-D "))
 }
 
 /// Returns the markers of the block comment or long Python string that starts `rest`.
@@ -123,7 +134,7 @@ fn block_at(
 ) -> Option<(&'static str, &'static str)> {
     match rest {
         // In configuration, `/*` is usually a pattern of paths.
-        [b'/', b'*', next, ..] if is_code && !is_python || is_line_start && b" *\r\n".contains(next) => {
+        [b'/', b'*', next, ..] if (is_code && !is_python) || (is_line_start && b" *\r\n".contains(next)) => {
             Some(("/*", "*/"))
         }
         // Any long string is skipped, because its closing quotes would otherwise look like the start of a docstring.

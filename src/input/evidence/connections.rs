@@ -48,25 +48,28 @@ impl Connections {
         let outline = Outline::new(&text);
         let is_connection =
             |name: &str| CONNECTION_NAMES.iter().any(|ending| strip_ending(name, ending).is_some());
-        let mut found = Self::default();
+
+        let mut connections = Self::default();
         for (index, line) in outline.lines.iter().enumerate() {
             for_each_name(line.code, index, is_connection, |_, offset| {
-                found.names.push(line.span.start + offset);
+                connections.names.push(line.span.start + offset);
             });
+
             let image = line.value_of("image").or_else(|| line.inline_image());
             if image.is_none() && line.value_of("build").is_none() {
                 continue;
             }
             let section = outline.section(index);
-            let own = &text[section.span.start..section.span.end];
-            found.containers.push(Container {
-                image: image.filter(|_| section.has_literal_image).map(|image| short_name(image).into()),
+            let section_text = &text[section.span.start..section.span.end];
+            let literal_image = if section.has_literal_image { image } else { None };
+            connections.containers.push(Container {
+                image: literal_image.map(|image| short_name(image).into()),
                 name: workload_name(&outline, index).map(Into::into),
                 span: section.span,
-                imports_variables: IMPORTS.iter().any(|marker| own.contains(marker)),
+                imports_variables: IMPORTS.iter().any(|marker| section_text.contains(marker)),
             });
         }
-        found
+        connections
     }
 
     /// Returns the lines of `source` with an address, a group or a topic.
@@ -101,15 +104,16 @@ impl Container {
 
 /// Returns the `metadata.name` of the document around a line, or else the key above the line.
 fn workload_name<'a>(outline: &Outline<'a>, index: usize) -> Option<&'a str> {
-    let own = &outline.lines[index];
-    let mut document = outline.lines[own.document..].iter().take_while(|line| line.document == own.document);
+    let start = &outline.lines[index];
+    let is_manifest = outline.path(index).any(|line| line.code == "spec:");
+    if !is_manifest {
+        return outline.lines[start.parent?].code.split(':').next();
+    }
+
+    let document = outline.lines[start.document..].iter().take_while(|line| line.document == start.document);
     let is_in_metadata =
         |line: &Line<'_>| line.parent.is_some_and(|parent| outline.lines[parent].code == "metadata:");
-    let is_manifest = outline.path(index).any(|line| line.code == "spec:");
-    if is_manifest {
-        return document.find_map(|line| line.value_of("name").filter(|_| is_in_metadata(line)));
-    }
-    outline.lines[own.parent?].code.split(':').next()
+    document.filter(|line| is_in_metadata(line)).find_map(|line| line.value_of("name"))
 }
 
 fn short_name(image: &str) -> &str {

@@ -17,22 +17,20 @@ use crate::{
 pub(crate) fn written_keys(source: &Source) -> Vec<(&'static str, Span, Option<DeliveryGuarantee>)> {
     let is_kafka_code = is_source_code(source.file_name()) && source.contains_any(&["afka"]);
     let text = without_comments(source.file_name(), source.bytes());
-    let mut found = Vec::new();
+    let is_delivery_name = |name: &str| guarantee_key(name).is_some();
+
+    let mut keys = Vec::new();
     for (index, line) in Outline::new(&text).lines.iter().enumerate() {
-        for_each_name(
-            line.code,
-            index,
-            |name| guarantee_key(name).is_some(),
-            |name, offset| {
-                let value =
-                    name.after.trim_start_matches(['"', '\'', ']', ' ']).strip_prefix([',', '=', ':']);
-                let Some((key, value)) = guarantee_key(name.text).zip(value) else { return };
-                let guarantee = guarantee_of_constant(key, value.trim_start()).filter(|_| is_kafka_code);
-                found.push((key, Span::at(line.span.start + offset), guarantee));
-            },
-        );
+        for_each_name(line.code, index, is_delivery_name, |name, offset| {
+            let Some(key) = guarantee_key(name.text) else { return };
+            let after_name = name.after.trim_start_matches(['"', '\'', ']', ' ']);
+            let Some(value) = after_name.strip_prefix([',', '=', ':']) else { return };
+
+            let guarantee = if is_kafka_code { guarantee_of_constant(key, value.trim_start()) } else { None };
+            keys.push((key, Span::at(line.span.start + offset), guarantee));
+        });
     }
-    found
+    keys
 }
 
 fn guarantee_of_constant(key: &'static str, text: &str) -> Option<DeliveryGuarantee> {

@@ -23,20 +23,25 @@ pub(crate) fn is_camel_component(dependency: &str) -> bool {
 /// Returns Camel's component, or else the first dependency that has Kafka in its name. `original` is the text with its
 /// comments.
 pub(super) fn find_dependency(outline: &Outline<'_>, original: &[u8]) -> Option<Evidence> {
-    let all = outline.lines.iter().enumerate().filter_map(|(index, line)| {
+    let dependencies = outline.lines.iter().enumerate().filter_map(|(index, line)| {
         let is_library = |word: &&str| {
             mentions(word, "kafka sarama franzgo") && *word != "Kafka" && !mentions(word, WITHOUT_CLIENTS)
         };
         let name = words(line.code).filter(is_library).last()?;
+
         let is_indirect = original[line.span.end..].starts_with(b" // indirect");
         let mut enclosing = outline.path(index).map(|line| &line.code[..line.code.len().min(40)]);
         let is_other = is_indirect
             || line.key() == "groupId"
             || enclosing.any(|code| words(code).next().is_some_and(|key| mentions(key, OTHER_SECTIONS)));
+
         let start = line.span.start + line.code.rfind(name)?;
         let span = Span::new(start, start + name.len());
         let subject = Subject::Dependency(name.into());
         (!is_other).then(|| Evidence { span, subject, role: None, section: Arc::default() })
     });
-    all.min_by_key(|one| !matches!(&one.subject, Subject::Dependency(name) if is_camel_component(name)))
+
+    dependencies.min_by_key(
+        |evidence| !matches!(&evidence.subject, Subject::Dependency(name) if is_camel_component(name)),
+    )
 }

@@ -96,18 +96,18 @@ impl Outline<'_> {
         {
             return false;
         }
-        let argument = format!("ARG {}=", name.text);
+
+        if name.lead == "ENV " {
+            let argument = format!("ARG {}=", name.text);
+            let mut above = self.lines[..name.line].iter().rev().take(MAX_DISTANCE);
+            return above.any(|line| line.code.starts_with(&argument));
+        }
+
         let is_redirected = self.lines[name.line..]
             .iter()
             .take(MAX_DISTANCE)
             .any(|line| line.code.starts_with(['}', ')']) && line.code.contains(['>', '|']));
         name.lead.starts_with("echo ") && !name.after.contains(['>', '|']) && !is_redirected
-            || name.lead == "ENV "
-                && self.lines[..name.line]
-                    .iter()
-                    .rev()
-                    .take(MAX_DISTANCE)
-                    .any(|line| line.code.starts_with(&argument))
     }
 
     /// Whether a line is a test command, or a variable of a CI step or job that runs nothing but tests.
@@ -115,21 +115,24 @@ impl Outline<'_> {
         if self.is_too_long() {
             return false;
         }
-        let own = self.lines[index].code;
+
+        let code = self.lines[index].code;
         let block = self.path(index).skip(1).find(|line| is_listed(line.key(), "env variables"));
         // A build may write its options into the artifact.
-        let goals = if block.is_none() || own.contains("-D") {
+        let goals = if block.is_none() || code.contains("-D") {
             "check clean test"
         } else {
             "build check clean test verify"
         };
-        let Some(block) = block else { return runs_tests(own.strip_prefix("run:").unwrap_or(own), goals) };
+        let Some(block) = block else { return runs_tests(code.strip_prefix("run:").unwrap_or(code), goals) };
+
         // Another job may inherit the variables.
         if self.lines.iter().any(|line| {
             line.key() == "extends" || line.code.contains(": *") || line.code.contains("!reference")
         }) {
             return false;
         }
+
         let job = self.group_span(block);
         let mut has_tests = false;
         for line in self.lines[block.group..].iter().take_while(|line| line.span.start < job.end) {
@@ -139,9 +142,10 @@ impl Outline<'_> {
             if is_listed(line.key(), OTHER_WORK) && !is_action {
                 return false;
             }
+
             let is_in_script =
                 line.parent.is_some_and(|parent| is_listed(self.lines[parent].key(), COMMANDS));
-            let inline = line.value_of(line.key()).filter(|_| is_listed(line.key(), COMMANDS));
+            let inline = if is_listed(line.key(), COMMANDS) { line.value_of(line.key()) } else { None };
             match inline.or(is_in_script.then_some(line.code)) {
                 None | Some("" | "|" | ">") => {}
                 Some(command) if runs_tests(command, goals) => has_tests = true,
@@ -164,18 +168,20 @@ fn counts_with(code: &str, variable: &str) -> bool {
     if !["((", "expr ", "let "].iter().any(|arithmetic| code.contains(arithmetic)) {
         return false;
     }
+
     let uses = code
         .split(|next: char| !next.is_ascii_alphanumeric() && next != '_')
         .filter(|word| *word == variable)
         .count();
     let has = |form: &str| code.replace(' ', "").contains(&form.replace('@', variable));
-    uses > 1 && has("@=") || uses > 0 && ["@++", "++@", "@+=", "@--", "--@", "@-="].into_iter().any(has)
+    let is_computed_from_itself = uses > 1 && has("@=");
+    is_computed_from_itself || (uses > 0 && ["@++", "++@", "@+=", "@--", "--@", "@-="].into_iter().any(has))
 }
 
 /// Whether a line of a shell script exports a variable. `set -a` exports every variable.
 fn exports(code: &str, variable: &str) -> bool {
     if code.starts_with("set -") {
-        return words(code).any(|word| word == "allexport" || word.starts_with('-') && word.contains('a'));
+        return words(code).any(|word| word == "allexport" || (word.starts_with('-') && word.contains('a')));
     }
     // A name on a line of its own continues the list of an `export`.
     code.trim_end_matches([' ', '\\']) == variable
@@ -192,12 +198,11 @@ fn runs_tests(command: &str, goals: &str) -> bool {
         Some("gradle" | "gradlew" | "mvn" | "mvnw" | "sbt") => {
             // Gradle names a task by its project's path, but `jib:build` is the goal of a Maven plugin.
             let is_gradle = program.is_some_and(|name| name.starts_with("gradle"));
-            let named: Vec<_> =
-                words.map(|word| word.rsplit(':').next().filter(|_| is_gradle).unwrap_or(word)).collect();
-            !named.is_empty()
-                && named
-                    .iter()
-                    .all(|goal| is_listed(goal, goals) || goal.ends_with("Test") && !goal.contains("eploy"))
+            let named: Vec<_> = words
+                .map(|word| if is_gradle { word.rsplit(':').next().unwrap_or(word) } else { word })
+                .collect();
+            let is_test_task = |goal: &str| goal.ends_with("Test") && !goal.contains("eploy");
+            !named.is_empty() && named.iter().all(|goal| is_listed(goal, goals) || is_test_task(goal))
         }
         _ => false,
     };

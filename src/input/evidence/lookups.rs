@@ -42,24 +42,29 @@ impl FileUses {
         let text = without_comments(source.file_name(), source.bytes());
         let mut accesses = accesses_to_key(&text, key);
         // Only code has constants. Elsewhere, `name="key"` is an attribute.
-        for (_, access) in accesses.iter_mut().filter(|_| !is_source_code(source.file_name())) {
-            if matches!(access, Access::Named(_)) {
-                *access = Access::Other;
+        if !is_source_code(source.file_name()) {
+            for (_, access) in &mut accesses {
+                if matches!(access, Access::Named(_)) {
+                    *access = Access::Other;
+                }
             }
         }
         Self::of(&text, &accesses)
     }
 
     pub(crate) fn of_constant(source: &Source, name: &str) -> Option<Self> {
-        let text = is_source_code(source.file_name())
-            .then(|| without_comments(source.file_name(), source.bytes()))?;
+        if !is_source_code(source.file_name()) {
+            return None;
+        }
+        let text = without_comments(source.file_name(), source.bytes());
         let uses = Self::of(&text, &accesses_to_constant(&text, name))?;
         Some(Self { declares_constant: declares(&text, name), ..uses })
     }
 
     fn of(text: &str, accesses: &[(usize, Access<'_>)]) -> Option<Self> {
         let statements = || accesses.chunk_by(|(first, _), (next, _)| is_one_statement(&text[*first..*next]));
-        let strongest = |has_dot| statements().filter_map(|own| use_in_statement(own, has_dot)).max();
+        let strongest =
+            |has_dot| statements().filter_map(|statement| use_in_statement(statement, has_dot)).max();
         let constants = accesses.iter().filter_map(|(_, access)| match access {
             Access::Named(name) => Some((*name).to_owned()),
             _ => None,
@@ -121,7 +126,7 @@ fn sets_login_property(line: &str) -> bool {
 
 fn shows_server(line: &str) -> bool {
     mentions(line, SERVER_WORDS)
-        || line.starts_with("image:") && (line.contains("zookeeper") || is_not_a_client(line, ""))
+        || (line.starts_with("image:") && (line.contains("zookeeper") || is_not_a_client(line, "")))
 }
 
 /// Returns the lines of the block two levels above a line, such as its Compose service, or else all lines.

@@ -3,6 +3,9 @@
 //! Readers never know every format and library, so a pass must not depend on them. This search uses only words,
 //! brackets and indentation. The engine then compares the evidence with the clients that the readers found.
 //!
+//! A file's text goes in, and a list of `Evidence` comes out. Read `search` first: it removes the `comments`, builds the
+//! `outline` of the lines, and runs the searches that apply to the file.
+//!
 //! | Module | Finds |
 //! |---|---|
 //! | `settings` | delivery settings, broker addresses, connector classes and bindings |

@@ -72,10 +72,11 @@ impl<'a> DeliveryName<'a> {
             return None;
         }
 
+        let starts_camel_case_word =
+            name[prefix.len()..].starts_with('A') && prefix.ends_with(|last: char| last.is_ascii_lowercase());
         // `stacks` and `callbacks` are other words, but `REQUIREDACKS` is not.
         let starts_word = !prefix.ends_with(|last: char| last.is_ascii_alphabetic())
-            || name[prefix.len()..].starts_with('A')
-                && prefix.ends_with(|last: char| last.is_ascii_lowercase())
+            || starts_camel_case_word
             || ["required", "producer", "kafka"].iter().any(|word| strip_ending(prefix, word).is_some());
         let is_common = match ending {
             "autocommit" => strip_ending(prefix, "enable").is_none(),
@@ -110,9 +111,13 @@ pub(crate) fn guarantee_key(name: &str) -> Option<&'static str> {
 /// expected to differ between environments.
 pub(crate) fn tuning_key(name: &str) -> Option<KeyId> {
     let name = name.to_ascii_lowercase().replace(['_', '-'], ".");
-    let has_prefix = mentions(&name, "kafka producer consumer");
-    let ends = name.match_indices('.').filter(|_| has_prefix).map(|(at, _)| &name[at + 1..]);
-    let key = [&*name].into_iter().chain(ends).filter(|end| end.contains('.')).find_map(KeyId::named)?;
+    let key_named = |end: &str| if end.contains('.') { KeyId::named(end) } else { None };
+    let key = if mentions(&name, "kafka producer consumer") {
+        let ends = name.match_indices('.').map(|(at, _)| &name[at + 1..]);
+        [&*name].into_iter().chain(ends).find_map(key_named)?
+    } else {
+        key_named(&name)?
+    };
     (!mentions(key.name(), "bootstrap clientid groupid ssl sasl security")).then_some(key)
 }
 
@@ -122,12 +127,15 @@ pub(crate) fn has_client_settings(text: &str) -> bool {
     const NAMES: &str = "bootstrapservers connectorclass enableidempotence configoverrides";
     let has_any = |squashed: &str, parts: &str| parts.split(' ').any(|part| squashed.contains(part));
     let lines = || text.lines().filter(|line| !line.trim_start().starts_with('#'));
+
     // Most texts have none of the names, so the lines are only searched after the whole.
     let whole = squash(text);
     let is_in_a_line = |parts| has_any(&whole, parts) && lines().any(|line| mentions(line, parts));
-    is_in_a_line(CLIENT_PREFIXES)
-        || is_in_a_line(NAMES)
-        || text.contains("kind: KafkaConnect") && lines().any(|line| line.contains("kind: KafkaConnect"))
-        || has_any(&whole, "kafka producer")
+    let has_connect_resource =
+        || text.contains("kind: KafkaConnect") && lines().any(|line| line.contains("kind: KafkaConnect"));
+    let has_guarantee_key = || {
+        has_any(&whole, "kafka producer")
             && lines().flat_map(words).any(|word| word != "retries" && guarantee_key(word).is_some())
+    };
+    is_in_a_line(CLIENT_PREFIXES) || is_in_a_line(NAMES) || has_connect_resource() || has_guarantee_key()
 }

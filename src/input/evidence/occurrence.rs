@@ -63,18 +63,20 @@ impl Outline<'_> {
         if self.is_in_prose(name) || is_in_usage_text(name.lead) {
             return Usage::Quotes;
         }
+
         let value = self.value(name);
         let is_reference = REFERENCES.iter().any(|start| name.lead.ends_with(start));
-        if !is_reference
-            || name.after.starts_with(":=")
-            || name.lead.ends_with("${") && name.after.starts_with('=')
-        {
+        // `${ACKS:=all}` and `${ACKS=all}` also assign their default.
+        let assigns_default =
+            name.after.starts_with(":=") || (name.lead.ends_with("${") && name.after.starts_with('='));
+        if !is_reference || assigns_default {
             return value.map_or(Usage::Names, Usage::Assigns);
         }
+
         // A shell compares in `[ "$ACKS" = 1 ]`, and demands a value in `${ACKS:?message}`.
         let command = name.lead.strip_suffix('$').and_then(|lead| lead.rsplit(' ').nth(1));
         let is_compared = command.is_some_and(|word| is_listed(word, "[ [[ test"));
-        Usage::Reads(value.filter(|_| !is_compared && !name.after.starts_with(":?")))
+        if is_compared || name.after.starts_with(":?") { Usage::Reads(None) } else { Usage::Reads(value) }
     }
 
     /// Whether a name is in the text of a field such as `description`.
@@ -103,21 +105,15 @@ impl Outline<'_> {
 
     /// Returns the text directly before the last words of a name: its `prefix`, or else the enclosing key.
     pub(super) fn parent_word(&self, name: &Name<'_>, prefix: &str) -> String {
-        let own = name.before.iter().rev().skip(1).copied();
+        let on_line = name.before.iter().rev().skip(1).copied();
         let above = self.path(name.line).skip(1).map(|line| line.code);
-        let parent = [prefix].into_iter().chain(own).chain(above).find_map(|text| words(text).last());
+        let parent = [prefix].into_iter().chain(on_line).chain(above).find_map(|text| words(text).last());
         squash(parent.unwrap_or_default())
     }
 
     /// Returns the value that a name is given, or `None` if the name is only mentioned.
     pub(super) fn value<'n>(&'n self, name: &Name<'n>) -> Option<&'n str> {
-        let unquoted = |text: &'n str| text.trim_start_matches([' ', '\t', '"', '\'', '`', '\\']);
         let after = unquoted(name.after.trim_start_matches(['"', '\'', '\\', ']']));
-        let lines = &self.lines;
-        let own = &self.lines[name.line];
-        let distances = 1..=MAX_FIELD_DISTANCE;
-        let neighbours = distances.flat_map(|far| [Some(name.line + far), name.line.checked_sub(far)]);
-        let mut neighbours = neighbours.filter_map(|index| lines.get(index?));
         let assigned =
             ["=>", ":=", "?=", "=", ":"].iter().find_map(|separator| after.strip_prefix(separator));
         match assigned.map(unquoted) {
@@ -125,7 +121,7 @@ impl Outline<'_> {
                 None
             }
             Some("" | "{" | "|" | ">" | ">-" | "[") => {
-                let inner = lines.get(name.line + 1).filter(|next| next.parent == Some(name.line))?;
+                let inner = self.lines.get(name.line + 1).filter(|next| next.parent == Some(name.line))?;
                 let is_scalar = !inner.code.contains(": ") && !inner.code.ends_with(':');
                 inner
                     .value_of("value")
@@ -138,59 +134,70 @@ impl Outline<'_> {
                 Some(value.strip_prefix('-').unwrap_or(value))
             }
             Some(value) => Some(own_default(value, name.text).unwrap_or(value)),
-            // The name is itself a value, as in `name: KAFKA_ACKS`, and its own value is in a field beside it.
             None if name.before.last().is_some_and(|before| is_in_name_field(before)) => {
-                let beside =
-                    neighbours.find(|other| other.group == own.group && mentions(other.key(), "value"));
-                let on_line = [
-                    name.after.split('}').next().unwrap_or_default(),
-                    name.lead.rsplit_once('{').map_or("", |(_, fields)| fields),
-                ]
-                .into_iter()
-                .find_map(|text| Some(&text[text.to_ascii_lowercase().find("value")?..]));
-                let field = on_line.or(beside.map(|line| line.code))?;
-                Some(field.split_once([':', '=', '>']).map_or(field, |(_, value)| unquoted(value)))
+                self.value_in_sibling_field(name)
             }
-            None => {
-                let is_reference = name.before.last().is_some_and(|before| before.ends_with('$'))
-                    || name.text.contains("Values.")
-                    || after.starts_with(['}', ')']);
-                let value = unquoted(after.trim_start_matches([',', '>', '(', '<', '|', '~', ' ']));
-                // Kotlin pairs a key with its value as in `ACKS_CONFIG to "all"`.
-                let value = value
-                    .strip_prefix("to ")
-                    .filter(|_| {
-                        name.text.ends_with("_CONFIG")
-                            || name.lead.ends_with("(\"")
-                            || name.lead.trim() == "\""
-                    })
-                    .map_or(value, unquoted);
-                let is_constant = name.text.ends_with("_CONFIG")
-                    && words(value)
-                        .next()
-                        .and_then(|word| word.rsplit('.').next())
-                        .is_some_and(is_usual_value);
-                let value =
-                    if value.ends_with('{') { lines.get(name.line + 1)?.value_of("default")? } else { value };
-                // Code passes a key and its value as two arguments.
-                let is_argument = name.text.contains('.')
-                    && after.starts_with(',')
-                    && name
-                        .before
-                        .last()
-                        .is_some_and(|before| before.ends_with("(\"") || before.ends_with("('"));
-                (!is_reference
-                    && (is_argument || is_constant || is_usual_value(value) || value.contains(":909")))
-                .then_some(value)
-            }
+            None => self.value_without_operator(name, after),
         }
     }
+
+    /// Returns the field `value` beside a name that is itself a value, as in `name: KAFKA_ACKS`.
+    fn value_in_sibling_field<'n>(&'n self, name: &Name<'n>) -> Option<&'n str> {
+        let group = self.lines[name.line].group;
+        let beside = (1..=MAX_FIELD_DISTANCE)
+            .flat_map(|distance| [Some(name.line + distance), name.line.checked_sub(distance)])
+            .filter_map(|index| self.lines.get(index?))
+            .find(|neighbour| neighbour.group == group && mentions(neighbour.key(), "value"));
+
+        let fields_after = name.after.split('}').next().unwrap_or_default();
+        let fields_before = name.lead.rsplit_once('{').map_or("", |(_, fields)| fields);
+        let on_line = [fields_after, fields_before]
+            .into_iter()
+            .find_map(|text| Some(&text[text.to_ascii_lowercase().find("value")?..]));
+
+        let field = on_line.or(beside.map(|line| line.code))?;
+        Some(field.split_once([':', '=', '>']).map_or(field, |(_, value)| unquoted(value)))
+    }
+
+    /// Returns the value in `after`, the text that follows a name without an `=` or a `:` in between.
+    fn value_without_operator<'n>(&'n self, name: &Name<'n>, after: &'n str) -> Option<&'n str> {
+        let is_reference = name.before.last().is_some_and(|before| before.ends_with('$'))
+            || name.text.contains("Values.")
+            || after.starts_with(['}', ')']);
+        if is_reference {
+            return None;
+        }
+
+        let mut value = unquoted(after.trim_start_matches([',', '>', '(', '<', '|', '~', ' ']));
+        // Kotlin pairs a key with its value as in `ACKS_CONFIG to "all"`.
+        if let Some(paired) = value.strip_prefix("to ")
+            && (name.text.ends_with("_CONFIG") || name.lead.ends_with("(\"") || name.lead.trim() == "\"")
+        {
+            value = unquoted(paired);
+        }
+        let is_constant = name.text.ends_with("_CONFIG")
+            && words(value).next().and_then(|word| word.rsplit('.').next()).is_some_and(is_usual_value);
+        if value.ends_with('{') {
+            value = self.lines.get(name.line + 1)?.value_of("default")?;
+        }
+
+        // Code passes a key and its value as two arguments.
+        let is_argument = name.text.contains('.')
+            && after.starts_with(',')
+            && name.before.last().is_some_and(|before| before.ends_with("(\"") || before.ends_with("('"));
+        (is_argument || is_constant || is_usual_value(value) || value.contains(":909")).then_some(value)
+    }
+}
+
+/// Skips the quotes and spaces that start a text.
+fn unquoted(text: &str) -> &str {
+    text.trim_start_matches([' ', '\t', '"', '\'', '`', '\\'])
 }
 
 /// Whether a text ends inside a usage text. One in `${1:?usage: …}` ends at the brace.
 fn is_in_usage_text(lead: &str) -> bool {
     ["Usage:", "usage:"].iter().filter_map(|word| lead.rsplit_once(word)).any(|(before, rest)| {
-        !rest.contains(|next| matches!(next, '"' | '\'' | ';') || next == '}' && before.ends_with(":?"))
+        !rest.contains(|next| matches!(next, '"' | '\'' | ';') || (next == '}' && before.ends_with(":?")))
     })
 }
 
@@ -204,7 +211,10 @@ fn own_default<'v>(value: &'v str, name: &str) -> Option<&'v str> {
 
 /// Whether the text before a name ends in a field such as `name = "`, or in a path that starts there.
 pub(super) fn is_in_name_field(before: &str) -> bool {
-    let field = before.split_once('/').filter(|_| before.ends_with('/')).map_or(before, |(field, _)| field);
+    let field = match before.split_once('/') {
+        Some((field, _)) if before.ends_with('/') => field,
+        _ => before,
+    };
     // Ansible's `ini_file` has a field `option`. Spark's method of that name takes the value as its next argument.
     field.trim_end() == "option:"
         || words(field).last().is_some_and(|word| {
@@ -230,21 +240,26 @@ pub(crate) fn for_each_name<'a>(
 ) {
     const MAX_BRACKETS: usize = 32;
     let near = |start: usize, end: usize| &code[start.max(end.saturating_sub(MAX_CONTEXT_BYTES))..end];
+
     let mut name = Name { text: "", line, before: Vec::new(), after: "", lead: "" };
     let mut at = 0;
     let mut start = 0;
     let mut outer_starts = Vec::new();
+
     while let Some(&byte) = code.as_bytes().get(at) {
         let length = code[at..].bytes().take_while(|next| is_key_char(char::from(*next))).count();
+        if length > 0 && is_candidate(&code[at..at + length]) {
+            name.text = code[at..at + length].trim_end_matches(['-', '.']);
+            name.after = &code[at + name.text.len()..code.len().min(at + length + MAX_CONTEXT_BYTES)];
+            name.lead = near(0, at);
+            name.before.push(near(start, at));
+            visit(&name, at);
+            name.before.pop();
+            at += length;
+            continue;
+        }
+
         match byte {
-            _ if length > 0 && is_candidate(&code[at..at + length]) => {
-                name.text = code[at..at + length].trim_end_matches(['-', '.']);
-                name.after = &code[at + name.text.len()..code.len().min(at + length + MAX_CONTEXT_BYTES)];
-                name.lead = near(0, at);
-                name.before.push(near(start, at));
-                visit(&name, at);
-                name.before.pop();
-            }
             b'{' | b'[' if outer_starts.len() < MAX_BRACKETS => {
                 name.before.push(near(start, at));
                 outer_starts.push(std::mem::replace(&mut start, at + 1));

@@ -109,6 +109,7 @@ impl<'a> Outline<'a> {
         let mut top_group = None;
         let mut document = 0;
         let mut end = 0;
+
         for whole in text.split_inclusive('\n') {
             let start = end;
             let index = outline.lines.len();
@@ -119,6 +120,7 @@ impl<'a> Outline<'a> {
                 document = index;
                 continue;
             }
+
             let mut rest = whole.trim_start();
             let mut is_item = false;
             while let Some(item) = rest.strip_prefix("- ") {
@@ -129,6 +131,7 @@ impl<'a> Outline<'a> {
             if code.is_empty() {
                 continue;
             }
+
             let span = Span::new(end - rest.len(), end - rest.len() + code.len());
             let mut line = Line { code, span, block_end: end, document, parent: None, group: index };
             let encloses = is_item || !line.is_template_action();
@@ -136,12 +139,19 @@ impl<'a> Outline<'a> {
             if encloses {
                 outline.close(&mut open, depth, start);
             }
+
             line.parent = open.last().map(|block| block.line);
             let group = open.last_mut().map_or(&mut top_group, |block| &mut block.inner_group);
-            line.group = *group.insert(group.filter(|_| !is_item).unwrap_or(index));
-            open.extend(encloses.then_some(OpenBlock { line: index, depth, inner_group: None }));
+            if is_item {
+                *group = None;
+            }
+            line.group = *group.get_or_insert(index);
+            if encloses {
+                open.push(OpenBlock { line: index, depth, inner_group: None });
+            }
             outline.push(line);
         }
+
         outline.close(&mut open, 0, text.len());
         outline
     }
@@ -182,7 +192,7 @@ impl<'a> Outline<'a> {
 
     /// Returns the nearest container or resource around a line, or else its document.
     pub(crate) fn section(&self, index: usize) -> Section {
-        let own = &self.lines[index];
+        let current = &self.lines[index];
         let groups = self.path(index).map(|line| self.groups[line.group]);
         let label = groups.clone().find_map(|group| group.label).map(|line| &self.lines[line]);
         let described = groups
@@ -190,25 +200,34 @@ impl<'a> Outline<'a> {
             .flat_map(|group| [group.label, group.name])
             .flatten()
             .map(|line| &self.lines[line]);
+
         // The image of a CI job only runs the commands that deploy a service.
         let is_job = groups
             .clone()
             .find(|group| group.has_script || group.label.is_some())
             .is_some_and(|group| group.has_script)
             && described.clone().all(|line| line.key() != "kind");
+
         let blocks = described.map(|line| &self.text[line.span.start..line.block_end]);
-        let inline = own.inline_image().map(|_| own.code);
-        let nearby = label.is_none().then(|| self.image_near(index)).flatten();
+        let inline = current.inline_image().map(|_| current.code);
+        let nearby = if label.is_none() { self.image_near(index) } else { None };
         let parts = inline
             .into_iter()
             .chain(blocks)
             .chain(nearby)
             .chain(self.path(index).skip(1).map(|line| line.code));
-        let image = own.inline_image().or_else(|| label?.value_of("image")).filter(|image| !image.is_empty());
-        let whole = || self.lines[own.document].span.cover(own.span);
+
+        let image =
+            current.inline_image().or_else(|| label?.value_of("image")).filter(|image| !image.is_empty());
+        let span = match (inline, label) {
+            (Some(_), _) => current.span,
+            (None, Some(label)) => self.group_span(label),
+            (None, None) => self.lines[current.document].span.cover(current.span),
+        };
+
         Section {
-            span: inline.map_or_else(|| label.map_or_else(whole, |line| self.group_span(line)), |_| own.span),
-            label: inline.map(|_| own).or(label).map(Line::first_word),
+            span,
+            label: inline.map(|_| current).or(label).map(Line::first_word),
             title: parts
                 .map(|part| &part[..part.len().min(MAX_CONTEXT_BYTES)])
                 .collect::<Vec<_>>()

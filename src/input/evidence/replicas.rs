@@ -45,44 +45,44 @@ impl ReplicaSettings {
     pub(crate) fn of(source: &Source) -> Self {
         let text = without_comments(source.file_name(), source.bytes());
         let outline = Outline::new(&text);
-        let mut found = Self::default();
+
+        let mut settings = Self::default();
         for (index, line) in outline.lines.iter().enumerate() {
             let path = key_path(&outline, index);
-            found.paths.extend((1..=path.len()).map(|length| path[..length].to_vec()));
-            found.names.extend(name_in(line.code));
+            settings.paths.extend((1..=path.len()).map(|length| path[..length].to_vec()));
+            settings.names.extend(name_in(line.code));
         }
-        let is_of_topic = |line: &Assignment| {
-            !line.has_prefix && line.section.title.lines().any(|own| own == "kind: KafkaTopic")
+
+        let is_of_topic = |assignment: &Assignment| {
+            !assignment.has_prefix && assignment.section.title.lines().any(|line| line == "kind: KafkaTopic")
         };
         for key in [MINIMUM, DEFAULT_FACTOR, TOPIC_REPLICAS] {
-            for line in
-                find_assignments(source, key).iter().filter(|line| key != TOPIC_REPLICAS || is_of_topic(line))
-            {
-                let index =
-                    outline.lines.partition_point(|own| own.span.start <= line.at.span.start).checked_sub(1);
-                let owner = Owner {
-                    name: index
-                        .map(|index| outline.lines[index].code)
-                        .into_iter()
-                        .chain(line.section.title.lines())
-                        .find_map(name_in)
-                        .unwrap_or_default(),
-                    path: index.map(|index| key_path(&outline, index)).unwrap_or_default(),
-                };
-                let own = (written_number(&line.value), line.at.line());
-                found
-                    .values
-                    .entry((owner, key))
-                    .and_modify(|lowest| *lowest = own.min(*lowest))
-                    .or_insert(own);
+            for assignment in find_assignments(source, key) {
+                if key == TOPIC_REPLICAS && !is_of_topic(&assignment) {
+                    continue;
+                }
+                let owner = owner_of(&assignment, &outline);
+                let value = (written_number(&assignment.value), assignment.at.line());
+                let lowest = settings.values.entry((owner, key)).or_insert(value);
+                *lowest = value.min(*lowest);
             }
         }
-        found
+        settings
     }
 
     /// Whether the file has any line for a topic or a cluster.
     pub(crate) fn has_owner(&self, Owner { name, path }: &Owner) -> bool {
         (name.is_empty() || self.names.contains(name)) && (path.is_empty() || self.paths.contains(path))
+    }
+}
+
+fn owner_of(assignment: &Assignment, outline: &Outline<'_>) -> Owner {
+    let index =
+        outline.lines.partition_point(|line| line.span.start <= assignment.at.span.start).checked_sub(1);
+    let code = index.map(|index| outline.lines[index].code);
+    Owner {
+        name: code.into_iter().chain(assignment.section.title.lines()).find_map(name_in).unwrap_or_default(),
+        path: index.map(|index| key_path(outline, index)).unwrap_or_default(),
     }
 }
 
@@ -95,8 +95,11 @@ fn name_in(line: &str) -> Option<String> {
     if let Some((_, rest)) = line.split_once("--topic ") {
         return rest.split_whitespace().next().map(str::to_owned);
     }
-    let rest =
-        line.trim_start_matches('"').strip_prefix("name").filter(|_| !mentions(line, SETTING_NAMES))?;
+
+    let rest = line.trim_start_matches('"').strip_prefix("name")?;
+    if mentions(line, SETTING_NAMES) {
+        return None;
+    }
     let value = rest.trim_start_matches(['"', ' ']).strip_prefix([':', '='])?;
     Some(value.split(',').next()?.trim_matches([' ', '"', '\'']).into())
 }

@@ -52,7 +52,7 @@ pub(crate) fn is_searched(name: &str) -> bool {
     !(FileType::of(name) == FileType::Prose
         || is_listed(extension, SKIPPED_EXTENSIONS)
         || is_listed(name, SKIPPED_NAMES)
-        || extension == "txt" && is_listed(stem, DOCUMENTATION_NAMES))
+        || (extension == "txt" && is_listed(stem, DOCUMENTATION_NAMES)))
 }
 
 /// Whether a path, relative to the project's root, is in a directory of documentation. A path with a `src`
@@ -81,10 +81,11 @@ pub(super) fn parts_to_search(name: &str, bytes: &[u8]) -> Vec<Span> {
     {
         return vec![Span::new(0, bytes.len())];
     }
+
     let around = AUTOMATON.find_iter(bytes).map(|trigger| {
         let start = trigger.start().saturating_sub(BEFORE);
         // The rest of a line would seem to enclose the following ones.
-        let line = memchr::memchr(b'\n', &bytes[start..trigger.start()]).filter(|_| start > 0);
+        let line = if start > 0 { memchr::memchr(b'\n', &bytes[start..trigger.start()]) } else { None };
         Span::new(start + line.unwrap_or(0), bytes.len().min(trigger.end() + AFTER))
     });
     let mut parts = around.collect();
@@ -97,12 +98,14 @@ pub(super) fn only_quotes_settings(bytes: &[u8]) -> bool {
     // A YAML key counts only at the top level, because an application may have a section called `swagger`.
     let is_in_header = |marker: &str| {
         let is_key = marker.ends_with(':') && !marker.starts_with('"');
-        memmem::find_iter(header(bytes), marker).any(|at| {
-            !is_key || (at == 0 || bytes[at - 1] == b'\n') && bytes.get(at + marker.len()) == Some(&b' ')
-        })
+        let is_top_level_key =
+            |at: usize| (at == 0 || bytes[at - 1] == b'\n') && bytes.get(at + marker.len()) == Some(&b' ');
+        memmem::find_iter(header(bytes), marker).any(|at| !is_key || is_top_level_key(at))
     };
+    let is_own_json = || bytes.starts_with(OWN_JSON.0.as_bytes()) && OWN_JSON.1.split(' ').any(is_in_header);
+
     QUOTING_HEADERS.split(' ').any(is_in_header)
-        || bytes.starts_with(OWN_JSON.0.as_bytes()) && OWN_JSON.1.split(' ').any(is_in_header)
+        || is_own_json()
         || ["openAPIV3Schema", "[[require]]"]
             .iter()
             .any(|marker| memmem::find(bytes, marker.as_bytes()).is_some())

@@ -51,12 +51,14 @@ pub(crate) fn search(
     if only_quotes_settings(bytes) {
         return Vec::new();
     }
-    let mut found = Vec::new();
+
+    let mut in_file = Vec::new();
     for part in parts_to_search(name, bytes) {
-        let own = search_part(name, &bytes[part.start..part.end], path, scope, other_keys);
-        found.extend(own.into_iter().map(|one| if part.start == 0 { one } else { one.shifted(part.start) }));
+        for evidence in search_part(name, &bytes[part.start..part.end], path, scope, other_keys) {
+            in_file.push(if part.start == 0 { evidence } else { evidence.shifted(part.start) });
+        }
     }
-    found
+    in_file
 }
 
 fn search_part(
@@ -71,21 +73,21 @@ fn search_part(
     let is_build = is_module_file(name);
     let extension = name.rsplit('.').next().unwrap_or_default();
     let is_code = FileType::of(name) == FileType::SourceCode;
-    let mut found = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };
-    found.extend(FRAMEWORK_CLIENTS.iter().filter_map(|client| find_framework_client(client, &text)));
-    let endpoint = find_endpoint_uri(text.as_bytes());
-    found.extend(endpoint.map(|span| Evidence {
-        span,
-        subject: Subject::Endpoint,
-        role: None,
-        section: Arc::default(),
-    }));
+
+    // These searches need no outline.
+    let mut in_part = if is_code && !is_build { find_uses(&text, extension) } else { Vec::new() };
+    in_part.extend(FRAMEWORK_CLIENTS.iter().filter_map(|client| find_framework_client(client, &text)));
+    if let Some(span) = find_endpoint_uri(text.as_bytes()) {
+        in_part.push(Evidence { span, subject: Subject::Endpoint, role: None, section: Arc::default() });
+    }
+
     if is_read_as_code
         && !is_build
         && !["SPRING_", "MP_MESSAGING_", "CONNECT_", SYSTEM_PROPERTY].iter().any(|start| text.contains(start))
     {
-        return found;
+        return in_part;
     }
+
     if !is_code {
         text = settings_text(&text);
     }
@@ -96,6 +98,7 @@ fn search_part(
         find_tools(&outline, &text)
     };
     Span::merge_overlapping(&mut blocks);
+
     let is_of_client = scope == SearchScope::OfClient;
     let names_kafka =
         is_of_client || mentions(name, "kafka") || text.contains("afka") || text.contains("AFKA");
@@ -104,32 +107,43 @@ fn search_part(
         path,
         other_keys,
         names_kafka,
-        is_kafka_code: is_of_client || scope == SearchScope::Lenient && is_code && names_kafka,
+        is_kafka_code: is_of_client || (scope == SearchScope::Lenient && is_code && names_kafka),
         mentions_kafka: names_kafka || text.contains("ootstrap") || text.contains("OOTSTRAP"),
         finds_addresses: !is_build && addresses_count_in(path, bytes),
     };
-    let is_in_tool = |one: &Evidence| {
-        let next = blocks.get(blocks.partition_point(|block| block.end <= one.span.start));
-        next.is_some_and(|block| block.start <= one.span.start)
+
+    // Keep the settings that neither a tool nor the reader of source code accounts for.
+    let is_in_tool = |evidence: &Evidence| {
+        let next = blocks.get(blocks.partition_point(|block| block.end <= evidence.span.start));
+        next.is_some_and(|block| block.start <= evidence.span.start)
     };
-    let is_unread = |one: &Evidence| {
+    let is_system_property = |evidence: &Evidence| {
+        matches!(evidence.subject, Subject::Setting { spelling: Spelling::Property, .. })
+            && text[..evidence.span.start].trim_end_matches('"').trim_end().ends_with(SYSTEM_PROPERTY)
+    };
+    let is_unread = |evidence: &Evidence| {
         !is_read_as_code
             || is_build
-            || matches!(one.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
-            || matches!(one.subject, Subject::Setting { spelling: Spelling::Property, .. })
-                && text[..one.span.start].trim_end_matches('"').trim_end().ends_with(SYSTEM_PROPERTY)
+            || matches!(evidence.subject, Subject::Setting { spelling: Spelling::FrameworkVariable, .. })
+            || is_system_property(evidence)
     };
-    found.extend(settings.run().into_iter().filter(|one| is_unread(one) && !is_in_tool(one)));
-    found.extend(tools);
-    found.extend(is_build.then(|| find_dependency(&outline, bytes)).flatten());
-    found.sort_by_key(|one| one.span);
-    found
+    in_part.extend(settings.run().into_iter().filter(|setting| is_unread(setting) && !is_in_tool(setting)));
+
+    in_part.extend(tools);
+    if is_build {
+        in_part.extend(find_dependency(&outline, bytes));
+    }
+    in_part.sort_by_key(|evidence| evidence.span);
+    in_part
 }
 
 fn find_framework_client(client: &'static Tool, text: &str) -> Option<Evidence> {
     /// The type of each call's receiver costs a pass over the text, so any further call counts.
     const MAX_CALLS: usize = 64;
-    text.contains(client.marker).then_some(())?;
+    if !text.contains(client.marker) {
+        return None;
+    }
+
     let mut matches = client.pattern.split('|').flat_map(|word| text.match_indices(word)).enumerate();
     let (_, (start, word)) = matches.find(|(count, (at, word))| {
         !word.starts_with('.') || *count >= MAX_CALLS || has_type(text, *at, client.marker)

@@ -58,12 +58,14 @@ pub(super) struct SettingSearch<'a> {
 
 impl SettingSearch<'_> {
     pub(super) fn run(&self) -> Vec<Evidence> {
-        let mut found = Vec::new();
+        let mut candidates = Vec::new();
         let mut last_section = None::<(_, Arc<Section>)>;
         let mut groups_with_address = HashSet::new();
+
         for (index, line) in self.outline.lines.iter().enumerate() {
             let has_port = self.names_kafka && line.code.contains(":909");
-            let is_candidate = |name: &str| self.may_be_evidence(name) || has_port && mentions(name, "kafka");
+            let is_candidate =
+                |name: &str| self.may_be_evidence(name) || (has_port && mentions(name, "kafka"));
             for_each_name(line.code, index, is_candidate, |name, offset| {
                 let usage = LazyCell::new(|| self.outline.usage(name));
                 let Some((subject, role, needs_address)) = self.classify(name, || usage.value()) else {
@@ -75,6 +77,7 @@ impl SettingSearch<'_> {
                 if strip_ending(name.text, KAFKA_ADDRESSES[0]).is_some() {
                     groups_with_address.insert(line.group);
                 }
+
                 // A container in braces is a section of its own.
                 let id = (line.group, line.inline_image().map(|_| index));
                 last_section.take_if(|(last, _)| *last != id);
@@ -84,13 +87,15 @@ impl SettingSearch<'_> {
                 if is_address && (!self.finds_addresses || is_not_a_client(&section.title, self.path)) {
                     return;
                 }
+
                 let span = Span::new(line.span.start + offset, line.span.start + offset + name.text.len());
                 let evidence = Evidence { span, subject, role, section: Arc::clone(section) };
-                found.push((evidence, needs_address.then_some(line.group)));
+                candidates.push((evidence, needs_address.then_some(line.group)));
             });
         }
-        found.retain(|(_, group)| group.is_none_or(|group| groups_with_address.contains(&group)));
-        found.into_iter().map(|(evidence, _)| evidence).collect()
+
+        candidates.retain(|(_, group)| group.is_none_or(|group| groups_with_address.contains(&group)));
+        candidates.into_iter().map(|(evidence, _)| evidence).collect()
     }
 
     /// Rules out most names by their endings, before anything around them is examined.
@@ -99,8 +104,8 @@ impl SettingSearch<'_> {
             let others = [&KAFKA_ADDRESSES[..], &BROKER_ADDRESSES, &OTHER_ENDINGS].concat();
             let settings =
                 delivery_name_endings().map(|(_, ending)| ending).chain(weakening_keys().map(last_word));
-            let all = settings.chain(ADDRESSES.split(' ')).chain(others);
-            group_by_key(all.map(|ending| (last_letters(ending), ending))).into_iter().collect()
+            let endings = settings.chain(ADDRESSES.split(' ')).chain(others);
+            group_by_key(endings.map(|ending| (last_letters(ending), ending))).into_iter().collect()
         });
         let has_ending = |name: &str| {
             let mut similar = ENDINGS.get(&last_letters(name)).into_iter().flatten();
@@ -126,11 +131,13 @@ impl SettingSearch<'_> {
             value: value.into(),
             weakening: Weakening::of(key, value),
         };
-        if let Some(known) = DeliveryName::of(name.text) {
+
+        if let Some(delivery) = DeliveryName::of(name.text) {
             let value = value()?;
-            let counts = self.is_kafka_setting(&known, value, &path, name)?;
-            return Some((setting(known.key, value), known.role(), !counts));
+            let counts = self.is_kafka_setting(&delivery, value, &path, name)?;
+            return Some((setting(delivery.key, value), delivery.role(), !counts));
         }
+
         if let Some(key) = self.other_keys.iter().find(|key| is_set(key)) {
             let role = role_named_last(&path, &["producer", "outgoing"], &["consumer", "incoming"]);
             return Some((setting(key, value()?), role, false));
@@ -139,37 +146,43 @@ impl SettingSearch<'_> {
             let value = value()?;
             return Some((setting(key, value), Some(Weakening::of(key, value)?.guarantee.role()), false));
         }
+
         if strip_ending(name.text, "readuncommitted") == Some("") {
             let is_value = name.before.last().is_some_and(|before| before.contains([':', '=', '>', ',']));
             return (self.mentions_kafka && is_value && !mentions(&path, DATABASES))
                 .then(|| (setting("isolation.level", name.text), Some(Role::Consumer), false));
         }
+
         if strip_ending(name.text, "definition").is_some()
             && path.starts_with("springcloud")
             && path.contains("function")
         {
             return Some((Subject::Functions, None, false));
         }
+
         if strip_ending(name.text, "connectorclass").is_some() {
             let class = self.outline.value(name)?;
             let is_class = name.text == "connector.class"
-                || name.text.ends_with("connector.class") && !is_lower_case_words(class)
-                || self.mentions_kafka && class.contains('.');
+                || (name.text.ends_with("connector.class") && !is_lower_case_words(class))
+                || (self.mentions_kafka && class.contains('.'));
             return (is_class && !class.contains("rocketmq")).then_some((
                 Subject::ConnectorClass,
                 None,
                 false,
             ));
         }
+
         if strip_ending(name.text, "destination").is_some() && path.contains("springcloudstreambindings") {
             let role = role_named_last(&path, &["out0", "output"], &["in0", "input"]);
             return Some((Subject::Binding, role, false));
         }
+
         if name.text == "uri" {
             let topic = self.outline.value(name)?.strip_prefix("kafka:")?;
             let is_address = topic.starts_with(|first: char| first.is_ascii_digit() || first == '/');
             return (!is_address).then_some((Subject::Endpoint, None, false));
         }
+
         let is_named = self.is_address(name, &path);
         if !is_named && !mentions(name.text, "kafka") {
             return None;
@@ -207,51 +220,57 @@ impl SettingSearch<'_> {
         path: &str,
         name: &Name<'_>,
     ) -> Option<bool> {
-        let has_usual_value = is_usual_value(value);
         let has_role = mentions(path, "producer consumer");
         let is_in_kafka =
             path.contains("kafka") || has_client_prefix(path) || path.contains("springcloudstream");
-        let file_name = self.path.rsplit('/').next().unwrap_or_default();
-        let is_in_kafka_file = self.is_kafka_code && setting.key != "retries"
-            || mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
+
+        // Rule out the settings of other software.
+        let is_of_database = setting.is_common && (mentions(path, DATABASES) || setting.prefix == "db.");
+        if is_of_database || is_not_a_client(path, "") {
+            return None;
+        }
+        if mentions(path, OTHER_LIBRARIES) && !is_in_kafka && !has_role && name.text != setting.key {
+            return None;
+        }
+
+        let has_usual_value = is_usual_value(value);
         let is_possible = match setting.key {
-            _ if (mentions(path, DATABASES) || setting.prefix == "db.") && setting.is_common
-                || is_not_a_client(path, "") =>
-            {
-                false
-            }
-            _ if mentions(path, OTHER_LIBRARIES) && !is_in_kafka && !has_role && name.text != setting.key => {
-                false
-            }
             "retries" => {
                 let parent = self.outline.parent_word(name, setting.prefix);
                 let is_direct =
                     parent.is_empty() || BEFORE_RETRIES.split(' ').any(|word| parent.ends_with(word));
+                let is_zero_for_producer = path.contains("producer") && value.starts_with('0');
                 !path.contains("consumer")
                     && has_usual_value
-                    && (is_direct
-                        || path.contains("outgoing")
-                        || path.contains("producer") && value.starts_with('0'))
+                    && (is_direct || path.contains("outgoing") || is_zero_for_producer)
             }
             // A topic or a feature may be called `idempotent` too.
             "enable.idempotence" if setting.is_common => {
-                has_usual_value && !value.starts_with('$')
+                (has_usual_value && !value.starts_with('$'))
                     || self.outline.parent_word(name, setting.prefix).ends_with("producer")
             }
             _ => true,
         };
+        if !is_possible {
+            return None;
+        }
+
         let is_shared_word = setting.is_common && !is_listed(setting.key, "acks isolation.level");
         if !is_shared_word
             && Weakening::of(setting.key, value).is_some()
             && self.is_written_to_application_file(name)
         {
-            return is_possible.then_some(true);
+            return Some(true);
         }
-        let counts = is_in_kafka
-            || self.mentions_kafka && (has_role || !setting.is_common || is_in_kafka_file)
-            || setting.key == "acks" && path.contains("producer")
-            || name.text == setting.key && name.text.contains('.');
-        is_possible.then_some(counts)
+
+        let file_name = self.path.rsplit('/').next().unwrap_or_default();
+        let has_kafka_file_name =
+            mentions(file_name, "kafka producer consumer") && !mentions(file_name, "sql");
+        let is_in_kafka_file = has_kafka_file_name || (self.is_kafka_code && setting.key != "retries");
+        let is_near_kafka = self.mentions_kafka && (has_role || !setting.is_common || is_in_kafka_file);
+        let is_producer_acks = setting.key == "acks" && path.contains("producer");
+        let is_exact_key = name.text == setting.key && name.text.contains('.');
+        Some(is_in_kafka || is_near_kafka || is_producer_acks || is_exact_key)
     }
 
     /// Whether a name is in the replacement of a `sed` command for an application's file. It may lack its prefix there.
@@ -281,6 +300,7 @@ impl SettingSearch<'_> {
                     || parent.ends_with("kafkabroker")
             })
         };
+
         // Installers and other clusters have one bootstrap server too.
         if ends_with(&"bootstrapserver") {
             return self.names_kafka || name.after.contains(":909");
@@ -289,10 +309,12 @@ impl SettingSearch<'_> {
             return is_listed(word, CLIENT_WORDS)
                 || self.outline.value(name).is_some_and(|value| value.contains(":9092"));
         }
-        KAFKA_ADDRESSES.iter().any(ends_with)
-            || self.mentions_kafka
-                && (BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka")
-                    || ADDRESSES.split(' ').any(follows_kafka))
+
+        if KAFKA_ADDRESSES.iter().any(ends_with) {
+            return true;
+        }
+        let is_broker_below_kafka = || BROKER_ADDRESSES.iter().any(ends_with) && path.contains("kafka");
+        self.mentions_kafka && (is_broker_below_kafka() || ADDRESSES.split(' ').any(follows_kafka))
     }
 }
 

@@ -27,20 +27,26 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
     };
     let tools: Vec<&Tool> =
         Tool::all().filter(|tool| lowercase.contains(tool.marker) && has_words(tool.pattern)).collect();
-    let mut found = Vec::<(usize, Span, Evidence)>::new();
+    if tools.is_empty() {
+        return (Vec::new(), Vec::new());
+    }
+
+    let mut clients = Vec::<(usize, Span, Evidence)>::new();
     let mut blocks = Vec::new();
     let mut disabled = Vec::new();
     // The words of the current line and of those that enclose it, each with the index of its line.
     let mut path = Vec::<(usize, &str)>::new();
-    for (index, line) in outline.lines.iter().enumerate().take_while(|_| !tools.is_empty()) {
+    for (index, line) in outline.lines.iter().enumerate() {
         if line.is_template_action() {
             continue;
         }
+
         path.truncate(path.partition_point(|(above, _)| Some(*above) <= line.parent));
         let first = path.len();
-        let own =
+        let words =
             line.code.split(|next: char| !next.is_ascii_alphanumeric() && !matches!(next, '_' | '-' | '@'));
-        path.extend(own.filter(|word| !word.is_empty()).take(MAX_WORDS - first).map(|word| (index, word)));
+        path.extend(words.filter(|word| !word.is_empty()).take(MAX_WORDS - first).map(|word| (index, word)));
+
         let block = |pattern| {
             let start = &outline.lines[find_pattern(&path, pattern, first)?];
             let describes_group = is_listed(start.key(), TYPE_KEYS)
@@ -52,17 +58,18 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
             })
         };
         disabled.extend(block("output kafka enabled false"));
+
         for (tool, block) in tools.iter().filter_map(|tool| Some((*tool, block(tool.pattern)?))) {
             blocks.push(block);
-            let mut earlier = found.iter().rev().take_while(|(document, ..)| *document == line.document);
+            let mut earlier = clients.iter().rev().take_while(|(document, ..)| *document == line.document);
             let is_same = |other: &Evidence| {
                 other.role == tool.role
-                    && matches!(other.subject, Subject::Tool(known) if known.name == tool.name)
+                    && matches!(other.subject, Subject::Tool(other_tool) if other_tool.name == tool.name)
             };
             if !earlier.any(|(.., other)| is_same(other)) {
                 let span = line.first_word();
                 let section = Arc::default();
-                found.push((
+                clients.push((
                     line.document,
                     block,
                     Evidence { span, subject: Subject::Tool(tool), role: tool.role, section },
@@ -70,9 +77,10 @@ pub(super) fn find_tools(outline: &Outline<'_>, text: &str) -> (Vec<Evidence>, V
             }
         }
     }
+
     disabled.sort_unstable();
-    found.retain(|(_, block, _)| disabled.binary_search(block).is_err());
-    (found.into_iter().map(|(.., evidence)| evidence).collect(), blocks)
+    clients.retain(|(_, block, _)| disabled.binary_search(block).is_err());
+    (clients.into_iter().map(|(.., evidence)| evidence).collect(), blocks)
 }
 
 /// Returns the line on which `pattern` starts, if it ends at the word `from` of `path` or later.

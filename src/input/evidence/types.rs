@@ -20,9 +20,13 @@ impl Evidence {
     /// Moves evidence from a part of a file that starts at `offset` to its place in the whole file.
     pub(super) fn shifted(self, offset: usize) -> Self {
         let shift = |span: Span| Span::new(span.start + offset, span.end + offset);
-        let own = &*self.section;
-        let section =
-            Section { span: shift(own.span), label: own.label.map(shift), title: own.title.clone(), ..*own };
+        let in_part = &*self.section;
+        let section = Section {
+            span: shift(in_part.span),
+            label: in_part.label.map(shift),
+            title: in_part.title.clone(),
+            ..*in_part
+        };
         Self { span: shift(self.span), section: section.into(), ..self }
     }
 

@@ -52,52 +52,67 @@ pub(super) fn find_uses(text: &str, extension: &str) -> Vec<Evidence> {
     if kafka.is_empty() && !text.contains("afka") {
         return Vec::new();
     }
+
+    // A name from an import that is not about Kafka maps to `None`.
     let mut by_name = HashMap::<&str, Option<(&str, &KafkaImport<'_>)>>::new();
     by_name.extend(imports.iter().flat_map(|import| &import.names).map(|(local, _)| (*local, None)));
-    for own in &kafka {
-        by_name.extend(own.import.names.iter().map(|(local, declared)| (*local, Some((*declared, own)))));
+    for origin in &kafka {
+        by_name
+            .extend(origin.import.names.iter().map(|(local, declared)| (*local, Some((*declared, origin)))));
     }
-    let open: Vec<_> =
-        kafka.iter().filter(|own| own.import.is_open || own.has_calls()).take(MAX_LOOKAHEAD).collect();
+    let open: Vec<_> = kafka
+        .iter()
+        .filter(|origin| origin.import.is_open || origin.has_calls())
+        .take(MAX_LOOKAHEAD)
+        .collect();
+
     let evidence = |span, subject, role| Evidence { span, subject, role, section: Arc::default() };
-    let first = kafka.iter().find(|own| own.is_all_kafka);
-    let names = kafka.iter().filter(|own| own.library.is_some()).flat_map(|own| &own.import.names);
-    let role = names
-        .filter(|(_, name)| name.ends_with("Consumer") || name.ends_with("Producer"))
-        .find_map(|(_, name)| role_of(name));
-    let mut found =
-        Vec::from_iter(first.map(|own| evidence(Span::at(own.import.span.start), Subject::Import, role)));
+    let mut uses = Vec::new();
+    if let Some(first) = kafka.iter().find(|origin| origin.is_all_kafka) {
+        let role = kafka
+            .iter()
+            .filter(|origin| origin.library.is_some())
+            .flat_map(|origin| &origin.import.names)
+            .filter(|(_, name)| name.ends_with("Consumer") || name.ends_with("Producer"))
+            .find_map(|(_, name)| role_of(name));
+        uses.push(evidence(Span::at(first.import.span.start), Subject::Import, role));
+    }
+
     let mut declared = HashSet::new();
     for name in identifiers(text, &imports) {
         if name.is_declared {
             declared.insert(name.text);
             continue;
         }
-        let imported =
-            by_name.get(name.text).filter(|_| name.qualifier.is_none() || name.chain.contains("afka"));
+
+        let may_be_imported = name.qualifier.is_none() || name.chain.contains("afka");
+        let imported = if may_be_imported { by_name.get(name.text) } else { None };
         let owner = name.qualifier.and_then(|qualifier| by_name.get(qualifier));
-        let used = match (imported, owner) {
-            (Some(Some((original, own))), _) => own.client(original, &name, true),
+        let client = match (imported, owner) {
+            (Some(Some((original, origin))), _) => origin.client(original, &name, true),
             // The project's own module may only export the instance of a library.
-            (_, Some(Some((_, own)))) if own.library.is_none() && own.import.path.starts_with('.') => {
+            (_, Some(Some((_, origin))))
+                if origin.library.is_none() && origin.import.path.starts_with('.') =>
+            {
                 qualified(&name, extension)
             }
-            (_, Some(Some((_, own)))) => own.client(name.text, &name, true),
+            (_, Some(Some((_, origin)))) => origin.client(name.text, &name, true),
             (None, None) => open
                 .iter()
-                .find_map(|own| own.client(name.text, &name, false))
+                .find_map(|origin| origin.client(name.text, &name, false))
                 .or_else(|| qualified(&name, extension)),
             _ => None,
         };
         let span = Span::new(name.start, name.start + name.text.len());
-        found.extend(used.map(|(used, role)| evidence(span, Subject::Use(used), role)));
+        uses.extend(client.map(|(library_use, role)| evidence(span, Subject::Use(library_use), role)));
     }
+
     // A file's own function may be called `createProducer` too.
-    found.retain(|one| {
-        let name = &text[one.span.start..one.span.end];
-        !declared.contains(name) || text[..one.span.start].ends_with('.') || by_name.contains_key(name)
+    uses.retain(|usage| {
+        let name = &text[usage.span.start..usage.span.end];
+        !declared.contains(name) || text[..usage.span.start].ends_with('.') || by_name.contains_key(name)
     });
-    found
+    uses
 }
 
 impl<'a> KafkaImport<'a> {
@@ -105,7 +120,7 @@ impl<'a> KafkaImport<'a> {
         let library = Library::of(import.path);
         let is_all_kafka = mentions(import.path, "kafka") || mentions(import.path, OTHER_KAFKA_PACKAGES);
         let has_kafka_name = import.names.iter().any(|(_, declared)| mentions(declared, "kafka"));
-        let is_wrapper = library.is_some_and(|known| known.support == Support::Wrapper);
+        let is_wrapper = library.is_some_and(|library| library.support == Support::Wrapper);
         (is_all_kafka || has_kafka_name || is_wrapper).then_some(Self { import, library, is_all_kafka })
     }
 
@@ -116,15 +131,17 @@ impl<'a> KafkaImport<'a> {
     /// Returns the role of the class that a static `method` is imported from, as in `Producers.create`.
     fn role_of_class(&self, method: &str) -> Option<Role> {
         let class = self.import.path.strip_suffix(method)?.strip_suffix('.')?.rsplit('.').next()?;
+        if !class.starts_with(char::is_uppercase) || !method.starts_with(char::is_lowercase) {
+            return None;
+        }
         role_of(class)
-            .filter(|_| class.starts_with(char::is_uppercase) && method.starts_with(char::is_lowercase))
     }
 
     /// Whether a name such as `KafkaClient` or `kafka.NewClient` stands for a client whose role it does not show.
     fn is_general_client(&self, declared: &str, is_certain: bool) -> bool {
         let name = squash(declared);
         let is_named = if name.ends_with("kafkaclient") || name == "clientkafka" {
-            is_certain || self.import.is_open && declared.starts_with(char::is_uppercase)
+            is_certain || (self.import.is_open && declared.starts_with(char::is_uppercase))
         } else {
             is_certain && self.is_all_kafka && is_listed(&name, "client createclient getclient newclient")
         };
@@ -133,7 +150,8 @@ impl<'a> KafkaImport<'a> {
 
     /// Whether a name is that of a Streams topology, or of its builder.
     fn is_topology(&self, declared: &str, is_certain: bool) -> bool {
-        self.is_all_kafka && (declared.starts_with("StreamsBuilder") || is_certain && declared == "Topology")
+        self.is_all_kafka
+            && (declared.starts_with("StreamsBuilder") || (is_certain && declared == "Topology"))
     }
 
     /// Returns the use of a client, if `declared` names one. `is_certain` tells whether the name is known to come
@@ -149,6 +167,7 @@ impl<'a> KafkaImport<'a> {
             None => call == declared,
         };
         let calls = self.library.map_or(&[][..], |library| library.calls);
+
         let role = if let Some((_, role)) = calls.iter().find(|(call, _)| name.is_called && is_call(call)) {
             *role
         } else if self.is_topology(declared, is_certain) {
@@ -159,32 +178,49 @@ impl<'a> KafkaImport<'a> {
         {
             None
         } else {
-            // A class such as `SendEmail` is a message. Only Go has functions with a capital, and they need their package.
-            let is_message = starts_with_verb(declared)
-                && declared.starts_with(char::is_uppercase)
-                && name.qualifier.is_none();
-            let role = role_of(declared).filter(|_| !is_message && !self.import.path.contains(".admin"));
-            let role =
-                role.or_else(|| self.role_of_class(declared).filter(|_| is_certain && name.is_called))?;
-            let names_kafka =
-                mentions(declared, "kafka") || name.qualifier.is_some_and(|own| mentions(own, "kafka"));
-            let is_read = self.library.is_some_and(|library| library.support == Support::Read);
-            // `send` and `addListener` are too common to be attributed to a package that may not declare them.
-            let is_likely = self.import.is_open
-                && name.is_called
-                && (mentions(declared, "kafka") || !is_read && is_noun(declared))
-                || self.import.is_open
-                    && !is_read
-                    && declared.starts_with(char::is_uppercase)
-                    && (mentions(declared, "kafka")
-                        || self.import.names.is_empty() && is_compound_noun(declared));
-            Some(Some(role).filter(|_| (self.is_all_kafka || names_kafka) && (is_certain || is_likely))?)
+            Some(self.role_from_name(declared, name, is_certain)?)
         };
+
         let package = self.import.path.to_owned();
         Some((
             LibraryUse { package, name: declared.into(), library: self.library, is_called: name.is_called },
             role,
         ))
+    }
+
+    /// Returns the role that the words of `declared` show, if the name is likely to be a client from this import.
+    fn role_from_name(&self, declared: &str, name: &Identifier<'_>, is_certain: bool) -> Option<Role> {
+        let is_capitalized = declared.starts_with(char::is_uppercase);
+        // A class such as `SendEmail` is a message. Only Go has functions with a capital, and they need their package.
+        let is_message = starts_with_verb(declared) && is_capitalized && name.qualifier.is_none();
+        let role = if let Some(role) = role_of(declared)
+            && !is_message
+            && !self.import.path.contains(".admin")
+        {
+            role
+        } else if is_certain && name.is_called {
+            self.role_of_class(declared)?
+        } else {
+            return None;
+        };
+
+        let has_kafka_name = mentions(declared, "kafka");
+        let names_kafka =
+            has_kafka_name || name.qualifier.is_some_and(|qualifier| mentions(qualifier, "kafka"));
+        if !self.is_all_kafka && !names_kafka {
+            return None;
+        }
+
+        // `send` and `addListener` are too common to be attributed to a package that may not declare them.
+        let is_read = self.library.is_some_and(|library| library.support == Support::Read);
+        let is_likely_call = || name.is_called && (has_kafka_name || (!is_read && is_noun(declared)));
+        let is_likely_class = || {
+            !is_read
+                && is_capitalized
+                && (has_kafka_name || (self.import.names.is_empty() && is_compound_noun(declared)))
+        };
+        let is_likely = self.import.is_open && (is_likely_call() || is_likely_class());
+        (is_certain || is_likely).then_some(role)
     }
 }
 
@@ -195,17 +231,24 @@ fn qualified(name: &Identifier<'_>, extension: &str) -> Option<(LibraryUse, Opti
     if !package.contains("afka") {
         return None;
     }
+
     let is_class = package.matches('.').count() >= 2
         && !package.starts_with("this.")
-        && package.chars().all(|next| next == '.' || is_identifier_char(next) && !next.is_ascii_uppercase())
+        && package
+            .chars()
+            .all(|next| next == '.' || (is_identifier_char(next) && !next.is_ascii_uppercase()))
         && name.text.starts_with(char::is_uppercase);
     let counts = if is_listed(extension, "java kt kts scala groovy") {
         is_class
     } else {
         !is_listed(extension, "go py") && name.qualifier?.ends_with("afka") && is_noun(name.text)
     };
-    let role = role_of(name.text).filter(|_| counts)?;
-    let library = Library::of(package).filter(|_| is_class);
+    if !counts {
+        return None;
+    }
+
+    let role = role_of(name.text)?;
+    let library = if is_class { Library::of(package) } else { None };
     let package = if is_class { package.to_owned() } else { String::new() };
     Some((LibraryUse { package, name: name.text.into(), library, is_called: name.is_called }, Some(role)))
 }
@@ -229,16 +272,20 @@ fn role_of(name: &str) -> Option<Role> {
         let word = word.trim_end_matches(|last: char| last.is_ascii_digit());
         is_listed(word, list) || word.strip_suffix('s').is_some_and(|singular| is_listed(singular, list))
     };
-    let role = split_words(name).filter_map(|word| match word {
-        _ if is_in(word, PRODUCER_WORDS) => Some(Role::Producer),
-        _ if is_in(word, CONSUMER_WORDS) => Some(Role::Consumer),
-        _ => None,
+    let roles = split_words(name).filter_map(|word| {
+        if is_in(word, PRODUCER_WORDS) {
+            Some(Role::Producer)
+        } else {
+            is_in(word, CONSUMER_WORDS).then_some(Role::Consumer)
+        }
     });
-    let role = role.last().or((name == "KafkaOperations").then_some(Role::Producer))?;
+    let role = roles.last().or((name == "KafkaOperations").then_some(Role::Producer))?;
+
     // Only the last words tell what a thing is: `EventProducer` is a client, and `ProducerEvent` is not.
     let mut after_role =
         split_words(name).skip_while(|word| !is_in(word, PRODUCER_WORDS) && !is_in(word, CONSUMER_WORDS));
-    let is_other = !starts_with_verb(name) && after_role.any(|word| is_in(word, OTHER_WORDS))
+    let is_part_of_client = !starts_with_verb(name) && after_role.any(|word| is_in(word, OTHER_WORDS));
+    let is_other = is_part_of_client
         || mentions(name, "mock rebalance retrylistener producerlistener datasource")
         || !name.contains(|next: char| next.is_ascii_lowercase());
     (!is_other).then_some(role)
@@ -251,12 +298,14 @@ fn identifiers<'a>(text: &'a str, imports: &'a [Import<'a>]) -> impl Iterator<It
     let mut previous = None::<Span>;
     let mut chain_start = 0;
     let mut is_in_string = false;
+
     std::iter::from_fn(move || {
         loop {
             if let Some(import) = skipped.next_if(|import| import.start <= at) {
                 at = at.max(import.end);
                 continue;
             }
+
             let start = at;
             let byte = *text.as_bytes().get(at)?;
             let length = text[at..].find(|next| !is_identifier_char(next)).unwrap_or(text.len() - at);
@@ -265,13 +314,15 @@ fn identifiers<'a>(text: &'a str, imports: &'a [Import<'a>]) -> impl Iterator<It
             if length == 0 || is_in_string {
                 continue;
             }
+
             let last = previous.replace(Span::new(start, at));
             let between = last.map_or("", |last| text[last.end..start].trim());
             let last = last.map(|last| &text[last.start..last.end]);
-            let qualifier = last.filter(|_| matches!(between, "." | "::" | "\\" | "?."));
+            let qualifier = if matches!(between, "." | "::" | "\\" | "?.") { last } else { None };
             if qualifier.is_none() {
                 chain_start = start;
             }
+
             let name = &text[start..at];
             let after = skip_type_arguments(&text[at..]);
             // In `KafkaIO.<K, V>write()`, the type arguments are not part of the chain.
@@ -292,15 +343,15 @@ fn identifiers<'a>(text: &'a str, imports: &'a [Import<'a>]) -> impl Iterator<It
                     is_declared: false,
                 });
             }
+
+            let is_class_with_member =
+                name.starts_with(char::is_uppercase) && (after.starts_with('.') || after.starts_with("::"));
             return Some(Identifier {
                 text: name,
                 start,
                 qualifier,
                 chain: &text[chain_start.max(start.saturating_sub(MAX_LOOKAHEAD))..start],
-                is_called: after.starts_with('(')
-                    || name.starts_with(char::is_uppercase)
-                        && (after.starts_with('.') || after.starts_with("::"))
-                    || text[at..].starts_with('{'),
+                is_called: after.starts_with('(') || is_class_with_member || text[at..].starts_with('{'),
                 is_declared: between.is_empty()
                     && last.is_some_and(|last| {
                         is_listed(last, "class def fn fun func function interface object")

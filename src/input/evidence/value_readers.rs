@@ -52,23 +52,23 @@ impl ValueReaders {
     /// Whether a reader may get `file`, and reads the name of the weak value at `span`.
     pub(crate) fn may_read(&self, file: &Source, span: Span) -> bool {
         // The search finds `read_uncommitted` under any key, and then marks the value.
-        let found = file.text(span);
+        let marked = file.text(span);
         let line = file.text(file.whole_line(span.start));
-        let name =
-            last_name(words(&line).next().filter(|_| guarantee_key(&found).is_none()).unwrap_or(&found));
+        let is_key = guarantee_key(&marked).is_some();
+        let name = last_name(if is_key { &marked } else { words(&line).next().unwrap_or(&marked) });
 
         let is_one_of = |endings: &[&str]| endings.iter().any(|ending| file.file_name().ends_with(ending));
-        is_one_of(&TEMPLATE_INPUTS) && self.in_templates.contains(&name)
-            || is_one_of(&TERRAFORM_INPUTS) && self.in_terraform.contains(&name)
+        (is_one_of(&TEMPLATE_INPUTS) && self.in_templates.contains(&name))
+            || (is_one_of(&TERRAFORM_INPUTS) && self.in_terraform.contains(&name))
     }
 }
 
 /// Returns the files of the Terraform module in a directory.
 pub(crate) fn terraform_files(directory: &Path, files: &dyn FileSystem) -> Vec<Source> {
     let paths = files.list(directory).unwrap_or_default().into_iter().map(|entry| entry.path);
-    let own = paths.filter(|path| is_terraform(path));
+    let module_paths = paths.filter(|path| is_terraform(path));
 
-    own.filter_map(|path| Some(Source::new(file_name(&path), files.read(&path).ok()?))).collect()
+    module_paths.filter_map(|path| Some(Source::new(file_name(&path), files.read(&path).ok()?))).collect()
 }
 
 /// Whether a Terraform file has a `module` block, through which its variables may reach another module.

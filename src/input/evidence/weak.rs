@@ -26,6 +26,7 @@ impl Weakening {
         let rules_out = |number| {
             KeyId::named(key).and_then(|key| rules_out_idempotence(key, &Value::Number(number))) == Some(true)
         };
+
         let (guarantee, value) = match (key, number) {
             ("acks", Some(0 | 1)) => (DeliveryGuarantee::AcksAll, &*word),
             ("acks", None) if word == "none" => (DeliveryGuarantee::AcksAll, "0"),
@@ -59,6 +60,7 @@ pub(crate) fn strong_value(key: &str, text: &str) -> Option<(DeliveryGuarantee, 
     if key == "transactional.id" {
         return Some((DeliveryGuarantee::Transactional, "transactional.id"));
     }
+
     let (number, word) = number_and_word(without_placeholder(text))?;
     Some(match key {
         "acks" if number == Some(-1) || word.ends_with("all") => (DeliveryGuarantee::AcksAll, "acks=all"),

@@ -103,16 +103,21 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
     let source = files.scan(path).ok()?;
     memchr::memmem::find(source.bytes(), b"kafka'")?;
     let mut script = SqlScript::parse(&source.as_utf8(MAX_OFFSET).0);
-    script.assignments.iter().find(|option| option.value.ends_with("kafka"))?;
+    if !script.assignments.iter().any(|option| option.value.ends_with("kafka")) {
+        return None;
+    }
+
     if let Some(gap) = reason_to_skip(&script, files.project().inputs(path).contains(InputKind::Sql)) {
         files.cache_source(&source);
         let document = unparsed_document(&source, Syntax::Properties).with_gaps([gap]);
         return Some(Assembly { claimed: vec![Arc::new(document)], ..Assembly::default() });
     }
+
     let sinks = ForeignSinks::of(path.parent()?, files);
     for table in &mut script.tables {
         table.is_written_nearby = sinks.0.contains(&table.name);
     }
+
     let document = build_document(&script, &source);
     let job = SqlJob {
         script: &script,
@@ -125,7 +130,11 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         may_skip_checkpoints: false,
         is_embedded: false,
     };
-    let clients = Some(job.clients()).filter(|clients| !clients.is_empty())?;
+    let clients = job.clients();
+    if clients.is_empty() {
+        return None;
+    }
+
     files.cache_source(&source);
     Some(Assembly { clients, claimed: vec![Arc::new(document)], ..Assembly::default() })
 }

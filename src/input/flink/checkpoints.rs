@@ -28,13 +28,17 @@ pub(crate) fn deployment_without_checkpoints(
             with_subdirectories(base).map(move |path| (1, if path == base { 1 } else { DEPTH }, path))
         })
         .collect();
-    let mut found = None;
+
+    let mut manifest = None;
     while let Some((level, last, directory)) = pending.pop() {
         for path in files.list(&directory).iter().map(|entry| directory.join(entry.name())) {
             let Some(source) = read_yaml(&path, files) else {
-                pending.extend((level < last).then_some((level + 1, last, path)));
+                if level < last {
+                    pending.push((level + 1, last, path));
+                }
                 continue;
             };
+
             let has = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
             // For each deployment that may run the job, whether it certainly does so without checkpoints.
             let verdicts = map_deployments(&source, |document, resource| {
@@ -47,17 +51,20 @@ pub(crate) fn deployment_without_checkpoints(
                         && !resource.iter().any(may_cause_commits)
                 })
             });
-            let may_add_options = verdicts.is_empty() && (has("checkpointing") || has("runtime-mode"))
-                || source.file_name().starts_with("kustomization.");
+
+            let has_options_without_deployment =
+                verdicts.is_empty() && (has("checkpointing") || has("runtime-mode"));
+            let may_add_options =
+                has_options_without_deployment || source.file_name().starts_with("kustomization.");
             if may_add_options || verdicts.contains(&Some(false)) {
                 return None;
             }
             if level == 1 && verdicts.contains(&Some(true)) {
-                found = Some(source);
+                manifest = Some(source);
             }
         }
     }
-    found
+    manifest
 }
 
 /// Whether an entry of a `FlinkDeployment` may enable checkpoints or batch mode, or bring in unknown options.

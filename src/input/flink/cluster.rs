@@ -36,10 +36,12 @@ pub(crate) fn cluster_options(job: &Path, directory: &Path, files: &Files) -> Jo
         .iter()
         .map(|directory| files.cached(directory, || deployments_in(directory, files)))
         .collect();
-    let deployments: Vec<&FlinkDeployment> = in_directories.iter().flat_map(|all| all.iter()).collect();
+    let deployments: Vec<&FlinkDeployment> =
+        in_directories.iter().flat_map(|in_directory| in_directory.iter()).collect();
+
     let is_job = |name: &String| [job.file_stem(), job.file_name()].contains(&Some(name.as_ref()));
     let mut matching = deployments.iter().filter(|deployment| {
-        deployment.jobs.iter().any(is_job) || deployment.jobs.is_empty() && deployments.len() == 1
+        deployment.jobs.iter().any(is_job) || (deployment.jobs.is_empty() && deployments.len() == 1)
     });
     match (matching.next(), matching.next()) {
         (Some(deployment), None) => deployment.options.clone(),

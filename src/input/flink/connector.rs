@@ -36,8 +36,11 @@ pub(crate) fn requires_transactional_id_prefix(file: &Path, files: &Files) -> bo
 
 /// Returns the release of the relocated kafka-clients inside the SQL connector, which no other dependency can replace.
 pub(crate) fn shaded_release(file: &Path, files: &Files) -> Option<DeclaredReleases> {
-    let connector =
-        files.project().frameworks(file).into_iter().find(|one| one.library == "flink-connector-kafka")?;
+    let connector = files
+        .project()
+        .frameworks(file)
+        .into_iter()
+        .find(|framework| framework.library == "flink-connector-kafka")?;
     let is_shaded =
         Dependencies::direct(module_of(file.parent()?, files)?, files).has_library(&["sql-connector-kafka"]);
     is_shaded.then(|| DeclaredReleases {
@@ -115,7 +118,10 @@ pub(crate) fn add_defaults(client: &mut LayeredClient) {
         )
     });
     let default = LayerSetting::from_framework(key, value.into(), FrameworkDefault::Flink.reason());
-    client.layers.iter_mut().flat_map(|layer| &mut layer.settings).for_each(unshade_class_names);
+
+    for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
+        unshade_class_names(setting);
+    }
     client.layers.insert(0, ClientLayer::new(serdes.into_iter().chain([default])));
     client.metadata.holder = Some(Host::Flink.name());
 }

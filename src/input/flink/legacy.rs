@@ -12,8 +12,9 @@ use crate::{
 
 /// Whether the tables of a file are known to use the legacy classes, and its preset takes that into account.
 pub(crate) fn has_legacy_tables(file: &Path, files: &Files) -> bool {
-    let is_legacy =
-        |one: &FrameworkVersion| one.library.starts_with("flink-connector-kafka") && one.numbers < [1, 14, 0];
+    let is_legacy = |framework: &FrameworkVersion| {
+        framework.library.starts_with("flink-connector-kafka") && framework.numbers < [1, 14, 0]
+    };
     files.project().inputs(file).contains(InputKind::FrameworkVersions)
         && files.project().frameworks(file).iter().any(is_legacy)
 }
@@ -31,8 +32,8 @@ fn source_caveat(client: &LayeredClient) -> Option<Caveat> {
     let reason = "before Flink 1.14, a table leaves auto-commit on unless checkpoints are enabled";
     let caveat = Caveat::new(DeliveryGuarantee::ManualCommit, reason, None);
     // The settings already have the newer connector's default, so no comparison of values would find this change.
-    let correction =
-        Correction::suggests_manual_commits().map(|own| Correction { receiver: Receiver::Other, ..own });
+    let correction = Correction::suggests_manual_commits()
+        .map(|correction| Correction { receiver: Receiver::Other, ..correction });
     let remedy = Some("'properties.enable.auto.commit' = 'false'".into());
     (!is_written(client, "enable.auto.commit")).then_some(Caveat { remedy, correction, ..caveat })
 }
@@ -45,6 +46,7 @@ fn sink_caveats(client: &LayeredClient) -> Vec<Caveat> {
     if is_written(client, "enable.idempotence") {
         return Vec::new();
     }
+
     let implied = [
         (DeliveryGuarantee::AcksAll, "acks"),
         (DeliveryGuarantee::Idempotent, "enable.idempotence"),
@@ -56,6 +58,7 @@ fn sink_caveats(client: &LayeredClient) -> Vec<Caveat> {
         remedy: Some("enable.idempotence=true".into()),
         ..Caveat::new(guarantee, reason, Some(sink.guarantee.clone()))
     };
+
     implied
         .into_iter()
         .filter(|(_, key)| !is_written(client, key))

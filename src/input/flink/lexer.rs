@@ -37,19 +37,21 @@ pub(super) fn tokenize(sql: &str) -> impl Iterator<Item = SqlToken<'_>> {
     std::iter::from_fn(move || {
         rest = rest.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
         let start = sql.len() - rest.len();
+
         let is_word = |c: char| c.is_alphanumeric() || c == '_';
         let through = |end: &str, skip: usize| rest[skip..].find(end).map(|at| skip + at + end.len());
         let (kind, length) = match rest.chars().next()? {
-            _ if rest.starts_with("--") || rest.starts_with("//") => {
+            '-' | '/' if rest.starts_with("--") || rest.starts_with("//") => {
                 (TokenKind::Comment, rest.find(['\r', '\n']))
             }
-            _ if rest.starts_with("/*+") => (TokenKind::Hint, through("*/", 2)),
-            _ if rest.starts_with("/*") => (TokenKind::Comment, through("*/", 2)),
+            '/' if rest.starts_with("/*+") => (TokenKind::Hint, through("*/", 2)),
+            '/' if rest.starts_with("/*") => (TokenKind::Comment, through("*/", 2)),
             '\'' => (TokenKind::String, string_length(rest)),
             '`' => (TokenKind::Word, through("`", 1)),
             first if is_word(first) => (TokenKind::Word, rest.find(|c| !is_word(c))),
             first => (TokenKind::Symbol, Some(first.len_utf8())),
         };
+
         let (text, after) = rest.split_at(length.unwrap_or(rest.len()));
         rest = after;
         Some(SqlToken { kind, text, span: Span::new(start, start + text.len()) })

@@ -1,6 +1,10 @@
 //! Flink's Kafka connector: the clients of SQL tables, exactly-once sinks, and the options of their jobs.
 //!
-//! SQL files are read here. Builders and SQL strings in source code reach this module from `code`.
+//! A SQL file goes in, and a producer, a consumer or both come out for each of its Kafka tables. Builders and SQL
+//! strings in source code reach this module from `code`.
+//!
+//! Read `assemble_script` in `assembler.rs` first. It parses a file with `script.rs` and builds the clients with
+//! `table.rs`.
 
 mod assembler;
 #[cfg(feature = "tree-sitter")]

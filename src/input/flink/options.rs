@@ -123,29 +123,38 @@ impl JobOptions {
                 None,
             ),
         };
+
         let deployed = self.text(JobOption::FlinkVersion).and_then(RestartDefaults::from_flink_version);
         let backoff = |assumed| match (name.as_deref(), deployed.or(defaults).unwrap_or(assumed)) {
-            _ if longest.is_some() => 0,
             (Some("exponentialdelay"), RestartDefaults::Before1_19) => 300_000,
             (Some("exponentialdelay") | None, RestartDefaults::Since1_19) => 60_000,
             _ => 0,
         };
-        let [old, new] = [RestartDefaults::Before1_19, RestartDefaults::Since1_19].map(backoff);
+        // The default maximum applies only if the job sets none.
+        let [old, new] = if longest.is_some() {
+            [0, 0]
+        } else {
+            [RestartDefaults::Before1_19, RestartDefaults::Since1_19].map(backoff)
+        };
+
         let is_at_least_once =
             self.text(JobOption::Mode).is_some_and(|mode| mode.eq_ignore_ascii_case("AT_LEAST_ONCE"));
+        let at_least_once = match &self.0[JobOption::Mode as usize] {
+            Some(mode) if is_at_least_once => Some(mode.at.clone()),
+            _ => None,
+        };
+        let is_batch = match self.text(JobOption::RuntimeMode).map(str::to_lowercase).as_deref() {
+            Some("batch") => Some(true),
+            Some("streaming") => Some(false),
+            _ => self.0[JobOption::RuntimeMode as usize].is_none().then_some(false),
+        };
+
         JobLimits {
             default_backoff: [old.min(new), old.max(new)],
             min_pause: self.period(JobOption::MinPause),
             backlog_interval: self.period(JobOption::BacklogInterval),
-            at_least_once: self.0[JobOption::Mode as usize]
-                .as_ref()
-                .filter(|_| is_at_least_once)
-                .map(|mode| mode.at.clone()),
-            is_batch: match self.text(JobOption::RuntimeMode).map(str::to_lowercase).as_deref() {
-                Some("batch") => Some(true),
-                Some("streaming") => Some(false),
-                _ => self.0[JobOption::RuntimeMode as usize].is_none().then_some(false),
-            },
+            at_least_once,
+            is_batch,
             commit_interval: self.commit_interval(),
             restart_delay: first,
             longest_restart_delay: longest,

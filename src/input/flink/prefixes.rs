@@ -18,8 +18,10 @@ pub(crate) struct SinksByPrefix(HashMap<IdNamespace, Vec<Arc<ExactlyOnceSink>>>)
 
 impl SinksByPrefix {
     pub(super) fn add(&mut self, client: &LayeredClient) {
-        if let Some((ids, sink)) = id_namespace(client).zip(client.sink.clone()) {
-            self.0.entry(ids).or_default().push(sink);
+        if let Some(ids) = id_namespace(client)
+            && let Some(sink) = &client.sink
+        {
+            self.0.entry(ids).or_default().push(Arc::clone(sink));
         }
     }
 

@@ -62,6 +62,7 @@ impl SqlScript {
     pub(crate) fn parse(sql: &str) -> Self {
         /// The maximum number of tokens in a statement. Only data dumps have more.
         const MAX_TOKENS: usize = 1_000_000;
+
         let mut script = Self::default();
         let mut statement = Vec::new();
         for token in tokenize(sql) {
@@ -77,12 +78,14 @@ impl SqlScript {
                 script.read_statement(sql, &statement);
                 statement.clear();
             }
-            match token.kind {
-                TokenKind::Comment => script.comments.push(token.span),
-                _ if token.is(";") => {}
-                _ => statement.push(token),
+
+            if token.kind == TokenKind::Comment {
+                script.comments.push(token.span);
+            } else if !token.is(";") {
+                statement.push(token);
             }
         }
+
         script.read_statement(sql, &statement);
         script
     }
@@ -90,19 +93,22 @@ impl SqlScript {
     fn read_statement(&mut self, sql: &str, tokens: &[SqlToken<'_>]) {
         let Some((first, rest)) = tokens.split_first() else { return };
         let after_table = rest.iter().take(4).position(|token| token.is("TABLE")).map(|at| &rest[at + 1..]);
+
         match (first.text.to_ascii_uppercase().as_str(), after_table) {
             ("SET", _) => self.read_set_statement(sql, rest),
             ("RESET", _) => {
                 let named = parse_operand(sql, rest);
                 for (option, slot) in JobOption::ALL.iter().zip(&mut self.session) {
-                    slot.take_if(|_| {
-                        named.as_ref().is_none_or(|(name, _)| JobOption::from_name(name) == Some(*option))
-                    });
+                    if named.as_ref().is_none_or(|(name, _)| JobOption::from_name(name) == Some(*option)) {
+                        *slot = None;
+                    }
                 }
             }
             ("CREATE", Some(definition)) => self.read_table(definition),
             ("ALTER", Some(name)) => {
-                self.resolve_table(name).into_iter().for_each(|table| table.is_open = true);
+                if let Some(table) = self.resolve_table(name) {
+                    table.is_open = true;
+                }
             }
             ("DROP", _) => {}
             _ => self.record_table_references(tokens),
@@ -129,15 +135,18 @@ impl SqlScript {
         let (list, tail) = list.split_at(list.iter().position(|token| token.is(")")).unwrap_or(list.len()));
         let is_query = tail.get(1).is_some_and(|token| token.is("AS"));
         let mut is_open = tail.is_empty() || tail.get(1).is_some_and(|token| token.is("LIKE"));
+
         let start = self.assignments.len();
         for tokens in list.split(|token| token.is(",")) {
             let option = table_option(tokens);
             is_open |= option.is_none();
             // Without its connector, a table with a syntax error would not be reported at all.
-            let connector = || tokens.windows(3).filter_map(table_option).find(|one| one.key == "connector");
+            let connector =
+                || tokens.windows(3).filter_map(table_option).find(|option| option.key == "connector");
             self.assignments.extend(option.or_else(connector));
         }
         self.record_table_references(tail);
+
         let name = parse_table_name(tokens).map_or("", |(name, _)| name).to_owned();
         self.by_name.insert(name.clone(), self.tables.len());
         let options = start..self.assignments.len();
@@ -198,15 +207,18 @@ fn find_syntax_error(tokens: &[SqlToken<'_>]) -> Option<SyntaxError> {
     let is_cut_off = |string: &SqlToken<'_>, next: &SqlToken<'_>| {
         string.kind == TokenKind::String && string.span.end == next.span.start
     };
+
     for (index, previous) in tokens.iter().enumerate() {
         let next = tokens.get(index + 1);
         let is = |text| next.is_some_and(|next| next.is(text));
         let is_string = next.is_some_and(|next| next.string_value().is_some());
+
+        // The list repeats four tokens: a key, `=`, a value, and `,` or the final `)`.
         let (is_valid, problem) = match index % 4 {
             0 => (is_string, "expected a key in single quotes"),
             1 => (is("="), "expected `=` after a key"),
             2 => (is_string, "expected a value in single quotes"),
-            _ if is(")") => return None,
+            3 if is(")") => return None,
             _ => (is(","), "expected `,` or `)` after a value"),
         };
         if is_valid {
@@ -215,6 +227,7 @@ fn find_syntax_error(tokens: &[SqlToken<'_>]) -> Option<SyntaxError> {
         if next.is_some_and(starts_placeholder) {
             return None;
         }
+
         let (token, problem) = match next {
             Some(next) if next.kind == TokenKind::String && !is_string => (next, UNCLOSED),
             // An unclosed string ends at the opening quote of the next one.

@@ -26,9 +26,9 @@ pub(crate) fn mark_run_time_choice(client: &mut LayeredClient, at: &FileSpan) {
     let reason = "the delivery guarantee is chosen at run time";
     client.layers.push(ClientLayer::open_for(vec!["transactional.id".into()], reason));
     // Transactions imply these, and old releases do not have them by default.
-    let implied =
-        DeliveryGuarantee::for_role(Role::Producer).map(|one| Caveat::new(one, reason, Some(at.clone())));
-    client.caveats.extend(implied.map(|one| Caveat { effect: CaveatEffect::MayProvide, ..one }));
+    let implied = DeliveryGuarantee::for_role(Role::Producer)
+        .map(|guarantee| Caveat::new(guarantee, reason, Some(at.clone())));
+    client.caveats.extend(implied.map(|caveat| Caveat { effect: CaveatEffect::MayProvide, ..caveat }));
 }
 
 impl ExactlyOnceSink {
@@ -65,6 +65,7 @@ impl ExactlyOnceSink {
         if self.guarantee.source.name() == client.file.name() {
             client.site = Some(self.guarantee.span);
         }
+
         if let TransactionalIdPrefix::Missing(exception) = self.prefix {
             let problem = Problem::new(rule_id::FLINK_PREFIX_MISSING, self.prefix_name);
             client.problems.push(problem.with_location(self.guarantee.clone()).with_exception(exception));
@@ -77,6 +78,7 @@ impl ExactlyOnceSink {
         if self.may_lack_checkpoints() {
             client.caveats.push(self.checkpoints_caveat());
         }
+
         client.depends_on.push(self.guarantee.source.clone());
         client.depends_on.extend(self.limits.periods().map(|period| period.at.source.clone()));
         client.sink = Some(Arc::new(self));

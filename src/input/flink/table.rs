@@ -72,7 +72,8 @@ impl<'a> TableReader<'a> {
     /// excluded: they belong to SeaTunnel or Arroyo, which use the same syntax.
     fn connector(&self) -> Option<Entry<'a>> {
         let is_kafka = |connector: &Entry<'_>| matches!(connector.value, "kafka" | "upsert-kafka");
-        self.option("connector").filter(is_kafka).filter(|_| self.option("type").is_none())
+        let connector = self.option("connector").filter(is_kafka)?;
+        self.option("type").is_none().then_some(connector)
     }
 
     /// Returns the client roles in which the script uses the table. For an unused table, infers them from its
@@ -87,8 +88,15 @@ impl<'a> TableReader<'a> {
             }
             usage => usage,
         };
-        let is_written = is_written || self.table.is_written_nearby;
-        is_written.then_some(Role::Producer).into_iter().chain(is_read.then_some(Role::Consumer)).collect()
+
+        let mut roles = Vec::new();
+        if is_written || self.table.is_written_nearby {
+            roles.push(Role::Producer);
+        }
+        if is_read {
+            roles.push(Role::Consumer);
+        }
+        roles
     }
 
     fn build_client(&self, role: Role, connector: Entry<'_>) -> LayeredClient {
@@ -102,7 +110,9 @@ impl<'a> TableReader<'a> {
                 *option,
             ))
         });
-        let last = self.options.last().filter(|_| !self.job.is_embedded && !self.table.is_open);
+
+        let can_insert = !self.job.is_embedded && !self.table.is_open;
+        let last = if can_insert { self.options.last() } else { None };
         let insertion = OptionInsertion { prefix: PROPERTIES, last_option: last.copied().map(Into::into) };
         let mut client = LayeredClient {
             site: Some(connector.span()),
@@ -114,18 +124,24 @@ impl<'a> TableReader<'a> {
                 vec![ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) }],
             )
         };
+
         if self.table.is_open {
             let error = self.table.syntax_error;
             let reason = error.map_or_else(
                 || "the table may get options from LIKE, ALTER TABLE, a hint or a template".to_owned(),
                 |error| format!("syntax error in the WITH list: {}", error.problem),
             );
-            let span = error.filter(|_| !self.job.is_embedded).map_or(connector.span(), |error| error.span);
+            // The spans of an embedded script are not file offsets.
+            let span = match error {
+                Some(error) if !self.job.is_embedded => error.span,
+                _ => connector.span(),
+            };
             client.layers.push(ClientLayer::open(reason.as_str()));
             client.gaps.push(Gap::new("flink", "Flink tables", reason).at(span));
         } else {
             client.problems.extend(self.options.iter().copied().filter_map(validate_option));
         }
+
         add_defaults(&mut client);
         client.metadata.release.clone_from(&self.job.release);
         if role == Role::Producer {
@@ -150,15 +166,21 @@ impl<'a> TableReader<'a> {
             client.weaker_delivery = known_value(guarantee).map(|_| guarantee.into());
             return;
         }
-        let prefix = match self.option(PREFIX) {
-            _ if self.table.is_open => TransactionalIdPrefix::Unknown,
-            Some(option) => known_value(option).map_or(TransactionalIdPrefix::Unknown, |text| {
+
+        let prefix = if self.table.is_open {
+            TransactionalIdPrefix::Unknown
+        } else if let Some(option) = self.option(PREFIX) {
+            known_value(option).map_or(TransactionalIdPrefix::Unknown, |text| {
                 TransactionalIdPrefix::Known(text.into(), option.into())
-            }),
-            None if guarantee.key == GUARANTEE => TransactionalIdPrefix::Missing("ValidationException"),
-            None if self.job.requires_prefix => TransactionalIdPrefix::Missing("IllegalStateException"),
-            None => TransactionalIdPrefix::Known(DEFAULT_PREFIX.into(), guarantee.into()),
+            })
+        } else if guarantee.key == GUARANTEE {
+            TransactionalIdPrefix::Missing("ValidationException")
+        } else if self.job.requires_prefix {
+            TransactionalIdPrefix::Missing("IllegalStateException")
+        } else {
+            TransactionalIdPrefix::Known(DEFAULT_PREFIX.into(), guarantee.into())
         };
+
         let session = self.table.write_session.unwrap_or(self.job.script.session);
         let options = session.map(|index| Some(OptionValue::from(self.job.entries[index?])));
         let sink = ExactlyOnceSink {
@@ -177,7 +199,7 @@ impl<'a> TableReader<'a> {
     /// Whether the job is seen to take checkpoints, and the source commits its offsets on them.
     fn commits_on_checkpoints(&self) -> FrameworkCommits {
         let switch = self.option(&format!("{PROPERTIES}{COMMIT_ON_CHECKPOINTS}"));
-        let is_switched_off = switch.is_some_and(|own| !own.value.eq_ignore_ascii_case("true"));
+        let is_switched_off = switch.is_some_and(|option| !option.value.eq_ignore_ascii_case("true"));
 
         let options = self.job.script.session.map(|index| Some(OptionValue::from(self.job.entries[index?])));
         let has_checkpoints = !self.job.may_skip_checkpoints
@@ -192,22 +214,23 @@ impl<'a> TableReader<'a> {
         let uses_group_offsets = connector.value == "kafka"
             && self.option("scan.startup.mode").is_none_or(|mode| mode.value == "group-offsets");
         let key = &RESET[PROPERTIES.len()..];
-        let reset = match self.option(RESET) {
-            _ if !uses_group_offsets => {
-                LayerSetting::from_framework(key, LayerValue::Unknown, "set from scan.startup.mode")
-            }
+
+        let reset = if !uses_group_offsets {
+            LayerSetting::from_framework(key, LayerValue::Unknown, "set from scan.startup.mode")
+        } else if let Some(option) = self.option(RESET) {
             // The connector accepts any letter case.
-            Some(option) => {
-                let value = known_value(option)
-                    .map_or(LayerValue::Unknown, |text| LayerValue::Known(text.to_lowercase()));
-                if value == option.value.into() {
-                    return;
-                }
-                LayerSetting::from_entry(key, value, option)
+            let value = known_value(option)
+                .map_or(LayerValue::Unknown, |text| LayerValue::Known(text.to_lowercase()));
+            if value == option.value.into() {
+                return;
             }
-            None if self.table.is_open => return,
-            None => LayerSetting::from_framework(key, "none".into(), FrameworkDefault::Flink.reason()),
+            LayerSetting::from_entry(key, value, option)
+        } else if self.table.is_open {
+            return;
+        } else {
+            LayerSetting::from_framework(key, "none".into(), FrameworkDefault::Flink.reason())
         };
+
         if let Some(group) = self.option("properties.group.id")
             && uses_group_offsets
             && self.table.is_read

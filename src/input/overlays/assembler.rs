@@ -47,9 +47,13 @@ impl Assembler for Overlays {
         let may_apply = is_yaml(path)
             || path.extension().is_some_and(|end| end == "json")
             || file_name(path) == "Kustomization";
-        let found = if may_apply { self.assemble(path, files) } else { return Vec::new() };
-        let is_empty = found.gaps.is_empty() && found.borrowed.is_empty();
-        Vec::from_iter((!is_empty).then(|| path.to_owned()))
+        if !may_apply {
+            return Vec::new();
+        }
+
+        let assembly = self.assemble(path, files);
+        let is_empty = assembly.gaps.is_empty() && assembly.borrowed.is_empty();
+        if is_empty { Vec::new() } else { vec![path.to_owned()] }
     }
 
     fn assemble(&self, path: &Path, files: &Files) -> Assembly {
@@ -57,9 +61,10 @@ impl Assembler for Overlays {
         if files.project().is_rendered(path) {
             return assembly;
         }
+
         // A change in another directory is reported here only if `path` is a chart's values file.
         let is_own = |file: &Path| {
-            file == path || file.parent() != path.parent() && chart_of_values(path, files).is_some()
+            file == path || (file.parent() != path.parent() && chart_of_values(path, files).is_some())
         };
         for change in changes_of(path, files).iter().filter(|change| is_own(&files.path(&change.at.source))) {
             if let Some(mut gap) = change_gap(change, Gap::RENDER_HINT) {
@@ -72,14 +77,22 @@ impl Assembler for Overlays {
                 assembly.borrowed.extend(change.places.iter().map(|(at, _)| at.source.clone()));
             }
         }
+
         let undeclared = if is_yaml(path) { undeclared_changes(path, files) } else { Vec::new() };
         let gaps = undeclared
             .iter()
-            .filter_map(|one| Some((one.at.source.clone(), change_gap(one, DECLARE_VALUES)?)));
-        assembly.gaps.extend(gaps.chain(unused_patch(path, files)).filter(|_| lists_values(path, files)));
-        if let Some(chart) = chart_of_values(path, files).filter(|_| lists_values(path, files)) {
+            .filter_map(|change| Some((change.at.source.clone(), change_gap(change, DECLARE_VALUES)?)));
+        for gap in gaps.chain(unused_patch(path, files)) {
+            if lists_values(path, files) {
+                assembly.gaps.push(gap);
+            }
+        }
+
+        if let Some(chart) = chart_of_values(path, files)
+            && lists_values(path, files)
+        {
             for (source, root) in
-                values_with_clients(chart, files).iter().filter(|(one, _)| files.path(one) == path)
+                values_with_clients(chart, files).iter().filter(|(source, _)| files.path(source) == path)
             {
                 root.walk(&mut |_, node| {
                     if node.text.contains('\n') && has_client_settings(&node.text) {
@@ -123,15 +136,19 @@ fn edits_only_listed_clients(change: &Change, files: &Files) -> bool {
 fn unused_patch(path: &Path, files: &Files) -> Option<(Source, Gap)> {
     let above: Vec<_> =
         files.ancestors(path.parent()?).filter_map(|above| Overlay::at(above, files)).collect();
-    let uses = |one: &Arc<Overlay>| one.manifest == path || one.paths(|_| true).any(|used| used == path);
+    let uses =
+        |overlay: &Arc<Overlay>| overlay.manifest == path || overlay.paths(|_| true).any(|used| used == path);
     let is_named = path
         .ancestors()
         .take(2)
         .any(|part| file_name(part).split(['-', '_', '.']).any(|word| word.starts_with("patch")));
-    ((is_named || !above.is_empty()) && !above.iter().any(uses)).then_some(())?;
+    if (!is_named && above.is_empty()) || above.iter().any(uses) {
+        return None;
+    }
+
     let source = files.scan(path).ok()?;
     let is_patch = source.contains_any(&["/spec/", "kind: KafkaConnect\n"])
-        || is_named && source.contains_any(&["kind:"]);
+        || (is_named && source.contains_any(&["kind:"]));
     let is_silent = is_patch
         && has_client_settings(&String::from_utf8_lossy(source.bytes()))
         && !source.contains_any(&["{{", "kind: CustomResourceDefinition"])
@@ -170,7 +187,10 @@ fn add_template(path: &Path, files: &Files, assembly: &mut Assembly) {
 
 /// Returns the gap for a change to client settings. It fails a requirement only if a guarantee may change.
 fn change_gap(change: &Change, next_step: &str) -> Option<Gap> {
-    change.is_near_client.then_some(())?;
+    if !change.is_near_client {
+        return None;
+    }
+
     let keys = change.guarantee_keys();
     let (kind, what) = if change.is_opaque {
         ("template", "any setting of a client".into())
@@ -198,11 +218,12 @@ fn tuned_key(change: &Change) -> Option<KeyId> {
 /// patch or an override.
 pub(crate) fn mark_overlaid_clients(assembly: &mut Assembly, files: &Files) {
     assembly.clients.retain_mut(|client| {
-        let is_deployed =
-            |source: &&Source| is_yaml(source.name().as_ref()) || source.file_name().contains("env");
         if client.is_test || client.metadata.reader == Some(ClientKind::Broker) {
             return true;
         }
+
+        let is_deployed =
+            |source: &&Source| is_yaml(source.name().as_ref()) || source.file_name().contains("env");
         let mut sources: Vec<_> = client.sources().filter(is_deployed).collect();
         sources.dedup_by_key(|source| source.name());
         let paths = sorted_unique(sources.into_iter().map(|source| files.path(source)));
@@ -211,13 +232,13 @@ pub(crate) fn mark_overlaid_clients(assembly: &mut Assembly, files: &Files) {
                 apply(&change, client);
             }
         }
+
         let is_duplicate =
             client.metadata.reader == Some(ClientKind::Worker) && !mark_values_worker(client, files);
-        let gap = || Gap {
-            span: client.site,
-            ..template_gap("the chart's worker runs from a file, and may ignore these values")
-        };
-        assembly.gaps.extend(is_duplicate.then(|| (client.file.clone(), gap())));
+        if is_duplicate {
+            let gap = template_gap("the chart's worker runs from a file, and may ignore these values");
+            assembly.gaps.push((client.file.clone(), Gap { span: client.site, ..gap }));
+        }
         !is_duplicate
     });
 }
@@ -230,7 +251,7 @@ fn mark_values_worker(client: &mut LayeredClient, files: &Files) -> bool {
     let mut keys = Vec::new();
     for template in sources_below(&chart.join("templates"), files) {
         if template.contains_any(&["key.converter=", "offset.storage.topic="])
-            && client.settings().all(|one| guarantee_key(&one.key).is_none())
+            && client.settings().all(|setting| guarantee_key(&setting.key).is_none())
         {
             return false;
         }
@@ -254,10 +275,13 @@ fn apply(change: &Change, client: &mut LayeredClient) {
         }
         return;
     }
+
     let runs_in = |name: &str| client.environment.as_ref().is_some_and(|workload| workload.name() == name);
     if !change.places.iter().any(|(at, name)| is_within(client, at) || runs_in(name)) {
         return;
     }
+
+    // Find the keys that the change may set.
     let selects_files = client.application.is_some()
         && !client.lacks_application_files
         && change
@@ -269,13 +293,18 @@ fn apply(change: &Change, client: &mut LayeredClient) {
     } else {
         change.guarantee_keys()
     };
-    keys.extend(
-        client.settings().filter_map(|one| guarantee_key(&one.key).filter(|_| reads_variable(one, change))),
-    );
+    for setting in client.settings() {
+        if let Some(key) = guarantee_key(&setting.key)
+            && reads_variable(setting, change)
+        {
+            keys.push(key);
+        }
+    }
     let changes_release = change.may_change_release() && client.metadata.reader == Some(ClientKind::Worker);
     if keys.is_empty() && !changes_release {
         return;
     }
+
     let what = if keys.is_empty() { "Kafka release" } else { "client" };
     let reason = format!("a {} may change the {what}; {}", change.noun, Gap::RENDER_HINT);
     if change_gap(change, Gap::RENDER_HINT).is_none() {
@@ -285,12 +314,16 @@ fn apply(change: &Change, client: &mut LayeredClient) {
             ..Gap::new("unknown-value", TITLE, &reason)
         });
     }
+
     // The search cannot find this value, because its line does not name the variable.
-    let value = change.variable_value.as_ref().filter(|_| !selects_files);
-    if let Some(weak) = keys.iter().find_map(|key| Weakening::of(key, value?)) {
+    if !selects_files
+        && let Some(value) = &change.variable_value
+        && let Some(weak) = keys.iter().find_map(|key| Weakening::of(key, value))
+    {
         let reason = format!("a patch sets {}; {}", weak.setting, Gap::RENDER_HINT);
         client.caveats.push(Caveat::new(weak.guarantee, &reason, Some(change.at.clone())));
     }
+
     client.depends_on.push(change.at.source.clone());
     client.patch_digests.push(change.digest);
     if changes_release {
@@ -309,7 +342,7 @@ fn add_open_layer(client: &mut LayeredClient, keys: Vec<&str>, reason: String, o
     if let Some(keys) = &mut layer.open_keys {
         let written = client
             .settings()
-            .map(|one| one.key.clone())
+            .map(|setting| setting.key.clone())
             .filter(|name| keys.iter().any(|key| name.ends_with(key)));
         let prefixed = keys.iter().flat_map(|key| CLIENT_PREFIXES.map(|prefix| format!("{prefix}{key}")));
         *keys = sorted_unique(prefixed.chain(written).chain(keys.iter().cloned()));

@@ -34,7 +34,8 @@ impl Change {
     /// Whether it may select another release of an image or an operator's workload.
     pub(super) fn may_change_release(&self) -> bool {
         let has = |name: &str| self.names.contains(name);
-        has("version") || has("imageTag") || has("image") && (has("tag") || !has("pullPolicy"))
+        let sets_image_tag = has("image") && (has("tag") || !has("pullPolicy"));
+        has("version") || has("imageTag") || sets_image_tag
     }
 
     pub(super) fn guarantee_keys(&self) -> Vec<&'static str> {

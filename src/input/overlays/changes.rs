@@ -60,16 +60,18 @@ pub(crate) fn is_patch(file: &Path, files: &Files) -> bool {
 
 /// Returns the places in `file` that a kustomization applies as patches. Their effect is reported by itself.
 pub(crate) fn patches_in(file: &Path, files: &Files) -> Vec<Span> {
-    let own = changes_of(file, files).into_iter().filter(|change| files.path(&change.at.source) == file);
-    own.filter(|change| change.noun == "patch" && change.is_near_client)
+    let in_file = changes_of(file, files).into_iter().filter(|change| files.path(&change.at.source) == file);
+    in_file
+        .filter(|change| change.noun == "patch" && change.is_near_client)
         .map(|change| change.at.span)
         .collect()
 }
 
 /// Returns the changes in `file`, each with the names that it touches.
 pub(crate) fn touched_names(file: &Path, files: &Files) -> Vec<(FileSpan, BTreeSet<String>)> {
-    let own = changes_of(file, files).into_iter().filter(|change| files.path(&change.at.source) == file);
-    own.filter(|change| !change.places.is_empty() && change.noun != IMAGE_CHANGE)
+    let in_file = changes_of(file, files).into_iter().filter(|change| files.path(&change.at.source) == file);
+    in_file
+        .filter(|change| !change.places.is_empty() && change.noun != IMAGE_CHANGE)
         .map(|change| (change.at.clone(), change.names.clone()))
         .collect()
 }
@@ -81,18 +83,22 @@ impl ChangeIndex {
             if overlay.contents.is_component || files.project().is_excluded_or_test(&overlay.manifest) {
                 continue;
             }
-            let steps_in =
-                |used: &[Arc<Overlay>]| used.iter().map(|one| steps(one, files)).collect::<Vec<_>>();
-            let own = steps_in(&overlay.closure(|purpose| purpose == Purpose::Component, files));
-            if own.iter().all(|steps| steps.is_empty()) {
+
+            let steps_in = |overlays: &[Arc<Overlay>]| {
+                overlays.iter().map(|overlay| steps(overlay, files)).collect::<Vec<_>>()
+            };
+            let own_steps = steps_in(&overlay.closure(|purpose| purpose == Purpose::Component, files));
+            if own_steps.iter().all(|steps| steps.is_empty()) {
                 continue;
             }
+
             let used = overlay.closure(|purpose| purpose != Purpose::Configuration, files);
-            let all = steps_in(&used);
-            let lists = used.iter().map(|one| resources(one, files)).collect::<Vec<_>>();
+            let all_steps = steps_in(&used);
+            let lists = used.iter().map(|overlay| resources(overlay, files)).collect::<Vec<_>>();
             let resources: Vec<_> = lists.iter().flat_map(|list| list.iter()).collect();
-            for step in own.iter().flat_map(|steps| steps.iter()) {
-                let change = Arc::new(step.change(&resources, &all));
+
+            for step in own_steps.iter().flat_map(|steps| steps.iter()) {
+                let change = Arc::new(step.change(&resources, &all_steps));
                 let places = change.places.iter().map(|(place, _)| place).chain([&change.at]);
                 for name in sorted_unique(places.map(|place| place.source.name())) {
                     index.0.entry(name.into()).or_default().push(Arc::clone(&change));
@@ -146,30 +152,37 @@ fn generator_places(
     generator: &Reference,
     files: &Files,
 ) -> Vec<FileSpan> {
-    let own = overlay.references.iter().filter(|(_, one)| Arc::ptr_eq(&one.owner, &generator.node));
-    let read = own.filter_map(|(_, one)| files.scan(&resolve(&overlay.directory, one)?).ok());
+    let of_generator =
+        overlay.references.iter().filter(|(_, reference)| Arc::ptr_eq(&reference.owner, &generator.node));
+    let read =
+        of_generator.filter_map(|(_, reference)| files.scan(&resolve(&overlay.directory, reference)?).ok());
     [place(source, generator.span)].into_iter().chain(read.map(|source| whole_file(&source))).collect()
 }
 
 fn resources(overlay: &Overlay, files: &Files) -> Arc<Vec<Resource>> {
     files.cached(&overlay.directory, || {
-        let mut found = Vec::new();
+        let mut resources = Vec::new();
         for path in overlay.paths(|purpose| purpose == Purpose::Resource) {
             let Ok(source) = files.scan(&path) else { continue };
             let documents = documents(&path, files);
-            found.extend(
-                documents.is_none().then(|| Resource::new(&Arc::default(), vec![whole_file(&source)], false)),
-            );
+            if documents.is_none() {
+                resources.push(Resource::new(&Arc::default(), vec![whole_file(&source)], false));
+            }
             for tree in documents.iter().flatten().flat_map(|root| root.list("items").chain([root])) {
-                found.push(Resource::new(tree, vec![place(&source, tree.span())], false));
+                resources.push(Resource::new(tree, vec![place(&source, tree.span())], false));
             }
         }
-        for (source, one) in &overlay.references {
-            if one.purpose == Purpose::Generator && one.path.is_none() {
-                found.push(Resource::new(&one.node, generator_places(overlay, source, one, files), true));
+
+        for (source, reference) in &overlay.references {
+            if reference.purpose == Purpose::Generator && reference.path.is_none() {
+                resources.push(Resource::new(
+                    &reference.node,
+                    generator_places(overlay, source, reference, files),
+                    true,
+                ));
             }
         }
-        found
+        resources
     })
 }
 
@@ -187,26 +200,27 @@ struct Step {
 fn steps(overlay: &Overlay, files: &Files) -> Arc<Vec<Step>> {
     files.cached(&overlay.directory, || {
         let mut steps = Vec::new();
-        for (source, one) in &overlay.references {
-            let behavior = one.node.string("behavior");
-            if matches!(one.purpose, Purpose::Patch | Purpose::Replacement) {
-                add_patch_steps(source, one, resolve(&overlay.directory, one), files, &mut steps);
+        for (source, reference) in &overlay.references {
+            let behavior = reference.node.string("behavior");
+            if matches!(reference.purpose, Purpose::Patch | Purpose::Replacement) {
+                add_patch_steps(source, reference, resolve(&overlay.directory, reference), files, &mut steps);
             } else if matches!(behavior, "merge" | "replace") {
-                let entries = text_of(&generator_places(overlay, source, one, files));
+                let entries = text_of(&generator_places(overlay, source, reference, files));
                 // A file replaces the whole file of the same name.
                 let edit = Edit::Generate {
                     entries,
-                    replaces: behavior == "replace" || one.node.get("files").is_some(),
+                    replaces: behavior == "replace" || reference.node.get("files").is_some(),
                 };
                 steps.push(Step {
-                    at: place(source, one.span),
+                    at: place(source, reference.span),
                     noun: "generator",
-                    target: Arc::clone(&one.node),
+                    target: Arc::clone(&reference.node),
                     node: Arc::default(),
                     edit,
                 });
             }
         }
+
         if let Some(at) = overlay.unread_step.clone() {
             let noun =
                 if overlay.contents.is_unparsed() { "kustomization that cannot be parsed" } else { "patch" };
@@ -218,8 +232,9 @@ fn steps(overlay: &Overlay, files: &Files) -> Arc<Vec<Step>> {
                 node: Arc::default(),
             });
         }
+
         for image in
-            overlay.contents.images.iter().filter(|one| mentions(one.name(), "kafka connect debezium"))
+            overlay.contents.images.iter().filter(|image| mentions(image.name(), "kafka connect debezium"))
         {
             steps.extend(files.scan(&overlay.manifest).map(|source| Step {
                 at: place(&source, image.span()),
@@ -247,11 +262,12 @@ fn add_patch_steps(
         None if is_patch => parse(reference.node.text.as_bytes()),
         None => Some(vec![Arc::clone(&reference.node)]),
     };
+
     let mut add = |node: Option<&Tree>, target: Option<&Arc<Tree>>, edit, written: &Arc<Tree>| {
-        let at = file
-            .as_ref()
-            .zip(node)
-            .map_or_else(|| place(source, reference.span), |(file, node)| place(file, node.span()));
+        let at = match (&file, node) {
+            (Some(file), Some(node)) => place(file, node.span()),
+            _ => place(source, reference.span),
+        };
         let noun = if is_patch { "patch" } else { "replacement" };
         steps.push(Step {
             at,
@@ -261,6 +277,7 @@ fn add_patch_steps(
             node: Arc::clone(written),
         });
     };
+
     let target = reference.owner.all("target").next_back();
     let Some(parsed) = parsed else { return add(None, target, Edit::Unreadable, &reference.node) };
     let nodes = parsed.iter().flat_map(|root| items(root.all("items").next().unwrap_or(root)));
@@ -288,50 +305,76 @@ impl Step {
         let has_kind = match &self.edit {
             Edit::Image(name) => text_of(&resource.places).contains(name),
             Edit::Generate { .. } => resource.holds_data() && !Arc::ptr_eq(&self.target, &resource.tree),
-            _ if kind.is_empty() || is_pattern(kind) || resource.tree.is_scalar() => true,
-            _ if resource.is_generated => matches!(kind, "ConfigMap" | "Secret"),
-            _ => kind == resource.tree.string("kind"),
+            Edit::Merge(_) | Edit::Field { .. } | Edit::Unreadable => {
+                if kind.is_empty() || is_pattern(kind) || resource.tree.is_scalar() {
+                    true
+                } else if resource.is_generated {
+                    matches!(kind, "ConfigMap" | "Secret")
+                } else {
+                    kind == resource.tree.string("kind")
+                }
+            }
         };
         // A base may have added a prefix or a suffix to the name.
         has_kind && (name.is_empty() || is_pattern(name) || name.contains(resource.tree.name()))
     }
 
-    fn change(&self, resources: &[&Resource], all: &[Arc<Vec<Self>>]) -> Change {
+    fn change(&self, resources: &[&Resource], all_steps: &[Arc<Vec<Self>>]) -> Change {
         let mut selected: Vec<&Resource> =
-            resources.iter().copied().filter(|one| self.may_select(one)).collect();
-        let is_named = |one: &&Resource| !one.tree.is_scalar() && one.tree.name() == self.target.name();
+            resources.iter().copied().filter(|resource| self.may_select(resource)).collect();
+        let is_named =
+            |resource: &&Resource| !resource.tree.is_scalar() && resource.tree.name() == self.target.name();
         if !self.target.name().is_empty() && selected.iter().any(is_named) {
             selected.retain(is_named);
         }
+
         let mut touched = Touched::default();
         // The target may be in a remote base.
         let unseen = selected.is_empty().then(|| Resource::new(&Arc::default(), Vec::new(), false));
         for resource in selected.iter().copied().chain(&unseen) {
-            self.touch(resource, all, &mut touched);
+            self.touch(resource, all_steps, &mut touched);
         }
+
         let has = |name: &str| touched.0.contains(name);
         let has_file = touched.0.iter().any(|name| matches!(name.rsplit_once('.'), Some((_, "properties"))));
-        let mounts_client =
-            || resources.iter().any(|one| one.has_client && selected.iter().any(|user| user.loads(one)));
-        let is_opaque = matches!(self.edit, Edit::Unreadable)
-            || has("envFrom")
-            || has_file && (has("command") || has("args"))
-            || has("volumes") && (has("configMap") || has("secret")) && mounts_client();
-        let is_linked = |one: &&&Resource| {
-            selected.iter().any(|other| one.loads(other) || (is_opaque || has("env")) && other.loads(one))
+        let passes_file = has_file && (has("command") || has("args"));
+        let mounts_client = || {
+            has("volumes")
+                && (has("configMap") || has("secret"))
+                && resources
+                    .iter()
+                    .any(|data| data.has_client && selected.iter().any(|user| user.loads(data)))
+        };
+        let is_opaque =
+            matches!(self.edit, Edit::Unreadable) || has("envFrom") || passes_file || mounts_client();
+
+        // The change also reaches the resources that load a selected one, and may reach those that a selected one loads.
+        let reaches_loaded = is_opaque || has("env");
+        let is_linked = |other: &&&Resource| {
+            selected.iter().any(|target| other.loads(target) || (reaches_loaded && target.loads(other)))
         };
         let reached = || selected.iter().chain(resources.iter().filter(is_linked));
-        let places =
-            reached().flat_map(|one| one.places.iter().map(|at| (at.clone(), one.tree.name().to_owned())));
-        let places = places.collect();
-        let is_near_client = reached().any(|one| one.has_client) || names_client(&touched);
-        let has_fixed_order = |_: &String| !selected.iter().any(|one| self.is_reordered("env", one, all));
+        let places = reached()
+            .flat_map(|resource| {
+                resource.places.iter().map(|at| (at.clone(), resource.tree.name().to_owned()))
+            })
+            .collect();
+        let is_near_client = reached().any(|resource| resource.has_client) || names_client(&touched);
+
+        // The variable is named only by its position, which another step may change.
+        let mut variable_value = self.edit.variable_value();
+        if variable_value.is_some()
+            && selected.iter().any(|target| self.is_reordered("env", target, all_steps))
+        {
+            variable_value = None;
+        }
+
         let digest = digest(self.values(resources), is_opaque || self.node.get("targets").is_some());
         Change {
             at: self.at.clone(),
             noun: self.noun,
             names: touched.0,
-            variable_value: self.edit.variable_value().filter(has_fixed_order),
+            variable_value,
             is_opaque,
             places,
             is_near_client,
@@ -349,7 +392,7 @@ impl Step {
         if let Some(source) = self.node.get("source") {
             let field =
                 source.string("fieldPath").rsplit('.').next().unwrap_or_default().trim_matches(['[', ']']);
-            for resource in resources.iter().filter(|one| one.tree.name().contains(source.name())) {
+            for resource in resources.iter().filter(|resource| resource.tree.name().contains(source.name())) {
                 lines.extend(
                     text_of(&resource.places).lines().filter(|line| line.contains(field)).map(str::to_owned),
                 );
@@ -359,8 +402,8 @@ impl Step {
     }
 
     /// Whether another step may move the items of a resource's list.
-    fn is_reordered(&self, list: &str, resource: &Resource, all: &[Arc<Vec<Self>>]) -> bool {
-        let mut steps = all.iter().flat_map(|steps| steps.iter());
+    fn is_reordered(&self, list: &str, resource: &Resource, all_steps: &[Arc<Vec<Self>>]) -> bool {
+        let mut steps = all_steps.iter().flat_map(|steps| steps.iter());
         let reorders = |step: &Self| step.may_select(resource) && step.edit.reorders(list);
         if steps.by_ref().take_while(|step| !std::ptr::eq(*step, self)).any(reorders) {
             return true;
@@ -369,24 +412,25 @@ impl Step {
         steps.skip_while(|step| Arc::ptr_eq(&step.target, &self.target)).any(reorders)
     }
 
-    fn touch(&self, resource: &Resource, all: &[Arc<Vec<Self>>], touched: &mut Touched) {
+    fn touch(&self, resource: &Resource, all_steps: &[Arc<Vec<Self>>], touched: &mut Touched) {
         match &self.edit {
             Edit::Merge(patch) => touched.add_patch(patch, &resource.tree),
             Edit::Field { path, operation, value } => {
-                let is_reordered = |list: &str| self.is_reordered(list, resource, all);
+                let is_reordered = |list: &str| self.is_reordered(list, resource, all_steps);
                 touched.add_field(&resource.tree, path, operation == "add", value.as_deref(), &is_reordered);
             }
             Edit::Generate { entries, .. } => touched.add_text(entries),
             Edit::Image(_) => touched.add_text("image"),
             Edit::Unreadable => {}
         }
+
         let may_replace_all = match &self.edit {
             Edit::Generate { replaces, .. } => *replaces,
             Edit::Image(_) => false,
             Edit::Field { path, .. } if resource.is_generated && path.len() < 2 => true,
             _ => {
                 resource.tree.is_scalar()
-                    || resource.tree.get("files").is_some() && touched.0.contains("data")
+                    || (resource.tree.get("files").is_some() && touched.0.contains("data"))
             }
         };
         if may_replace_all {

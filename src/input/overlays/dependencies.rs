@@ -22,32 +22,33 @@ pub(crate) struct Dependency {
 }
 
 pub(crate) fn declared_dependencies(chart: &Path, file_system: &dyn FileSystem) -> Vec<Dependency> {
-    let mut found = Vec::new();
+    let mut dependencies = Vec::new();
     for file in [MANIFEST, "requirements.yaml"].map(|name| chart.join(name)) {
         let roots = file_system.read(&file).ok().and_then(|bytes| parse(&bytes)).unwrap_or_default();
         for dependency in roots.iter().flat_map(|root| root.list("dependencies")) {
             let [name, version, repository] =
                 ["name", "version", "repository"].map(|field| dependency.string(field).to_owned());
-            found.push(Dependency { file: file.clone(), name, version, repository });
+            dependencies.push(Dependency { file: file.clone(), name, version, repository });
         }
     }
-    found
+    dependencies
 }
 
 /// Returns the entries of `charts` in `built` for the remote dependencies that a chart declares and lacks in `bare`.
 pub(crate) fn downloads_for(chart: &Path, bare: &dyn FileSystem, built: &dyn FileSystem) -> Vec<PathBuf> {
     absent_dependencies(chart, bare)
         .iter()
-        .filter(|one| !one.repository.is_empty())
-        .flat_map(|one| packages_of(&one.name, chart, built))
+        .filter(|dependency| !dependency.repository.is_empty())
+        .flat_map(|dependency| packages_of(&dependency.name, chart, built))
         .collect()
 }
 
 /// Returns the dependencies that a chart has neither in `charts` nor elsewhere in the project.
 pub(crate) fn absent_dependencies(chart: &Path, file_system: &dyn FileSystem) -> Vec<Dependency> {
     let mut declared = declared_dependencies(chart, file_system);
-    declared.retain(|one| {
-        !one.repository.starts_with(LOCAL) && packages_of(&one.name, chart, file_system).is_empty()
+    declared.retain(|dependency| {
+        !dependency.repository.starts_with(LOCAL)
+            && packages_of(&dependency.name, chart, file_system).is_empty()
     });
     declared
 }
@@ -83,6 +84,7 @@ pub(super) fn resolve_copies(
             if !packages_of(&name, &user, file_system).is_empty() {
                 continue;
             }
+
             let directory = resolve(&user, path).map_err(|reason| (file.clone(), reason))?;
             if !file_system.is_file(&directory.join(MANIFEST)) {
                 return Err((file, "a local dependency does not exist"));
@@ -91,6 +93,7 @@ pub(super) fn resolve_copies(
             } else if copies.len() > MAX_CHARTS {
                 return Err((file, "its local dependencies form a cycle, or are too many"));
             }
+
             let copy = (directory, place.join("charts").join(name));
             if copy.0.parent() != Some(&user.join("charts")) && !copies.contains(&copy) {
                 copies.push(copy);
@@ -111,7 +114,10 @@ pub(crate) fn dependency_directory<'p>(
     let read = |path: &'p PathBuf| Some((path.parent()?, parse(&file_system.read(path).ok()?)?.pop()?));
     let manifests: Vec<_> = inputs.iter().filter(|path| path.ends_with(MANIFEST)).filter_map(read).collect();
     let mut dependencies = manifests.iter().flat_map(|(_, root)| root.list("dependencies"));
-    let name = dependencies.find(|one| one.string("alias") == name).map_or(name, |one| one.string("name"));
-    let found = manifests.iter().find(|(directory, root)| *directory != chart && root.string("name") == name);
-    found.map(|(directory, _)| *directory)
+    let aliased = dependencies.find(|dependency| dependency.string("alias") == name);
+    let name = aliased.map_or(name, |dependency| dependency.string("name"));
+
+    let (directory, _) =
+        manifests.iter().find(|(directory, root)| *directory != chart && root.string("name") == name)?;
+    Some(*directory)
 }

@@ -29,7 +29,8 @@ const IMAGE_KEY: &str = " image:";
 fn blocks(text: &str) -> impl Iterator<Item = &str> {
     let is_test =
         |text: &str| text.lines().any(|line| line.contains("helm.sh/hook") && line.contains("test"));
-    let resources = text.split("\n---").filter(move |one| !is_test(one) && !has_only_unrelated_kinds(one));
+    let resources =
+        text.split("\n---").filter(move |resource| !is_test(resource) && !has_only_unrelated_kinds(resource));
     resources.flat_map(|resource| resource.split(IMAGE_KEY))
 }
 
@@ -46,13 +47,15 @@ pub(crate) fn has_disabled_client(path: &Path, rendered: Option<OutputCounts>, f
     let Some(source) = files.scan(path).ok().filter(|source| !source.file_name().starts_with('_')) else {
         return false;
     };
+
     let text = String::from_utf8_lossy(source.bytes());
     // Inserted text may change on its way, so it counts only if a part of the template is missing.
     let is_incomplete = rendered.is_none_or(|counts| counts.containers < text.matches(IMAGE_KEY).count());
+    let inserts_client = |block: &str| {
+        inserts_client_settings(path, block, files) || includes_client(block, &templates, files)
+    };
     let is_client = |block: &&str| {
-        has_client_settings(&without_actions(block))
-            || is_incomplete
-                && (inserts_client_settings(path, block, files) || includes_client(block, &templates, files))
+        has_client_settings(&without_actions(block)) || (is_incomplete && inserts_client(block))
     };
     blocks(&text).filter(is_client).count() > rendered.unwrap_or_default().clients
 }

@@ -39,7 +39,11 @@ impl Edit {
     /// Reads an operation of a JSON patch.
     pub(super) fn from_operation(node: &Tree) -> Vec<Self> {
         let operation = node.string("op");
-        let pointers = node.all("path").chain(node.all("from")).filter(|_| operation != "test");
+        if operation == "test" {
+            return Vec::new();
+        }
+
+        let pointers = node.all("path").chain(node.all("from"));
         let edit = |pointer: &Arc<Tree>| Self::Field {
             path: pointer
                 .text
@@ -58,7 +62,7 @@ impl Edit {
         let mut is_in_brackets = false;
         let mut previous = ' ';
         let parts = text.trim_start_matches('.').split(|c| {
-            is_in_brackets = c == '[' || is_in_brackets && c != ']';
+            is_in_brackets = c == '[' || (is_in_brackets && c != ']');
             std::mem::replace(&mut previous, c) != '\\' && c == '.' && !is_in_brackets
         });
         let path = parts.map(|part| part.replace(['[', ']', '\\'], "")).collect();
@@ -121,10 +125,13 @@ impl Touched {
 
     /// Adds what merging `new` into `old` changes, and returns whether there is anything.
     pub(super) fn add_merge(&mut self, new: &Tree, old: Option<&Tree>, merges_lists: bool) -> bool {
-        let mut is_changed = false;
         if old.is_some_and(|old| is_equal(new, old)) {
             return false;
-        } else if !new.members.is_empty() && new.get("$patch").is_none() {
+        }
+
+        // A map is merged key by key.
+        let mut is_changed = false;
+        if !new.members.is_empty() && new.get("$patch").is_none() {
             for (key, value) in new.fields().filter(|(key, _)| !is_listed(key, UNRELATED_FIELDS)) {
                 if self.add_merge(value, old.and_then(|old| old.get(key)), merges_lists) {
                     is_changed = true;
@@ -132,20 +139,25 @@ impl Touched {
                     self.add_text(new.string("name"));
                 }
             }
-        } else if merges_lists
-            && !new.is_scalar()
-            && new.members.is_empty()
-            && new.items.iter().all(|item| !item.name().is_empty())
-        {
+            return is_changed;
+        }
+
+        // A list may be merged by the names of its items.
+        let is_list = !new.is_scalar() && new.members.is_empty();
+        if merges_lists && is_list && new.items.iter().all(|item| !item.name().is_empty()) {
             for item in &new.items {
                 let old = old.and_then(|old| old.items.iter().find(|old| old.name() == item.name()));
                 is_changed |= self.add_merge(item, old.map(|old| &**old), true);
             }
-        } else {
-            old.into_iter().chain([new]).for_each(|tree| self.add_tree(tree));
-            return true;
+            return is_changed;
         }
-        is_changed
+
+        // Anything else replaces the old value.
+        if let Some(old) = old {
+            self.add_tree(old);
+        }
+        self.add_tree(new);
+        true
     }
 
     /// Adds what an operation on `path` changes in `root`. An index may mean any item of a reordered list.
@@ -160,6 +172,7 @@ impl Touched {
         if path.iter().any(|part| is_listed(part, UNRELATED_FIELDS)) {
             return;
         }
+
         let mut nodes = vec![root];
         let mut list = "";
         for (position, part) in path.iter().enumerate() {
@@ -174,6 +187,7 @@ impl Touched {
                 };
                 !is_new_item && (is_any || index == Some(*at) || part.split_once('=').is_some_and(has_field))
             };
+
             let items = nodes.iter().flat_map(|node| node.items.iter().enumerate().filter(selects));
             nodes = items
                 .map(|(_, item)| &**item)
@@ -184,8 +198,15 @@ impl Touched {
             }
             list = part;
         }
-        nodes.into_iter().chain(value).for_each(|tree| self.add_tree(tree));
-        self.add_text(value.filter(|_| list == "name").map_or("", |name| &name.text));
+
+        for tree in nodes.into_iter().chain(value) {
+            self.add_tree(tree);
+        }
+        if list == "name"
+            && let Some(name) = value
+        {
+            self.add_text(&name.text);
+        }
     }
 }
 

@@ -76,60 +76,91 @@ pub(crate) fn find_overrides(source: &Source, evidence: &mut Vec<Evidence>, file
     }
     let text = without_comments(source.file_name(), source.bytes()).replace("\\n", " \n");
     let outline = Outline::new(&text);
+
     let mut overrides = Vec::new();
-    let within = |span: Span| {
-        let first = evidence.partition_point(|one| one.span.start < span.start);
-        evidence[first..].iter().take_while(move |one| one.span.start < span.end)
-    };
     for resource in outline.lines.chunk_by(|a, b| a.document == b.document) {
-        let values = |key| resource.iter().filter_map(move |line| line.value_of(key));
-        let Some((tool, .., command)) = RESOURCES.iter().find(|(_, group, kinds, _)| {
-            values("apiVersion").any(|api| api.contains(group))
-                && values("kind").any(|kind| kinds.contains(&&*kind.to_ascii_lowercase()))
-        }) else {
-            continue;
-        };
-        let whole = resource[0].span.cover(resource[resource.len() - 1].span);
-        let has_tool = within(whole).any(|one| matches!(one.subject, Subject::Tool(_)));
-        let has_evidence = |line: &&Line<'_>| {
-            within(line.span).any(|one| !matches!(one.subject, Subject::Tool(_)))
-                || !has_tool && names_client(line.code)
-        };
-        let is_indirect =
-            |line: &&Line<'_>| contains_any(&line.code.to_ascii_lowercase(), INDIRECT_OVERRIDES);
-        let line = override_lines(resource).find(has_evidence).or_else(|| {
-            override_lines(resource)
-                .find(is_indirect)
-                .filter(|_| deploys_client(resource, &files.path(source), files))
-        });
+        let Some((tool, command)) = tool_and_command(resource) else { continue };
+        let Some(line) = find_client_override(resource, evidence, source, files) else { continue };
+
         let subject = Subject::Override { tool, command };
-        overrides.extend(line.map(|line| {
-            (whole, Evidence { span: line.first_word(), subject, role: None, section: Arc::default() })
-        }));
+        let piece = Evidence { span: line.first_word(), subject, role: None, section: Arc::default() };
+        overrides.push((resource_span(resource), piece));
     }
-    evidence.retain(|one| {
-        let next = overrides.get(overrides.partition_point(|(whole, _)| whole.end <= one.span.start));
-        matches!(one.subject, Subject::Tool(_)) || next.is_none_or(|(whole, _)| one.span.start < whole.start)
-    });
-    evidence.extend(overrides.into_iter().map(|(_, one)| one));
+
+    let is_in_overriding_resource = |offset: usize| {
+        let next = overrides.partition_point(|(whole, _)| whole.end <= offset);
+        overrides.get(next).is_some_and(|(whole, _)| whole.start <= offset)
+    };
+    evidence.retain(|piece| is_known_tool(piece) || !is_in_overriding_resource(piece.span.start));
+    evidence.extend(overrides.into_iter().map(|(_, piece)| piece));
+}
+
+/// Returns the tool and the command that [`RESOURCES`] lists for a resource.
+fn tool_and_command(resource: &[Line<'_>]) -> Option<(&'static str, &'static str)> {
+    let values = |key| resource.iter().filter_map(move |line| line.value_of(key));
+    let (tool, .., command) = RESOURCES.iter().find(|(_, group, kinds, _)| {
+        values("apiVersion").any(|api| api.contains(group))
+            && values("kind").any(|kind| kinds.contains(&&*kind.to_ascii_lowercase()))
+    })?;
+    Some((tool, command))
+}
+
+/// Returns the first line of a resource's values or patches that has evidence of a client, or else the first
+/// that may change a deployed client indirectly.
+fn find_client_override<'a, 't>(
+    resource: &'a [Line<'t>],
+    evidence: &[Evidence],
+    source: &Source,
+    files: &Files,
+) -> Option<&'a Line<'t>> {
+    let evidence_in = |span: Span| {
+        let first = evidence.partition_point(|piece| piece.span.start < span.start);
+        evidence[first..].iter().take_while(move |piece| piece.span.start < span.end)
+    };
+
+    let has_known_tool = evidence_in(resource_span(resource)).any(is_known_tool);
+    for line in override_lines(resource) {
+        let has_evidence = evidence_in(line.span).any(|piece| !is_known_tool(piece));
+        if has_evidence || (!has_known_tool && names_client(line.code)) {
+            return Some(line);
+        }
+    }
+
+    let indirect = override_lines(resource)
+        .find(|line| contains_any(&line.code.to_ascii_lowercase(), INDIRECT_OVERRIDES))?;
+    deploys_client(resource, &files.path(source), files).then_some(indirect)
+}
+
+fn resource_span(resource: &[Line<'_>]) -> Span {
+    resource[0].span.cover(resource[resource.len() - 1].span)
+}
+
+fn is_known_tool(piece: &Evidence) -> bool {
+    matches!(piece.subject, Subject::Tool(_))
 }
 
 /// Returns the lines of a resource that belong to one of [`FIELDS`].
 fn override_lines<'a, 't>(resource: &'a [Line<'t>]) -> impl Iterator<Item = &'a Line<'t>> {
-    let mut field = None;
+    let mut field_end: Option<usize> = None;
+    let mut is_in_quotes = false;
     resource.iter().filter(move |line| {
         // The lines of a quoted string start at any column.
-        field.take_if(|(end, is_quoted): &mut (usize, bool)| line.span.start >= *end && !*is_quoted);
-        let is_field = |word: &str| {
-            FIELDS.contains(&&*word.to_ascii_lowercase()) && line.code.contains(&format!("{word}:"))
-        };
-        if field.is_none() && words(line.code).any(is_field) {
-            field = Some((line.block_end, false));
+        let continues_field = is_in_quotes || field_end.is_some_and(|end| line.span.start < end);
+        if !continues_field {
+            let is_field = |word: &str| {
+                FIELDS.contains(&&*word.to_ascii_lowercase()) && line.code.contains(&format!("{word}:"))
+            };
+            if !words(line.code).any(is_field) {
+                field_end = None;
+                return false;
+            }
+            field_end = Some(line.block_end);
         }
-        if let Some((_, is_quoted)) = &mut field {
-            *is_quoted ^= line.code.matches('"').count() % 2 == 1;
+
+        if line.code.matches('"').count() % 2 == 1 {
+            is_in_quotes = !is_in_quotes;
         }
-        field.is_some()
+        true
     })
 }
 
@@ -137,7 +168,7 @@ fn override_lines<'a, 't>(resource: &'a [Line<'t>]) -> impl Iterator<Item = &'a 
 fn names_client(code: &str) -> bool {
     words(code)
         .any(|word| guarantee_key(word).is_some_and(|key| key != "retries") || word == "read_uncommitted")
-        || has_client_settings(code) && !mentions(code, "bootstrapserver")
+        || (has_client_settings(code) && !mentions(code, "bootstrapserver"))
         || mentions(&code.replace(' ', ""), CLIENT_NAMES)
 }
 

@@ -38,39 +38,45 @@ impl Overlay {
         let source = files.scan(&manifest).ok()?;
         let contents = Kustomization::read(source.bytes());
         let mut references: Vec<_> =
-            contents.references.iter().map(|one| (source.clone(), one.clone())).collect();
-        let configurations = contents.references.iter().filter(|one| one.purpose == Purpose::Configuration);
-        let mut pending: Vec<_> = configurations.filter_map(|one| resolve(directory, one)).collect();
+            contents.references.iter().map(|reference| (source.clone(), reference.clone())).collect();
+
+        // Follow the builtin configurations, which may be files or whole kustomizations.
+        let configurations =
+            contents.references.iter().filter(|reference| reference.purpose == Purpose::Configuration);
+        let mut pending: Vec<_> =
+            configurations.filter_map(|reference| resolve(directory, reference)).collect();
         let mut seen = HashSet::new();
         let mut unread_step = contents.unread_step.map(|span| FileSpan { source, span });
         while let Some(path) = pending.pop() {
             let nested = manifests_in(&path, &**files.file_system()).pop();
-            let source = files.scan(nested.as_ref().unwrap_or(&path)).ok();
-            let Some(source) = source.filter(|_| seen.len() < MAX_LINKED && seen.insert(path.clone())) else {
+            let Ok(source) = files.scan(nested.as_ref().unwrap_or(&path)) else { continue };
+            if seen.len() >= MAX_LINKED || !seen.insert(path.clone()) {
                 continue;
-            };
+            }
+
             if nested.is_some() {
                 pending.extend(
                     Kustomization::read(source.bytes())
                         .references
                         .iter()
-                        .filter_map(|one| resolve(&path, one)),
+                        .filter_map(|reference| resolve(&path, reference)),
                 );
             } else {
                 let read = Kustomization::read_configurations(source.bytes());
                 unread_step =
                     unread_step.or(read.unread_step.map(|span| FileSpan { source: source.clone(), span }));
-                references.extend(read.references.into_iter().map(|one| (source.clone(), one)));
+                references.extend(read.references.into_iter().map(|reference| (source.clone(), reference)));
             }
         }
+
         Some(Self { directory: directory.into(), manifest, contents, references, unread_step })
     }
 
     /// Returns the files and directories that the kustomization refers to, if `follows` accepts the reference's
     /// purpose.
     pub(super) fn paths(&self, follows: fn(Purpose) -> bool) -> impl Iterator<Item = PathBuf> {
-        let references = self.references.iter().filter(move |(_, one)| follows(one.purpose));
-        references.filter_map(|(_, one)| resolve(&self.directory, one))
+        let references = self.references.iter().filter(move |(_, reference)| follows(reference.purpose));
+        references.filter_map(|(_, reference)| resolve(&self.directory, reference))
     }
 
     pub(super) fn children(&self, follows: fn(Purpose) -> bool, files: &Files) -> Vec<Arc<Self>> {
@@ -80,26 +86,30 @@ impl Overlay {
 
     /// Returns this kustomization, followed by those that it uses, directly or indirectly.
     pub(super) fn closure(self: &Arc<Self>, follows: fn(Purpose) -> bool, files: &Files) -> Vec<Arc<Self>> {
-        let mut found = vec![Arc::clone(self)];
+        let mut overlays = vec![Arc::clone(self)];
         let mut next = 0;
         let mut seen = HashSet::from([self.directory.clone()]);
-        while next < found.len().min(MAX_LINKED) {
-            let children = found[next].children(follows, files);
-            found.extend(children.into_iter().filter(|child| seen.insert(child.directory.clone())));
+        while next < overlays.len().min(MAX_LINKED) {
+            let children = overlays[next].children(follows, files);
+            overlays.extend(children.into_iter().filter(|child| seen.insert(child.directory.clone())));
             next += 1;
         }
-        found
+        overlays
     }
 }
 
 /// Returns the project's files that `file` uses, directly or indirectly, if it is a kustomization.
 pub(crate) fn files_used_by(file: &Path, files: &Files) -> Vec<PathBuf> {
-    let directory = file.parent().filter(|_| FILE_NAMES.contains(&file_name(file)));
-    let found =
-        directory.and_then(|directory| Overlay::at(directory, files).zip(files.project().root(directory)));
-    let Some((overlay, root)) = found else { return Vec::new() };
+    if !FILE_NAMES.contains(&file_name(file)) {
+        return Vec::new();
+    }
+    let Some(directory) = file.parent() else { return Vec::new() };
+    let overlay = Overlay::at(directory, files);
+    let root = files.project().root(directory);
+    let (Some(overlay), Some(root)) = (overlay, root) else { return Vec::new() };
+
     let used = overlay.closure(|_| true, files);
-    let paths = used.iter().flat_map(|one| one.paths(|_| true).chain([one.manifest.clone()]));
+    let paths = used.iter().flat_map(|overlay| overlay.paths(|_| true).chain([overlay.manifest.clone()]));
     paths.filter(|path| path.starts_with(&root) && files.file_system().is_file(path)).collect()
 }
 

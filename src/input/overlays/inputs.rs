@@ -41,22 +41,25 @@ impl RenderUnit {
     ) -> Result<Vec<PathBuf>, RenderRefusal> {
         let real_root = real_path(root, file_system);
         let mut search =
-            InputSearch { root, real_root, file_system, found: Vec::new(), visited: HashSet::new() };
+            InputSearch { root, real_root, file_system, inputs: Vec::new(), visited: HashSet::new() };
         match self.tool {
             Tool::Helm => search.add_chart(self)?,
             Tool::Kustomize => search.add_kustomization(self.directory(), None, 0)?,
         }
         let mut seen = HashSet::new();
-        search.found.retain(|path| seen.insert(path.clone()));
-        Ok(search.found)
+        search.inputs.retain(|path| seen.insert(path.clone()));
+        Ok(search.inputs)
     }
 }
 
 /// Resolves the symbolic links in the part of a path that exists on disk.
 fn real_path(path: &Path, file_system: &dyn FileSystem) -> PathBuf {
-    let mut on_disk = path.ancestors().filter(|_| file_system.is_on_disk());
-    let real =
-        on_disk.find_map(|start| Some(start.canonicalize().ok()?.join(path.strip_prefix(start).ok()?)));
+    if !file_system.is_on_disk() {
+        return path.into();
+    }
+    let real = path
+        .ancestors()
+        .find_map(|start| Some(start.canonicalize().ok()?.join(path.strip_prefix(start).ok()?)));
     real.unwrap_or_else(|| path.into())
 }
 
@@ -64,7 +67,7 @@ struct InputSearch<'a> {
     root: &'a Path,
     real_root: PathBuf,
     file_system: &'a dyn FileSystem,
-    found: Vec<PathBuf>,
+    inputs: Vec<PathBuf>,
     /// The directories that were read, each with the directory whose transformers it configures, if any.
     visited: HashSet<(PathBuf, Option<PathBuf>)>,
 }
@@ -80,7 +83,7 @@ impl InputSearch<'_> {
             Err(OUTSIDE)
         } else if !is_inside(&real_path(path, self.file_system), &self.real_root) {
             Err("a symbolic link leads outside the project")
-        } else if self.found.len() + self.visited.len() > MAX_PATHS {
+        } else if self.inputs.len() + self.visited.len() > MAX_PATHS {
             Err(TOO_LARGE)
         } else {
             Ok(())
@@ -89,8 +92,8 @@ impl InputSearch<'_> {
 
     fn add_file(&mut self, path: &Path) -> Result<(), RenderRefusal> {
         self.check(path).map_err(|reason| refusal(path, reason))?;
-        self.found.push(path.into());
-        self.file_system.is_file(path).then_some(()).ok_or_else(|| refusal(path, "the file does not exist"))
+        self.inputs.push(path.into());
+        if self.file_system.is_file(path) { Ok(()) } else { Err(refusal(path, "the file does not exist")) }
     }
 
     /// Returns whether a directory still has to be read.
@@ -104,30 +107,38 @@ impl InputSearch<'_> {
         let charts =
             resolve_copies(unit.directory(), self.file_system, &|user, path| self.resolve(user, path))
                 .map_err(|(file, reason)| refusal(&file, reason))?;
-        unit.values.iter().rev().try_for_each(|path| self.add_file(path))?;
+        for path in unit.values.iter().rev() {
+            self.add_file(path)?;
+        }
+
         let mut others = Vec::new();
         for (chart, _) in charts {
-            let own = Some(chart.join(OWN_VALUES)).filter(|path| self.file_system.is_file(path));
-            own.iter().try_for_each(|path| self.add_file(path))?;
+            let own_values = chart.join(OWN_VALUES);
+            if self.file_system.is_file(&own_values) {
+                self.add_file(&own_values)?;
+            }
             let entries = self.file_system.list(&chart).unwrap_or_default();
-            let mut standard = entries.iter().rev().filter(|entry| is_standard_entry(entry.name()));
-            standard.try_for_each(|entry| self.add_tree(&entry.path, 0))?;
+            for entry in entries.iter().rev().filter(|entry| is_standard_entry(entry.name())) {
+                self.add_tree(&entry.path, 0)?;
+            }
             others.extend(entries.into_iter().filter(|entry| !is_standard_entry(entry.name())));
         }
+
         // Only `.Files` reads the other files. A packaged library chart may use it too.
         let mut reads_files = false;
         let mut reads_values = false;
-        for path in &self.found {
+        for path in &self.inputs {
             let source = Source::new("", self.file_system.read(path).unwrap_or_default());
             reads_files |= source.contains_any(&[".Files", "\"Files\""])
                 || path.extension().is_some_and(|end| end == "tgz");
             reads_values |= source.contains_any(&["\"values-", "\"*"]) && source.contains_any(&[".Files"]);
         }
+
         let is_read = |name: &str| if environment_of(name).is_some() { reads_values } else { reads_files };
-        others
-            .iter()
-            .filter(|entry| is_read(entry.name()))
-            .try_for_each(|entry| self.add_tree(&entry.path, 0))
+        for entry in others.iter().filter(|entry| is_read(entry.name())) {
+            self.add_tree(&entry.path, 0)?;
+        }
+        Ok(())
     }
 
     fn add_tree(&mut self, path: &Path, depth: usize) -> Result<(), RenderRefusal> {
@@ -174,6 +185,7 @@ impl InputSearch<'_> {
             line: span.map(|span| source.line_at(span.start)),
             ..refusal(file, reason)
         };
+
         let contents = read(source.bytes());
         if let Some((span, reason)) = contents.refusal {
             return Err(refuse(span, reason));
@@ -184,6 +196,7 @@ impl InputSearch<'_> {
                 "it changes the configuration of a transformer, which may then name any file",
             ));
         }
+
         for reference in &contents.references {
             let at = Some(reference.span);
             let is_configuration = reference.purpose == Purpose::Configuration;
@@ -194,6 +207,7 @@ impl InputSearch<'_> {
                 }
                 continue;
             };
+
             let path = self.resolve(directory, relative).map_err(|reason| refuse(at, reason))?;
             let user = if is_configuration { Some(directory) } else { user };
             if self.file_system.is_directory(&path) {
@@ -204,7 +218,7 @@ impl InputSearch<'_> {
             } else if let Some(user) = user {
                 self.add_references(&path, Kustomization::read_configurations, user, None, depth + 1)?;
             } else {
-                self.found.push(path);
+                self.inputs.push(path);
             }
         }
         Ok(())

@@ -104,7 +104,11 @@ impl Kustomization {
     fn read_with(bytes: &[u8], add: fn(&mut Self, &Arc<Tree>)) -> Self {
         let mut read = Self::default();
         match parse(bytes).filter(|documents| are_maps(documents)) {
-            Some(documents) => documents.iter().for_each(|document| add(&mut read, document)),
+            Some(documents) => {
+                for document in &documents {
+                    add(&mut read, document);
+                }
+            }
             None => read.refusal = Some((None, UNPARSED)),
         }
         read.references.reverse();
@@ -121,6 +125,7 @@ impl Kustomization {
         for (key, value) in &root.members {
             let name = key.text.to_ascii_lowercase();
             self.transforms |= !is_listed(&name, "apiversion kind metadata resources bases");
+
             for item in items(value) {
                 match name.as_str() {
                     "apiversion" | "kind" | "metadata" => {}
@@ -156,6 +161,7 @@ impl Kustomization {
             }
             return self.refuse(root, PLUGIN);
         }
+
         match kind.strip_suffix("Transformer").unwrap_or(kind) {
             "ConfigMapGenerator" | "SecretGenerator" => self.add_map(Purpose::Generator, root),
             "Patch" | "PatchJson6902" | "PatchStrategicMerge" | "Replacement" => {

@@ -1,5 +1,9 @@
 //! Helm charts and kustomizations: the units that can be rendered, the files that they read, and what they leave
 //! unknown if they are not rendered. Nothing here starts a program.
+//!
+//! A project's files go in. With rendering, the result is a list of `RenderUnit`s and their inputs: read `units` first.
+//! Without it, the result is a gap or an open layer for each patch or override that may change a client: read
+//! `assembler` first, and then `changes`.
 
 mod actions;
 mod assembler;

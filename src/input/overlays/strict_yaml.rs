@@ -70,15 +70,17 @@ impl Tree {
     /// Converts a list of alternating keys and values to a map.
     fn into_map(mut self) -> Self {
         let mut items = std::mem::take(&mut self.items).into_iter();
-        let mut own = Vec::new();
-        while let Some((key, value)) = items.next().zip(items.next()) {
+        let mut explicit_members = Vec::new();
+        while let Some(key) = items.next()
+            && let Some(value) = items.next()
+        {
             if key.text == "<<" {
                 self.members.extend(value.items.iter().chain([&value]).flat_map(|map| map.members.clone()));
             } else {
-                own.push((key, value));
+                explicit_members.push((key, value));
             }
         }
-        self.members.extend(own);
+        self.members.extend(explicit_members);
         self
     }
 }
@@ -88,7 +90,10 @@ pub(super) fn parse(bytes: &[u8]) -> Option<Vec<Arc<Tree>>> {
     let text = str::from_utf8(bytes).ok()?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     // YAML 1.1 has more line breaks, which also end a comment.
-    (!text.contains(['\0', '\u{85}', '\u{2028}', '\u{2029}', '\u{feff}'])).then_some(())?;
+    if text.contains(['\0', '\u{85}', '\u{2028}', '\u{2029}', '\u{feff}']) {
+        return None;
+    }
+
     let offset = bytes.len() - text.len();
     let mut parser = Parser::new_from_str(text);
     let mut open = vec![(Tree::default(), 0)];
@@ -96,7 +101,10 @@ pub(super) fn parse(bytes: &[u8]) -> Option<Vec<Arc<Tree>>> {
     while let Some(next) = parser.next_event() {
         let (event, span) = next.ok()?;
         // A tag such as `!!binary` changes the text of a scalar.
-        event.tag().is_none_or(|tag| tag.suffix() == "str").then_some(())?;
+        if event.tag().is_some_and(|tag| tag.suffix() != "str") {
+            return None;
+        }
+
         let range = span.byte_range().unwrap_or_default();
         let empty = Tree { start: offset + range.start, end: offset + range.end, ..Tree::default() };
         let (node, anchor) = match event {
@@ -106,7 +114,10 @@ pub(super) fn parse(bytes: &[u8]) -> Option<Vec<Arc<Tree>>> {
                 (Arc::new(Tree { size: text.len(), text, ..empty }), anchor_id)
             }
             Event::SequenceStart { anchor_id, .. } | Event::MappingStart { anchor_id, .. } => {
-                (open.len() < MAX_DEPTH).then(|| open.push((empty, anchor_id)))?;
+                if open.len() >= MAX_DEPTH {
+                    return None;
+                }
+                open.push((empty, anchor_id));
                 continue;
             }
             Event::SequenceEnd { .. } => open.pop().map(|(list, anchor)| (Arc::new(list), anchor))?,
@@ -114,14 +125,23 @@ pub(super) fn parse(bytes: &[u8]) -> Option<Vec<Arc<Tree>>> {
             Event::Alias { anchor_id, .. } => (Arc::clone(anchors.get(&anchor_id)?), 0),
             _ => continue,
         };
-        anchors.extend((anchor > 0).then(|| (anchor, Arc::clone(&node))));
+        if anchor > 0 {
+            anchors.insert(anchor, Arc::clone(&node));
+        }
+
         let (parent, _) = open.last_mut()?;
         parent.size += node.size + 1;
         parent.end = parent.end.max(node.end);
         parent.depth = parent.depth.max(node.depth + 1);
-        (parent.size < MAX_SIZE && parent.depth < MAX_DEPTH).then(|| parent.items.push(node))?;
+        if parent.size >= MAX_SIZE || parent.depth >= MAX_DEPTH {
+            return None;
+        }
+        parent.items.push(node);
     }
-    (anchors.is_empty() || !has_ambiguous_anchor(text)).then_some(())?;
+
+    if !anchors.is_empty() && has_ambiguous_anchor(text) {
+        return None;
+    }
     Some(open.pop()?.0.items.into_iter().filter(|document| document.size > 0).collect())
 }
 

@@ -25,17 +25,20 @@ const KINDS_WITHOUT_CLIENTS: &str = "AuthorizationPolicy Certificate ClusterIssu
 /// Whether a template only has resources of kinds that configure no client.
 pub(super) fn has_only_unrelated_kinds(text: &str) -> bool {
     let is_unrelated = |document: &str| {
+        if has_only_unrelated_data(document) {
+            return true;
+        }
+
         let mut kinds = document.lines().filter_map(|line| line.strip_prefix("kind:")).peekable();
         let inserts_resource = |line: &str| {
             line.starts_with("{{") && inserts_text(line) && !mentions(line, "indent := if range with")
         };
         let is_blank = |line: &str| {
-            line.trim().is_empty() || line.trim_start().starts_with(['#', '{']) && !line.contains("indent")
+            line.trim().is_empty() || (line.trim_start().starts_with(['#', '{']) && !line.contains("indent"))
         };
-        has_only_unrelated_data(document)
-            || (kinds.peek().is_some() || document.lines().all(is_blank))
-                && kinds.all(|kind| is_listed(kind.trim().trim_matches(['"', '\'']), KINDS_WITHOUT_CLIENTS))
-                && !document.lines().any(inserts_resource)
+        (kinds.peek().is_some() || document.lines().all(is_blank))
+            && kinds.all(|kind| is_listed(kind.trim().trim_matches(['"', '\'']), KINDS_WITHOUT_CLIENTS))
+            && !document.lines().any(inserts_resource)
     };
     text.contains("kind:") && text.trim_start_matches("---").split("\n---").all(is_unrelated)
 }
@@ -48,10 +51,10 @@ fn has_only_unrelated_data(document: &str) -> bool {
             && !inserts_text(data)
             && keys.filter(|key| !key.starts_with([' ', '#'])).count() == 1
     };
-    document.contains("\nkind: ExternalSecret")
+    let only_fetches_secrets = document.contains("\nkind: ExternalSecret")
         && !document.contains("template:")
-        && !mentions(document, "producer consumer acks")
-        || document.split_once("\ndata:").is_some_and(is_rules)
+        && !mentions(document, "producer consumer acks");
+    only_fetches_secrets || document.split_once("\ndata:").is_some_and(is_rules)
 }
 
 fn inserts_text(text: &str) -> bool {
@@ -81,7 +84,9 @@ pub(super) fn values_with_clients(chart: &Path, files: &Files) -> Arc<Vec<(Sourc
         let paths = override_files(chart, files).into_iter().chain([chart.join(OWN_VALUES)]);
         let read = paths.filter_map(|path| {
             let source = files.scan(&path).ok()?;
-            has_client_settings(&String::from_utf8_lossy(source.bytes())).then_some(())?;
+            if !has_client_settings(&String::from_utf8_lossy(source.bytes())) {
+                return None;
+            }
             Some((source, first_document(&path, files)?))
         });
         read.collect()

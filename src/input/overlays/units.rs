@@ -76,7 +76,9 @@ pub(crate) fn units_of(file: &Path, root: &Path, files: &Files) -> Vec<RenderUni
 fn is_read_by_chart(file: &Path, chart: &Path, files: &Files) -> bool {
     struct ReadsFiles(bool);
     let probe = || {
-        ReadsFiles(sources_below(&chart.join("templates"), files).any(|one| one.contains_any(&[".Files"])))
+        ReadsFiles(
+            sources_below(&chart.join("templates"), files).any(|template| template.contains_any(&[".Files"])),
+        )
     };
     let entry = file.ancestors().find(|entry| entry.parent() == Some(chart));
     entry.map(file_name).is_some_and(is_standard_entry) || files.cached(chart, probe).0
@@ -90,15 +92,17 @@ impl UnitIndex {
     fn read(root: &Path, files: &Files) -> Self {
         let mut index: HashMap<PathBuf, Vec<RenderUnit>> = HashMap::new();
         let mut add = |path: PathBuf, unit: &RenderUnit| index.entry(path).or_default().push(unit.clone());
+
         for chart in directories(root, files, |_| true).filter(|directory| is_chart(directory, files)) {
             let copies = chart_copies(&chart, &**files.file_system());
             for unit in chart_units(&chart, files).iter() {
-                unit.values
-                    .iter()
-                    .chain(copies.iter().skip(1).map(|(dependency, _)| dependency))
-                    .for_each(|path| add(path.clone(), unit));
+                let dependencies = copies.iter().skip(1).map(|(dependency, _)| dependency);
+                for path in unit.values.iter().chain(dependencies) {
+                    add(path.clone(), unit);
+                }
             }
         }
+
         for (overlay, aggregators) in deployed_overlays(root, files) {
             let environment = environment_name(&overlay.directory, root).into();
             let unit = RenderUnit {
@@ -108,8 +112,11 @@ impl UnitIndex {
                 values: Vec::new(),
             };
             let used = overlay.closure(|_| true, files);
-            let paths = used.iter().flat_map(|one| one.paths(|_| true).chain([one.manifest.clone()]));
-            paths.chain(aggregators).for_each(|path| add(path, &unit));
+            let paths =
+                used.iter().flat_map(|overlay| overlay.paths(|_| true).chain([overlay.manifest.clone()]));
+            for path in paths.chain(aggregators) {
+                add(path, &unit);
+            }
         }
         Self(index)
     }
@@ -156,27 +163,31 @@ fn values_name<'p>(path: &'p Path, chart: &Path) -> &'p str {
 
 /// Returns the kustomizations that may be deployed, each with the aggregators that list it.
 fn deployed_overlays(root: &Path, files: &Files) -> Vec<(Arc<Overlay>, Vec<PathBuf>)> {
-    let mut all = Overlay::all_below(root, files);
-    all.retain(|overlay| !overlay.contents.is_component);
-    let users = all.iter().filter(|overlay| !files.project().is_excluded_or_test(&overlay.manifest));
+    let mut overlays = Overlay::all_below(root, files);
+    overlays.retain(|overlay| !overlay.contents.is_component);
+
+    let users = overlays.iter().filter(|overlay| !files.project().is_excluded_or_test(&overlay.manifest));
     let mut links = HashSet::new();
     let mut bases = Vec::new();
     for user in users {
         let resources = user.closure(|purpose| purpose == Purpose::Resource, files);
         for lower in user.closure(|_| true, files) {
             links.insert((user.directory.clone(), lower.directory.clone()));
-            if !resources.iter().any(|one| Arc::ptr_eq(one, &lower))
+            if !resources.iter().any(|resource| Arc::ptr_eq(resource, &lower))
                 || is_only_base(&lower, user, root, files)
             {
                 bases.push((lower.directory.clone(), user.directory.clone()));
             }
         }
     }
+
     // The members of a cycle stay, so that Kustomize reports it.
     let bases: HashSet<_> =
         bases.into_iter().filter(|link| !links.contains(link)).map(|(base, _)| base).collect();
-    let tops = all.into_iter().filter(|overlay| !bases.contains(&overlay.directory));
+    let tops = overlays.into_iter().filter(|overlay| !bases.contains(&overlay.directory));
     let mut pending: Vec<_> = tops.map(|overlay| (overlay, Vec::new())).collect();
+
+    // An aggregator is replaced by the environments that it lists.
     let mut deployed = Vec::new();
     let mut expanded = HashSet::new();
     while let Some((overlay, mut aggregators)) = pending.pop() {
@@ -194,9 +205,11 @@ fn deployed_overlays(root: &Path, files: &Files) -> Vec<(Arc<Overlay>, Vec<PathB
 
 /// Whether `lower` is clearly a base or a part of `user`, rather than an environment that `user` builds on.
 fn is_only_base(lower: &Overlay, user: &Overlay, root: &Path, files: &Files) -> bool {
-    let [own_stage, user_stage] = [lower, user].map(|one| stage(&one.directory, root));
+    let own_stage = stage(&lower.directory, root);
+    let user_stage = stage(&user.directory, root);
     let mut names = names_below_overlays(&lower.directory, root);
     let marker = names.find(|name| has_word(name, is_base) || has_word(name, is_stage));
+
     let is_part = own_stage == user_stage
         && lower.directory.starts_with(&user.directory)
         && !is_among_overlays(lower, root);
@@ -212,6 +225,7 @@ fn is_only_base(lower: &Overlay, user: &Overlay, root: &Path, files: &Files) -> 
                 .iter()
                 .all(|child| child.directory.starts_with(&lower.directory))
     };
+
     marker.is_some_and(|name| has_word(name, is_base)) || is_part || is_repeated || is_base_of_production()
 }
 
@@ -236,15 +250,19 @@ fn names_below_overlays<'p>(directory: &'p Path, root: &Path) -> impl Iterator<I
 
 /// Whether a kustomization only lists environments, rather than the parts of one environment.
 fn aggregates_environments(overlay: &Overlay, root: &Path, files: &Files) -> bool {
-    let is_named = |one: &Overlay| stage(&one.directory, root).is_some() || is_among_overlays(one, root);
+    let is_named =
+        |overlay: &Overlay| stage(&overlay.directory, root).is_some() || is_among_overlays(overlay, root);
     if overlay.contents.transforms || overlay.contents.refusal.is_some() || is_named(overlay) {
         return false;
     }
+
     let mut seen = HashSet::new();
     let mut used =
         overlay.children(|_| true, files).into_iter().flat_map(|child| child.closure(|_| true, files));
     // If two of the listed kustomizations use the same base, they are variants of that base.
-    used.any(|one| !one.contents.is_component && (is_named(&one) || !seen.insert(one.directory.clone())))
+    used.any(|lower| {
+        !lower.contents.is_component && (is_named(&lower) || !seen.insert(lower.directory.clone()))
+    })
 }
 
 /// Returns the last part of a path that names a stage, such as `prod-eu` in `prod-eu/orders`.
@@ -254,6 +272,6 @@ fn stage<'p>(directory: &'p Path, root: &Path) -> Option<&'p str> {
 
 fn environment_name<'p>(directory: &'p Path, root: &Path) -> &'p str {
     let mut names = directory.ancestors().take_while(|above| *above != root).map(file_name);
-    let own = names.find(|name| !is_listed(name, "env overlay overlays"));
-    stage(directory, root).or(own).unwrap_or(DEFAULT_ENVIRONMENT)
+    let directory_name = names.find(|name| !is_listed(name, "env overlay overlays"));
+    stage(directory, root).or(directory_name).unwrap_or(DEFAULT_ENVIRONMENT)
 }

@@ -32,11 +32,15 @@ pub(super) fn values_changes(chart: &Path, files: &Files) -> Vec<Arc<Change>> {
     let inherited =
         parent.flat_map(|parent| override_files(parent, files).into_iter().chain([parent.join(OWN_VALUES)]));
     let overrides = override_files(chart, files).into_iter().map(|path| (path, false));
+
     let mut changes = Vec::new();
     for (path, is_nested) in overrides.chain(inherited.map(|path| (path, true))) {
-        let Some((source, root)) = files.scan(&path).ok().zip(first_document(&path, files)) else { continue };
+        let Ok(source) = files.scan(&path) else { continue };
+        let Some(root) = first_document(&path, files) else { continue };
         let values = if is_nested { root.get(file_name(chart)) } else { Some(&*root) };
-        if let Some(values) = values.filter(|_| !files.project().is_excluded_or_test(&path)) {
+        if let Some(values) = values
+            && !files.project().is_excluded_or_test(&path)
+        {
             changes.extend(ChartValues::of(chart, files).changes(&source, values).into_iter().map(Arc::new));
         }
     }
@@ -53,34 +57,35 @@ pub(super) fn undeclared_changes(path: &Path, files: &Files) -> Vec<Change> {
     if is_application_file(file_name(path)) || is_other_tool || is_manifest() {
         return Vec::new();
     }
-    let is_named = path.ancestors().take(2).any(|part| file_name(part).contains("values"));
+
     let around = charts_around(path, files).next();
+    let is_in_standard_entry = |chart: &Path| {
+        path.ancestors().any(|entry| entry.parent() == Some(chart) && is_standard_entry(file_name(entry)))
+    };
     let project = match around {
-        Some(chart)
-            if path
-                .ancestors()
-                .any(|entry| entry.parent() == Some(chart) && is_standard_entry(file_name(entry))) =>
-        {
-            return Vec::new();
-        }
+        Some(chart) if is_in_standard_entry(chart) => return Vec::new(),
         Some(chart) => Arc::new(Charts::new(vec![chart.to_owned()], files)),
         None => Charts::of_project(path, files),
     };
-    if project.all.is_empty() || project.override_files.contains(path) {
+    if project.paths.is_empty() || project.override_files.contains(path) {
         return Vec::new();
     }
+
     let root =
         first_document(path, files).filter(|root| root.get("apiVersion").and(root.get("kind")).is_none());
-    let Some((source, root)) = files.scan(path).ok().zip(root) else { return Vec::new() };
+    let Ok(source) = files.scan(path) else { return Vec::new() };
+    let Some(root) = root else { return Vec::new() };
+
     // A change matters only if the file or the chart has a client's setting.
-    let charts = if has_setting_name(&source) { &project.all } else { project.with_settings(files) };
+    let charts = if has_setting_name(&source) { &project.paths } else { project.with_settings(files) };
+    let is_named = path.ancestors().take(2).any(|part| file_name(part).contains("values"));
     let is_likely = is_named || around.is_some() || names_environment(path, files);
     let fits = |chart: &Arc<ChartValues>| {
-        let known = root
-            .fields()
-            .filter(|(key, _)| *key == "global" || chart.own.get(key).is_some() || chart.used.contains(*key));
+        let keys_of_chart = root.fields().filter(|(key, _)| {
+            *key == "global" || chart.defaults.get(key).is_some() || chart.used.contains(*key)
+        });
         let needed = if is_likely { root.members.len().div_ceil(2) } else { root.members.len() };
-        is_named && around.is_some() || known.count() >= needed
+        (is_named && around.is_some()) || keys_of_chart.count() >= needed
     };
     let charts = charts.iter().map(|chart| ChartValues::of(chart, files)).filter(fits);
     charts.flat_map(|chart| chart.changes(&source, &root)).collect()
@@ -97,16 +102,16 @@ fn names_environment(path: &Path, files: &Files) -> bool {
 /// The charts for which a file may have values.
 #[derive(Default)]
 struct Charts {
-    all: Vec<PathBuf>,
+    paths: Vec<PathBuf>,
     /// The values files that are rendered with one of them.
     override_files: BTreeSet<PathBuf>,
     with_settings: OnceLock<Vec<PathBuf>>,
 }
 
 impl Charts {
-    fn new(all: Vec<PathBuf>, files: &Files) -> Self {
-        let override_files = all.iter().flat_map(|chart| override_files(chart, files)).collect();
-        Self { all, override_files, with_settings: OnceLock::new() }
+    fn new(paths: Vec<PathBuf>, files: &Files) -> Self {
+        let override_files = paths.iter().flat_map(|chart| override_files(chart, files)).collect();
+        Self { paths, override_files, with_settings: OnceLock::new() }
     }
 
     fn of_project(path: &Path, files: &Files) -> Arc<Self> {
@@ -114,7 +119,7 @@ impl Charts {
             return Arc::default();
         };
         let has_manifest =
-            |directory: &PathBuf| files.list(directory).iter().any(|one| one.name() == MANIFEST);
+            |directory: &PathBuf| files.list(directory).iter().any(|entry| entry.name() == MANIFEST);
         files.cached(&root, || {
             Self::new(directories(&root, files, |_| true).filter(has_manifest).collect(), files)
         })
@@ -126,7 +131,7 @@ impl Charts {
             let values = ChartValues::of(chart, files);
             has_setting_name(&values.source) || !values.deciding().is_empty()
         };
-        self.with_settings.get_or_init(|| self.all.iter().filter(has_settings).cloned().collect())
+        self.with_settings.get_or_init(|| self.paths.iter().filter(has_settings).cloned().collect())
     }
 }
 
@@ -139,7 +144,7 @@ fn has_setting_name(source: &Source) -> bool {
 /// A chart's own values, and how its templates use values.
 struct ChartValues {
     source: Source,
-    own: Arc<Tree>,
+    defaults: Arc<Tree>,
     /// The keys that templates refer to, and the names of subcharts.
     used: BTreeSet<String>,
     templates: Vec<String>,
@@ -155,7 +160,9 @@ impl ChartValues {
             let read = |path: &Path| file_system.read(path).unwrap_or_default();
             let path = chart.join(OWN_VALUES);
             let source = Source::new(files.name(&path), read(&path));
-            let own = parse(source.bytes()).and_then(|roots| roots.into_iter().next()).unwrap_or_default();
+            let defaults =
+                parse(source.bytes()).and_then(|roots| roots.into_iter().next()).unwrap_or_default();
+
             let mut used = BTreeSet::new();
             let mut templates = Vec::new();
             for (chart, _) in chart_copies(chart, &*file_system) {
@@ -173,8 +180,9 @@ impl ChartValues {
                     );
                 }
             }
+
             used.extend(templates.iter().flat_map(|text| value_paths(text)).flatten());
-            Self { source, own, used, templates, deciding: OnceLock::new() }
+            Self { source, defaults, used, templates, deciding: OnceLock::new() }
         })
     }
 
@@ -185,14 +193,20 @@ impl ChartValues {
     fn changes(&self, source: &Source, values: &Tree) -> Vec<Change> {
         let change = |(key, value): &(Arc<Tree>, Arc<Tree>)| {
             let mut touched = Touched::default();
-            let old = self.own.get(&key.text);
-            touched.add_merge(value, old, false).then(|| touched.add_text(&key.text))?;
-            let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
+            let old = self.defaults.get(&key.text);
+            if !touched.add_merge(value, old, false) {
+                return None;
+            }
+            touched.add_text(&key.text);
+
             let deciding: Vec<_> = self.deciding().iter().filter(|path| path.is_subset(&touched.0)).collect();
-            let is_opaque = deciding.iter().any(|path| path.iter().all(|name| guarantee_key(name).is_none()));
+            let decides_unnamed_key =
+                deciding.iter().any(|path| path.iter().all(|name| guarantee_key(name).is_none()));
             let adds_connector = touched.0.iter().any(|name| mentions(name, "connectorclass"))
-                || mentions(&key.text, "connector") && touched.0.contains("class");
-            let is_opaque = is_opaque || adds_connector;
+                || (mentions(&key.text, "connector") && touched.0.contains("class"));
+            let is_opaque = decides_unnamed_key || adds_connector;
+
+            let old = Vec::from_iter(old.map(|old| place(&self.source, old.span())));
             Some(Change {
                 at: place(source, key.span().cover(value.span())),
                 noun: "values override",
@@ -245,6 +259,7 @@ fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
             }
             awaits_value =
                 if line.contains("name:") { has_key } else { awaits_value && !line.contains("value") };
+
             for action in actions(line) {
                 match TemplateAction::of(action) {
                     TemplateAction::Open if action.starts_with("if") || action.starts_with("range") => {
@@ -252,7 +267,9 @@ fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
                     }
                     TemplateAction::Open => conditions.push(Vec::new()),
                     TemplateAction::Else => {
-                        conditions.last_mut().into_iter().for_each(|lines| lines.push(line));
+                        if let Some(lines) = conditions.last_mut() {
+                            lines.push(line);
+                        }
                     }
                     TemplateAction::End => drop(conditions.pop()),
                     _ => {}
@@ -260,6 +277,8 @@ fn deciding_paths(templates: &[String]) -> Vec<BTreeSet<String>> {
             }
         }
     }
+
+    // Follow the variables and named templates of those settings to the lines that define them.
     let mut followed = BTreeSet::new();
     while let Some(line) = pending.pop() {
         let names = actions(line).flat_map(|action| action.split([' ', '(', ')', '|', ',']));
@@ -288,11 +307,13 @@ fn defining_lines<'t>(template: &'t str, name: &str) -> Vec<&'t str> {
             .flat_map(str::lines)
             .collect();
     }
+
     let is_reassigned = template.contains(&format!("{name} = "));
     let defines = |action: &str| {
-        action.split_once('=').is_some_and(|(left, right)| {
-            left.contains(name) || left.starts_with("$_") && right.contains(name)
-        }) || is_reassigned && action.contains("if ")
+        let assigns = action.split_once('=').is_some_and(|(left, right)| {
+            left.contains(name) || (left.starts_with("$_") && right.contains(name))
+        });
+        assigns || (is_reassigned && action.contains("if "))
     };
     template.lines().filter(|line| actions(line).any(defines)).collect()
 }

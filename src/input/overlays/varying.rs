@@ -67,7 +67,19 @@ impl<'a> Action<'a> {
     }
 
     fn defined_name(&self) -> Option<&'a str> {
-        strings(self.code).next().filter(|_| self.keyword() == "define")
+        let name = strings(self.code).next()?;
+        (self.keyword() == "define").then_some(name)
+    }
+
+    /// Whether the action's output is only the value of `key`, rather than a name, a block or encoded text.
+    fn is_value_of(&self, key: &str, is_input: bool) -> bool {
+        let is_input_field = |word: &str| word == "name" || is_listed(word, INPUT_FIELDS);
+        if self.is_block() || (is_input && words(key).last().is_some_and(is_input_field)) {
+            return false;
+        }
+        self.assigned_variable().is_none()
+            && !key.trim().is_empty()
+            && !mentions(self.code, "b64enc indent toyaml tojson")
     }
 }
 
@@ -92,25 +104,31 @@ impl<'a> Template<'a> {
         while let Some((before, rest)) = text[literal.len()..].split_once("{{") {
             let is_padding = |c: char| c == '-' || c.is_whitespace();
             let rest = rest.trim_start_matches(is_padding);
-            let comment = rest.starts_with("/*").then(|| rest.find("*/")).flatten().unwrap_or(0);
+            let comment = if rest.starts_with("/*") { rest.find("*/").unwrap_or(0) } else { 0 };
             let Some(length) = rest[comment..].find("}}").map(|at| comment + at) else { break };
             let start = text.len() - rest.len();
             literal.push_str(before);
             literal.push_str(&" ".repeat(start + length + 2 - literal.len()));
+
             let code = if comment > 0 { "" } else { rest[..length].trim_end_matches(is_padding) };
             let action = Action { code, range: start..start + code.len() };
             match TemplateAction::of(code) {
                 TemplateAction::Open => open.push(vec![actions.len()]),
                 TemplateAction::Else => {
-                    open.last_mut().into_iter().for_each(|block| block.push(actions.len()));
+                    if let Some(block) = open.last_mut() {
+                        block.push(actions.len());
+                    }
                 }
                 TemplateAction::End => {
-                    open.pop().into_iter().flatten().for_each(|index| actions[index].range.end = start);
+                    for index in open.pop().unwrap_or_default() {
+                        actions[index].range.end = start;
+                    }
                 }
                 _ => {}
             }
             actions.push(action);
         }
+
         literal.push_str(&text[literal.len()..]);
         let is_values = !literal.lines().any(|line| line.starts_with("apiVersion:"))
             && actions.iter().all(|action| action.defined_name().is_none());
@@ -119,56 +137,69 @@ impl<'a> Template<'a> {
 
     /// Returns the outermost actions that vary. Adds the named templates and values keys with such a value to `helpers`.
     fn varying(&self, helpers: &mut HashSet<&'a str>) -> Vec<&Action<'a>> {
-        let mut found = Vec::<&Action<'_>>::new();
+        let mut outermost = Vec::<&Action<'_>>::new();
         let mut variables = HashSet::new();
         let mut helper = None;
         for action in &self.actions {
             if let Some(name) = action.defined_name() {
                 let has_keys =
-                    || [": ", ":\n", "="].iter().any(|end| self.literal[action.range.clone()].contains(end));
-                helper = Some((name, action.range.end)).filter(|_| !has_keys());
+                    [": ", ":\n", "="].iter().any(|end| self.literal[action.range.clone()].contains(end));
+                helper = if has_keys { None } else { Some((name, action.range.end)) };
                 variables.clear();
                 continue;
             }
+
+            let is_compared_namespace = |name: &str| {
+                name.ends_with(".Release.Namespace")
+                    && action.names().any(|other| is_listed(other, COMPARISONS))
+            };
+            let is_varying_value = |name: &str| {
+                name.contains("Values.") && name.rsplit('.').next().is_some_and(|key| helpers.contains(key))
+            };
             let varies = |name: &str| {
                 is_listed(name, FUNCTIONS)
                     || name.contains(".Capabilities.")
-                    || name.ends_with(".Release.Namespace")
-                        && action.names().any(|other| is_listed(other, COMPARISONS))
-                    || name.contains("Values.")
-                        && name.rsplit('.').next().is_some_and(|key| helpers.contains(key))
+                    || is_compared_namespace(name)
+                    || is_varying_value(name)
                     || FIELDS.iter().any(|field| name.ends_with(field))
                     || name.split('.').next().is_some_and(|variable| variables.contains(variable))
             };
-            let is_nested = found.last().is_some_and(|outer| outer.range.contains(&action.range.start));
-            if is_nested
+            let is_nested = outermost.last().is_some_and(|outer| outer.range.contains(&action.range.start));
+            let is_varying = is_nested
                 || action.names().any(varies)
-                || strings(action.code).any(|name| helpers.contains(name))
-            {
-                variables.extend(action.assigned_variable().filter(|name| *name != "$_"));
-                helpers.extend(helper.filter(|(_, end)| action.range.start < *end).map(|(name, _)| name));
-                match action.changed_map() {
-                    Some(map) if map.contains(".Values") => helpers.extend(strings(action.code).next()),
-                    map => variables.extend(map.filter(|map| map.starts_with('$') && *map != "$")),
-                }
-                if self.is_values {
-                    let key = self
-                        .parents(action)
-                        .next()
-                        .filter(|key| !is_listed(key, "name value") && !is_secret_key(key));
-                    helpers.extend(key);
-                }
-                found.extend((!is_nested).then_some(action));
+                || strings(action.code).any(|name| helpers.contains(name));
+            if !is_varying {
+                continue;
+            }
+
+            // Whatever the action assigns, defines or changes varies too.
+            variables.extend(action.assigned_variable().filter(|name| *name != "$_"));
+            helpers.extend(helper.filter(|(_, end)| action.range.start < *end).map(|(name, _)| name));
+            match action.changed_map() {
+                Some(map) if map.contains(".Values") => helpers.extend(strings(action.code).next()),
+                map => variables.extend(map.filter(|map| map.starts_with('$') && *map != "$")),
+            }
+            if self.is_values {
+                let key = self
+                    .parents(action)
+                    .next()
+                    .filter(|key| !is_listed(key, "name value") && !is_secret_key(key));
+                helpers.extend(key);
+            }
+
+            if !is_nested {
+                outermost.push(action);
             }
         }
-        found
+        outermost
     }
 
     /// Returns the keys below which an action's output appears, innermost first.
     fn parents(&self, action: &Action<'_>) -> impl Iterator<Item = &'a str> {
         let indent = |line: &str| line.len() - line.trim_start_matches([' ', '-']).len();
         let before = &self.text[..action.range.start];
-        let own = &self.literal[before.rfind('\n').map_or(0, |at| at + 1)..before.len()];
+        let line_start = &self.literal[before.rfind('\n').map_or(0, |at| at + 1)..before.len()];
+
         let block = self.text[action.range.clone()].lines().zip(self.literal[action.range.clone()].lines());
         let written =
             block.skip(1).find(|(_, literal)| !literal.trim().is_empty()).map(|(line, _)| indent(line));
@@ -176,8 +207,14 @@ impl<'a> Template<'a> {
             words(&self.text[action.range.clone()]).skip_while(|word| !word.ends_with("indent")).nth(1);
         // A list may be indented as far as its key.
         let piped = piped.and_then(|width| width.parse::<usize>().ok()).map(|width| width.saturating_add(1));
-        let limit = written.or(piped).filter(|_| own.trim().is_empty()).unwrap_or(usize::MAX);
-        let mut limit = if own.trim_start().starts_with('#') { 0 } else { limit };
+
+        let mut limit = if line_start.trim().is_empty() {
+            written.or(piped).unwrap_or(usize::MAX)
+        } else if line_start.trim_start().starts_with('#') {
+            0
+        } else {
+            usize::MAX
+        };
         before.lines().rev().take_while(|line| !line.contains("define \"")).filter_map(move |line| {
             let key = line[indent(line)..].split_once(':')?.0;
             (indent(line) < limit && !key.starts_with(['{', '#'])).then(|| {
@@ -193,13 +230,17 @@ impl<'a> Template<'a> {
         let block = &self.literal[action.range.clone()];
         let parents: Vec<_> = self.parents(action).collect();
         let is_fragment = !self.is_values && !parents.iter().any(|key| is_listed(key, "metadata spec"));
-        parents.iter().any(|key| is_listed(key, INPUT_FIELDS))
-            || [key, block].iter().any(|text| text.contains("name:") && text.contains("value:"))
-            || self.is_values
+        let may_be_input_in_values = || {
+            self.is_values
                 && !parents.iter().any(|key| mentions(key, "annotations labels name"))
                 && !key.trim().is_empty()
                 && !key.contains('#')
-            || is_fragment && block.lines().any(|line| line.trim_start().starts_with([':', '=']))
+        };
+
+        parents.iter().any(|key| is_listed(key, INPUT_FIELDS))
+            || [key, block].iter().any(|text| text.contains("name:") && text.contains("value:"))
+            || may_be_input_in_values()
+            || (is_fragment && block.lines().any(|line| line.trim_start().starts_with([':', '='])))
     }
 
     /// Whether an action emits a key that is computed or is not a credential. All keys of a Secret that
@@ -213,8 +254,10 @@ impl<'a> Template<'a> {
                 || text.contains(&format!("${{{name}"))
                 || text.split("- name:").any(|variable| reads_key(variable) && names_setting(variable))
         };
-        let is_credential =
-            |name: &str| is_secret_key(name) || is_generated && !texts.iter().any(|text| is_used(name, text));
+        let is_credential = |name: &str| {
+            is_secret_key(name) || (is_generated && !texts.iter().any(|text| is_used(name, text)))
+        };
+
         let lines = self.key_at(action.range.start).lines().chain(self.literal[action.range.clone()].lines());
         let names: Vec<_> = lines
             .map(str::trim)
@@ -229,6 +272,7 @@ impl<'a> Template<'a> {
                 })
             })
             .collect();
+
         if names.is_empty() {
             let first = self.actions.partition_point(|other| other.range.start < action.range.start);
             let mut inner =
@@ -271,7 +315,7 @@ impl<'a> Template<'a> {
             above.trim_end().ends_with(':') && rest.lines().next().is_none_or(|rest| rest.trim().is_empty())
         };
         let continues = self.literal[offset - line.len()..].trim_start().starts_with("value")
-            || line.trim().is_empty() && is_open_key();
+            || (line.trim().is_empty() && is_open_key());
         if continues { &before[previous..] } else { line }
     }
 }
@@ -281,7 +325,7 @@ fn names_setting(text: &str) -> bool {
     let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
     let mut names = lines.flat_map(words).filter(|word| !is_secret_key(word));
     text.contains("kind: KafkaConnect")
-        || names.any(|name| has_client_settings(name) || name != "retries" && guarantee_key(name).is_some())
+        || names.any(|name| has_client_settings(name) || (name != "retries" && guarantee_key(name).is_some()))
 }
 
 /// The texts of a chart's templates and values files, prepared for rendering.
@@ -307,15 +351,8 @@ pub(crate) fn varying_mention(text: &str, variable: &str) -> Option<usize> {
 
 pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
     let templates: Vec<_> = texts.iter().map(|text| Template::parse(text)).collect();
-    let mut helpers = HashSet::new();
-    let mut varying = Vec::new();
-    for _ in 0..MAX_CALL_DEPTH {
-        let known = helpers.len();
-        varying = templates.iter().map(|template| template.varying(&mut helpers)).collect();
-        if helpers.len() == known {
-            break;
-        }
-    }
+    let varying = varying_actions(&templates);
+
     let insertions = std::cell::LazyCell::new(|| insertions(&templates));
     let uses_kafka =
         std::cell::LazyCell::new(|| texts.iter().any(|text| mentions(text, "kafka bootstrap broker")));
@@ -324,7 +361,7 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
         let mut pending = vec![code];
         while let Some(text) = pending.pop() {
             // A named template with a whole workload may pass its arguments on under any name.
-            if names_setting(text) || text != code && text.contains("containers:") {
+            if names_setting(text) || (text != code && text.contains("containers:")) {
                 return true;
             }
             let values = words(text).filter_map(|word| Some(&word[word.find(".Values.")?..]));
@@ -333,6 +370,7 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
         }
         false
     };
+
     let mut masked = MaskedChart::default();
     for (index, (template, actions)) in templates.iter().zip(varying).enumerate() {
         let text = template.text;
@@ -343,32 +381,26 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
             let key = template.key_at(action.range.start);
             let is_assignment = action.assigned_variable().is_some();
             let is_input = !is_assignment && template.is_input(action) && template.emits_key(action, texts);
-            let is_value = !action.is_block()
-                && !words(key)
-                    .last()
-                    .is_some_and(|last| is_input && (last == "name" || is_listed(last, INPUT_FIELDS)))
-                && !is_assignment
-                && !key.trim().is_empty()
-                && !mentions(action.code, "b64enc indent toyaml tojson");
-            let loads_variables =
-                [key, &text[action.range.clone()]].iter().any(|part| part.contains("envFrom"));
-            if is_value {
+            let code = &text[action.range.clone()];
+
+            // A varying value that a client may get becomes an unknown one.
+            if action.is_value_of(key, is_input) {
                 let name = key.rsplit_once([':', '=']).map_or(key, |(name, _)| name);
-                if is_input
-                    || names_setting(name)
-                    || mentions(name, SETTING_WORDS) && !words(name).any(is_secret_key)
-                {
+                let resembles_setting = || mentions(name, SETTING_WORDS) && !words(name).any(is_secret_key);
+                if is_input || names_setting(name) || resembles_setting() {
                     parts.extend(
                         [&text[done..action.range.start], "`", UNKNOWN, "`"].map(|part| (part, true)),
                     );
                     done = action.range.end;
                 }
-            } else if is_input
-                && (*uses_kafka || loads_variables)
-                && !text[action.range.clone()].contains("kind: Job")
-                || names_setting(key)
-                || inserts_setting(&text[action.range.clone()])
-            {
+                continue;
+            }
+
+            // In `without_choices`, a varying choice gets a `fail` before it, or empties its template.
+            let loads_variables = key.contains("envFrom") || code.contains("envFrom");
+            let may_reach_client =
+                is_input && (*uses_kafka || loads_variables) && !code.contains("kind: Job");
+            if may_reach_client || names_setting(key) || inserts_setting(code) {
                 masked
                     .first_choice
                     .get_or_insert_with(|| (index, text[..action.range.start].lines().count()));
@@ -382,30 +414,51 @@ pub(crate) fn mask_varying_values(texts: &[&str]) -> MaskedChart {
                 has_choice = true;
             }
         }
+
         parts.push((&text[done..], true));
         masked.texts.push(parts.iter().filter(|(_, is_real)| *is_real).map(|(part, _)| *part).collect());
         let is_resource =
             !template.is_values && template.actions.iter().all(|action| action.defined_name().is_none());
-        let kept = parts.iter().filter(|_| !(has_choice && is_resource));
-        masked.without_choices.push(kept.map(|(part, _)| *part).collect());
+        let kept = if has_choice && is_resource {
+            String::new()
+        } else {
+            parts.iter().map(|(part, _)| *part).collect()
+        };
+        masked.without_choices.push(kept);
     }
     masked
 }
 
+/// Returns the varying actions of each template. It repeats the search until no further named template or value varies.
+fn varying_actions<'t, 'a>(templates: &'t [Template<'a>]) -> Vec<Vec<&'t Action<'a>>> {
+    let mut helpers = HashSet::new();
+    let mut varying = Vec::new();
+    for _ in 0..MAX_CALL_DEPTH {
+        let helpers_before = helpers.len();
+        varying = templates.iter().map(|template| template.varying(&mut helpers)).collect();
+        if helpers.len() == helpers_before {
+            break;
+        }
+    }
+    varying
+}
+
 /// Returns the text of each named template, and of each value by a path such as `.Values.env`.
 fn insertions<'a>(templates: &[Template<'a>]) -> HashMap<String, Vec<&'a str>> {
-    let mut found = HashMap::<_, Vec<_>>::new();
+    let mut by_name = HashMap::<_, Vec<_>>::new();
     for Template { text, actions, .. } in templates {
         for (name, action) in actions.iter().filter_map(|action| Some((action.defined_name()?, action))) {
-            found.entry(name.to_owned()).or_default().push(&text[action.range.clone()]);
+            by_name.entry(name.to_owned()).or_default().push(&text[action.range.clone()]);
         }
+
         let roots = strict_yaml::parse(text.as_bytes()).unwrap_or_default();
         let mut pending: Vec<_> = roots.iter().map(|root| (".Values".to_owned(), root)).collect();
         while let Some((path, node)) = pending.pop() {
-            let fields = node.fields().filter(|_| path.len() < MAX_KEY_BYTES);
-            pending.extend(fields.map(|(key, value)| (format!("{path}.{key}"), value)));
-            found.entry(path).or_default().extend(text.get(node.span().start..node.span().end));
+            if path.len() < MAX_KEY_BYTES {
+                pending.extend(node.fields().map(|(key, value)| (format!("{path}.{key}"), value)));
+            }
+            by_name.entry(path).or_default().extend(text.get(node.span().start..node.span().end));
         }
     }
-    found
+    by_name
 }

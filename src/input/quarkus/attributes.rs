@@ -4,8 +4,8 @@ use crate::{input::config_source::audit::SMALLRYE, kafka::KeyId};
 
 /// Whether an attribute is for the connector rather than for the client.
 pub(super) fn is_for_connector(name: &str) -> bool {
-    is_audited(name) && KeyId::named(name).is_none()
-        || CONNECTOR_PREFIXES.iter().any(|start| name.starts_with(start))
+    let is_connector_attribute = is_audited(name) && KeyId::named(name).is_none();
+    is_connector_attribute || CONNECTOR_PREFIXES.iter().any(|start| name.starts_with(start))
 }
 
 /// Whether a name looks like one of the connector's own, unlike the keys of clients and serializers.

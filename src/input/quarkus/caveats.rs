@@ -44,12 +44,18 @@ fn resend_caveat(draft: &ClientDraft, prefixes: &[&str], environment: &Environme
     let in_flight = value("max-inflight-messages", "1024");
     let waits = value("waitForWriteCompletion", "true");
     let retries = draft.winning_setting("retries").map(known_text);
-    if in_flight.as_deref() == Some("1") && waits.as_deref() == Some("true") || retries == Some(Some("0")) {
+
+    let waits_for_each_record = in_flight.as_deref() == Some("1") && waits.as_deref() == Some("true");
+    if waits_for_each_record || retries == Some(Some("0")) {
         return None;
     }
+
     let channel = prefixes.last()?;
     let mut remedy = format!("{channel}.max-inflight-messages=1");
-    remedy.extend((waits.as_deref() != Some("true")).then_some(" and waitForWriteCompletion=true"));
+    if waits.as_deref() != Some("true") {
+        remedy.push_str(" and waitForWriteCompletion=true");
+    }
+
     let reason = "the connector sends a failed record again while later ones go ahead";
     let caveat = Caveat { remedy: Some(remedy), ..Caveat::new(DeliveryGuarantee::Ordered, reason, None) };
     Some(if draft.winning_setting("transactional.id").is_some() {

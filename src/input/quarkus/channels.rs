@@ -25,7 +25,10 @@ pub(super) struct Channel<'a> {
 
 impl<'a> Channel<'a> {
     pub(super) fn attribute(&self, name: &str) -> Option<PropertyDefinition<'a>> {
-        self.definitions.iter().rfind(|found| found.property.name_after(&self.prefix) == name).copied()
+        self.definitions
+            .iter()
+            .rfind(|definition| definition.property.name_after(&self.prefix) == name)
+            .copied()
     }
 
     fn attribute_text(&self, name: &str, environment: &Environment) -> Option<String> {
@@ -42,8 +45,8 @@ impl<'a> Channel<'a> {
     }
 
     fn has_kafka_key(&self) -> bool {
-        let keys = self.definitions.iter().map(|found| found.property.name_after(&self.prefix));
-        keys.into_iter().any(|key| KeyId::named(&key.trim_matches('"').replace('_', ".")).is_some())
+        let mut keys = self.definitions.iter().map(|definition| definition.property.name_after(&self.prefix));
+        keys.any(|key| KeyId::named(&key.trim_matches('"').replace('_', ".")).is_some())
     }
 }
 
@@ -76,11 +79,11 @@ pub(super) fn has_in_memory_channel(environment: &Environment) -> bool {
     })
 }
 
-/// Returns those of the `declared` channels that Quarkus attaches to its only connector, except the `known` ones.
+/// Returns those of the `declared` channels that Quarkus attaches to its only connector, except the `bound` ones.
 pub(super) fn find_attached<'a>(
     environment: &'a Environment,
     declared: &'a [(ClientKind, String)],
-    known: &[Channel<'_>],
+    bound: &[Channel<'_>],
 ) -> Vec<Channel<'a>> {
     let is_off = ["messaging", "reactive-messaging"].iter().any(|name| {
         environment.text(&format!("quarkus.{name}.auto-connector-attachment")).as_deref() == Some("false")
@@ -89,13 +92,15 @@ pub(super) fn find_attached<'a>(
         return Vec::new();
     }
     let Some(&first) = environment.all_definitions().first() else { return Vec::new() };
+
     let mut configured = configured(environment);
-    let new = declared.iter().filter(|(_, name)| known.iter().all(|channel| channel.name != name));
+    let new = declared.iter().filter(|(_, name)| bound.iter().all(|channel| channel.name != name));
     let channels = new.map(|(role, name)| (*role, name.as_str())).filter_map(|(role, name)| {
-        let (_, direction) = DIRECTIONS.iter().find(|(known, _)| *known == role)?;
+        let (_, direction) = DIRECTIONS.iter().find(|(client, _)| *client == role)?;
         let quote = if name.contains('.') { "\"" } else { "" };
         let quoted = format!("{quote}{name}{quote}");
         let prefix = format!("{direction}.{quoted}");
+
         let bare = Channel { role, name, prefix, declared: first, definitions: Vec::new() };
         let key = configured.keys().copied().find(|key| key.0 == role && key.1 == quoted);
         Some(key.and_then(|key| configured.remove(&key)).unwrap_or(bare))

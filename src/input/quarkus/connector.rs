@@ -54,23 +54,27 @@ pub(super) fn client(
 ) -> ClientDraft {
     let mut draft = ClientDraft::new(Host::Quarkus, channel.role, &channel.prefix, channel.declared);
     draft.name = Some(format!("channel {}", channel.name));
+
+    // Add the settings from the lowest to the highest priority.
     draft.settings = connector_defaults(environment, channel);
     draft.settings.extend(dev_services::registry_url(environment, versions));
     draft
         .settings
         .extend(shared.iter().filter(|setting| !is_for_other_role(&setting.key, channel.role)).cloned());
-    let mut own = client_settings(environment, &channel.definitions, &channel.prefix);
+
+    let mut channel_settings = client_settings(environment, &channel.definitions, &channel.prefix);
+    // If failed records go to a topic, the channel's producer keys are meant for `dead_letter_client`.
     if producing_strategy(environment, channel).is_some() {
-        own.retain(|setting| !is_for_other_role(&setting.key, channel.role) || !is_for_producer(setting));
+        channel_settings
+            .retain(|setting| !is_for_other_role(&setting.key, channel.role) || !is_for_producer(setting));
     }
+
     if channel.role == ClientKind::Producer {
-        let has_id = own.iter().chain(shared).any(|setting| setting.key == "transactional.id");
+        let has_id = channel_settings.iter().chain(shared).any(|setting| setting.key == "transactional.id");
         let gets_id = !has_id && code.transactional.iter().any(|name| name == channel.name);
         if has_id || gets_id {
-            own.splice(
-                ..0,
-                framework_defaults(&[("acks", "all"), ("enable.idempotence", "true")], TRANSACTIONS),
-            );
+            let defaults = [("acks", "all"), ("enable.idempotence", "true")];
+            channel_settings.splice(..0, framework_defaults(&defaults, TRANSACTIONS));
         }
         if gets_id {
             let suffix = format!("-{}", channel.name);
@@ -78,17 +82,19 @@ pub(super) fn client(
                 Some(name) => LayerValue::Known(name + &suffix),
                 None => LayerValue::Partial(vec![String::new(), suffix]),
             };
-            own.insert(0, LayerSetting::from_framework("transactional.id", id, TRANSACTIONS));
+            channel_settings.insert(0, LayerSetting::from_framework("transactional.id", id, TRANSACTIONS));
         }
     }
-    draft.settings.extend(drop_empty_values(own));
+    draft.settings.extend(drop_empty_values(channel_settings));
     finish(&mut draft, environment, channel);
+
+    // Record what the connector does on top of the client.
     draft.caveats = caveats::find(&draft, &levels(channel), environment, versions);
-    let names = channel
-        .definitions
-        .iter()
-        .map(|found| (found.property.name_after(&channel.prefix).to_owned(), found.property.file_span()));
+    let properties = channel.definitions.iter().map(|definition| definition.property);
+    let names =
+        properties.map(|property| (property.name_after(&channel.prefix).to_owned(), property.file_span()));
     draft.caveats.extend(SMALLRYE.for_unlisted(names.filter(|(name, _)| may_be_attribute(name)), versions));
+
     let strategy = levels(channel)
         .into_iter()
         .rev()
@@ -97,11 +103,12 @@ pub(super) fn client(
         draft.offset_links.push(OffsetLink { route: OffsetRoute::Channel, is_certain: false });
     }
     draft.framework_commits = Some(FrameworkCommits::seen_if(has_committing_strategy(environment, channel)));
+
     if !environment.is_fragment {
         draft.problems.extend(check_default_acks(&draft, channel));
         draft.problems.extend(check_auto_commit(&draft, channel));
     }
-    draft.replicas = draft.is_set_in_file("transactional.id").then(|| replicas(environment)).flatten();
+    draft.replicas = if draft.is_set_in_file("transactional.id") { replicas(environment) } else { None };
     draft
 }
 
@@ -114,15 +121,18 @@ fn levels<'a>(channel: &'a Channel<'_>) -> [&'a str; 3] {
 fn has_committing_strategy(environment: &Environment, channel: &Channel<'_>) -> bool {
     let mut levels = levels(channel).into_iter().rev();
     let strategy = levels.find_map(|level| environment.property(&format!("{level}.commit-strategy")));
-    strategy
-        .is_none_or(|own| known_text(&own).is_some_and(|name| !name.trim().eq_ignore_ascii_case("ignore")))
+    strategy.is_none_or(|setting| {
+        known_text(&setting).is_some_and(|name| !name.trim().eq_ignore_ascii_case("ignore"))
+    })
 }
 
 /// Returns the failure strategy of an incoming channel, if it sends the failed records to a topic.
 fn producing_strategy(environment: &Environment, channel: &Channel<'_>) -> Option<&'static str> {
-    let levels = levels(channel).into_iter().rev().filter(|_| channel.role == ClientKind::Consumer);
-    let strategy =
-        levels.map(|level| format!("{level}.failure-strategy")).find_map(|name| environment.text(&name))?;
+    if channel.role != ClientKind::Consumer {
+        return None;
+    }
+    let mut levels = levels(channel).into_iter().rev();
+    let strategy = levels.find_map(|level| environment.text(&format!("{level}.failure-strategy")))?;
     [DEAD_LETTERS, "delayed-retry-topic"].into_iter().find(|name| strategy.trim().eq_ignore_ascii_case(name))
 }
 
@@ -141,12 +151,15 @@ pub(super) fn dead_letter_client(
     let declared = channel.attribute("failure-strategy").unwrap_or(channel.declared);
     let mut draft = ClientDraft::new(Host::Quarkus, ClientKind::Producer, &channel.prefix, declared);
     draft.name = Some(format!("dead letters of channel {}", channel.name));
+
     draft.settings = framework_defaults(&[COMMON, PRODUCER].concat(), DEFAULT);
     draft.settings.push(LayerSetting::from_framework("value.serializer", LayerValue::Unknown, DEFAULT));
-    let own = drop_empty_values(client_settings(environment, &channel.definitions, &channel.prefix));
+    let channel_settings =
+        drop_empty_values(client_settings(environment, &channel.definitions, &channel.prefix));
     // The connector replaces these keys of the channel.
     let replaced = ["client.id", "interceptor.classes", "key.serializer", "value.serializer"];
-    let inherited = shared.iter().cloned().chain(own).filter(|setting| !replaced.contains(&&*setting.key));
+    let inherited =
+        shared.iter().cloned().chain(channel_settings).filter(|setting| !replaced.contains(&&*setting.key));
     let nested = [CONNECTOR, &channel.prefix].into_iter().flat_map(|level| {
         drop_empty_values(settings_with_prefix(environment, &format!("{level}.{strategy}")))
     });
@@ -156,10 +169,15 @@ pub(super) fn dead_letter_client(
             .filter(|setting| is_for_producer(setting) || setting.key.contains("registry")),
     );
     finish(&mut draft, environment, channel);
-    let own = format!("{}.{DEAD_LETTERS}", channel.prefix);
-    draft.caveats = caveats::find(&draft, &[&levels(channel)[..], &[&own]].concat(), environment, versions);
+
+    let dead_letter_prefix = format!("{}.{DEAD_LETTERS}", channel.prefix);
+    let prefixes = [&levels(channel)[..], &[&dead_letter_prefix]].concat();
+    draft.caveats = caveats::find(&draft, &prefixes, environment, versions);
     // Dead letters go through `KafkaSink` only from SmallRye 4.21.
-    draft.caveats.iter_mut().for_each(|caveat| caveat.effect = CaveatEffect::MayRemove);
+    for caveat in &mut draft.caveats {
+        caveat.effect = CaveatEffect::MayRemove;
+    }
+
     let is_recent = versions.get("quarkus").is_some_and(|version| version.client >= release!("3.7.0"));
     if strategy != DEAD_LETTERS || !is_recent {
         draft.overridden_by = Some(
@@ -173,20 +191,24 @@ pub(super) fn dead_letter_client(
 fn finish(draft: &mut ClientDraft, environment: &Environment, channel: &Channel<'_>) {
     draft.channel = Some(channel.name.into());
     draft.map = channel.prefix.splitn(4, '.').map(str::to_owned).collect();
+
     // A dotted name has priority over one with underscores, on whichever level it is set.
     let defaults_end = draft.settings.iter().take_while(|setting| setting.location().is_none()).count();
     draft.settings[defaults_end..].sort_by_key(|setting| {
         setting.rank().is_some_and(|rank| environment.levels[rank].source.file.is_none())
             || setting.location().is_none_or(|location| location.raw_key.ends_with(&setting.key))
     });
-    draft.settings.iter_mut().for_each(apply_json_conversion);
-    let for_all = || {
+    for setting in &mut draft.settings {
+        apply_json_conversion(setting);
+    }
+
+    let connector_bean = || {
         environment
             .definitions_under(CONNECTOR)
             .into_iter()
-            .rfind(|found| found.property.name_after(CONNECTOR) == "kafka-configuration")
+            .rfind(|definition| definition.property.name_after(CONNECTOR) == "kafka-configuration")
     };
-    if let Some(bean) = channel.attribute("kafka-configuration").or_else(for_all) {
+    if let Some(bean) = channel.attribute("kafka-configuration").or_else(connector_bean) {
         draft.open =
             Some(format!("{} names a bean that supplies more settings", bean.property.location.raw_key));
         let is_exposed = |key: &str| draft.winning_setting(key).is_some_and(is_global_setting);
@@ -199,20 +221,27 @@ fn finish(draft: &mut ClientDraft, environment: &Environment, channel: &Channel<
 /// transactional id.
 fn replicas(environment: &Environment) -> Option<usize> {
     let is_deployed = !environment.profiles.iter().any(|profile| profile == "dev" || profile == "test");
-    ["quarkus.kubernetes", "quarkus.openshift"].iter().filter(|_| is_deployed).find_map(|prefix| {
+    if !is_deployed {
+        return None;
+    }
+
+    ["quarkus.kubernetes", "quarkus.openshift"].iter().find_map(|prefix| {
         let variables = environment.definitions_under(&format!("{prefix}.env"));
         let sets_id =
-            variables.iter().any(|found| found.property.name.to_lowercase().contains("transactional"));
-        environment.text(&format!("{prefix}.replicas")).filter(|_| !sets_id)?.parse().ok()
+            variables.iter().any(|variable| variable.property.name.to_lowercase().contains("transactional"));
+        let count = environment.text(&format!("{prefix}.replicas"))?;
+        if sets_id { None } else { count.parse().ok() }
     })
 }
 
 /// Reports a channel that enables auto-commit without setting `commit-strategy`.
 fn check_auto_commit(draft: &ClientDraft, channel: &Channel<'_>) -> Option<Problem> {
-    let setting = draft
-        .winning_setting("enable.auto.commit")
-        .filter(|_| channel.attribute("commit-strategy").is_none())?;
-    let at = setting.location().filter(|_| known_text(setting) == Some("true"))?;
+    let setting = draft.winning_setting("enable.auto.commit")?;
+    if channel.attribute("commit-strategy").is_some() || known_text(setting) != Some("true") {
+        return None;
+    }
+
+    let at = setting.location()?;
     let problem = Problem::new(rule_id::CHANNEL_AUTO_COMMIT, &at.raw_key).with_location(at.entry());
     Some(problem.with_corrections(Correction::sets(&setting.key, Some("false"))))
 }
@@ -233,6 +262,7 @@ fn connector_defaults(environment: &Environment, channel: &Channel<'_>) -> Vec<L
     let (side, role_defaults) =
         if channel.role == ClientKind::Producer { ("producer", PRODUCER) } else { ("consumer", CONSUMER) };
     let mut settings = framework_defaults(&[COMMON, role_defaults].concat(), DEFAULT);
+
     let prefix = environment
         .text(&format!("{}.client-id-prefix", channel.prefix))
         .unwrap_or_else(|| format!("kafka-{side}-"));
@@ -241,13 +271,15 @@ fn connector_defaults(environment: &Environment, channel: &Channel<'_>) -> Vec<L
         LayerValue::Known(prefix + channel.name),
         DEFAULT,
     ));
+
     if channel.role == ClientKind::Consumer {
-        let name = environment
-            .property("quarkus.application.name")
-            .filter(|_| !environment.definitions_under("kafka").is_empty());
+        let group = match environment.property("quarkus.application.name") {
+            Some(name) if !environment.definitions_under("kafka").is_empty() => name.value,
+            _ => LayerValue::Unknown,
+        };
         settings.push(LayerSetting::from_framework(
             "group.id",
-            name.map_or(LayerValue::Unknown, |name| name.value),
+            group,
             "the application's name if any kafka.* property is set, and otherwise a random UUID",
         ));
     }
@@ -273,8 +305,9 @@ fn client_settings(
     prefix: &str,
 ) -> Vec<LayerSetting> {
     let mut settings: Vec<LayerSetting> =
-        definitions.iter().map(|found| environment.passthrough_setting(*found, prefix)).collect();
+        definitions.iter().map(|definition| environment.passthrough_setting(*definition, prefix)).collect();
     settings.retain(|setting| !is_for_connector(&setting.key) && !setting.key.contains('"'));
+
     let is_dotted = |key: &str| !key.contains('_') && key.contains(char::is_lowercase);
     for setting in settings.iter_mut().filter(|setting| prefix == "kafka" || !is_dotted(&setting.key)) {
         setting.key = setting.key.to_lowercase().replace('_', ".");
@@ -296,9 +329,13 @@ fn apply_json_conversion(setting: &mut LayerSetting) {
     let Some(text) = known_text(setting).map(str::trim) else { return };
     let is_large =
         KeyId::named(&setting.key).is_some() && text.parse::<i64>().is_ok() && text.parse::<i32>().is_err();
-    let double = text.parse::<f64>().ok().filter(|_| is_large).map(|number| format!("{number:E}"));
-    let double = double.map(|text| if text.contains('.') { text } else { text.replace('E', ".0E") });
-    setting.value = LayerValue::Known(double.unwrap_or_else(|| text.into()));
+    let converted = if is_large && let Ok(number) = text.parse::<f64>() {
+        let double = format!("{number:E}");
+        if double.contains('.') { double } else { double.replace('E', ".0E") }
+    } else {
+        text.to_owned()
+    };
+    setting.value = LayerValue::Known(converted);
 }
 
 /// Builds the Kafka Streams client, if there is one, as Quarkus's `KafkaStreamsProducer` does.
@@ -307,6 +344,7 @@ pub(super) fn streams_client(environment: &Environment) -> Option<ClientDraft> {
     let options = environment.definitions_under(OPTIONS);
     let declared =
         options.first().copied().or_else(|| environment.definitions_under("kafka-streams").pop())?;
+
     let mut streams_settings = settings_with_prefix(environment, "kafka-streams");
     for option in options {
         let key = option.property.name_after(OPTIONS).replace('-', ".");
@@ -324,6 +362,7 @@ pub(super) fn streams_client(environment: &Environment) -> Option<ClientDraft> {
             streams_settings.push(setting);
         }
     }
+
     let settings = settings_with_prefix(environment, "kafka")
         .into_iter()
         .chain(drop_empty_values(streams_settings))
@@ -339,7 +378,8 @@ pub(super) fn streams_client(environment: &Environment) -> Option<ClientDraft> {
 fn as_socket_addresses(list: &str) -> LayerValue {
     let convert = |address: &str| {
         let host = address.trim();
-        if host.is_empty() || host.contains(':') && !host.ends_with(']') {
+        let has_port = host.contains(':') && !host.ends_with(']');
+        if host.is_empty() || has_port {
             return Some(address.to_owned());
         }
         host.bytes()

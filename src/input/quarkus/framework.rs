@@ -47,6 +47,7 @@ impl Quarkus {
         if versions.get("quarkus").is_none_or(|version| releases!("2.8.0"..).contains(version.client)) {
             channels.extend(channels::find_attached(environment, &code.attachable, &channels));
         }
+
         let mut clients: Vec<ClientDraft> = channels
             .iter()
             .map(|channel| connector::client(environment, channel, &shared, code, versions))
@@ -60,32 +61,39 @@ impl Quarkus {
             client.is_unused = client.channel.as_ref().is_some_and(|name| code.is_unused(name));
         }
         clients.extend(streams);
+
         // The shared settings are checked on their own unless clients receive them all.
         let is_received = |setting: &LayerSetting| {
             clients.iter().any(|client| client.winning_setting(&setting.key).is_some())
         };
-        let are_checked = has_configured_client || !clients.is_empty() && shared.iter().all(is_received);
+        let are_checked = has_configured_client || (!clients.is_empty() && shared.iter().all(is_received));
         let first_shared =
             ["kafka", CONNECTOR].into_iter().find_map(|prefix| environment.definitions_under(prefix).pop());
-        let first_shared =
-            first_shared.filter(|_| !are_checked && !channels::has_in_memory_channel(environment));
-        if let Some(declared) =
-            first_shared.or(ignored.first().map(|(first, _)| *first)).filter(|_| !are_checked)
-        {
+        let declared = if are_checked {
+            None
+        } else if first_shared.is_some() && !channels::has_in_memory_channel(environment) {
+            first_shared
+        } else {
+            ignored.first().map(|(definition, _)| *definition)
+        };
+        if let Some(declared) = declared {
             // Beside Camel's clients, keys such as `kafka.topic.orders` are the application's own.
-            let is_own = shared.iter().all(|setting| KeyId::named(&setting.key).is_none())
+            let are_application_keys = shared.iter().all(|setting| KeyId::named(&setting.key).is_none())
                 && !environment.definitions_under("camel.component.kafka").is_empty();
             clients.push(ClientDraft {
                 settings: shared,
-                is_unused: is_own || code.used.is_some(),
+                is_unused: are_application_keys || code.used.is_some(),
                 ..ClientDraft::new(Host::Quarkus, ClientKind::Clients, "kafka", declared)
             });
         }
+
+        // An ignored property is reported on its channel's client, or else on the first client.
         for (definition, setting) in ignored {
             let owner =
                 channels.iter().rposition(|channel| definition.property.name.starts_with(&channel.prefix));
             clients[owner.unwrap_or_default()].settings.push(setting);
         }
+
         let problems = channels.iter().flat_map(|channel| problems::unknown_strategies(environment, channel));
         BoundClients { clients, problems: problems.collect() }
     }

@@ -23,9 +23,9 @@ pub(super) fn find<'a>(
 ) -> Vec<(PropertyDefinition<'a>, LayerSetting)> {
     let mut reported = HashSet::new();
     let kafka_channels: HashSet<&str> = channels.iter().map(|channel| channel.name).collect();
-    let mut all = environment.all_definitions();
-    all.sort_by_key(|found| (found.rank, found.property.location.value_span));
-    let in_names = all.into_iter().filter_map(|definition| {
+    let mut definitions = environment.all_definitions();
+    definitions.sort_by_key(|definition| (definition.rank, definition.property.location.value_span));
+    let in_names = definitions.into_iter().filter_map(|definition| {
         let name = &definition.property.name;
         let problem = check_property_name(name, &definition.property.text, &kafka_channels)?;
         // Everything below one quoted key is lost for the same reason.
@@ -34,6 +34,7 @@ pub(super) fn find<'a>(
             .then_some((definition, problem))
     });
     let in_channels = channels.iter().flat_map(|channel| check_channel(environment, channel));
+
     let setting = |(definition, problem): (PropertyDefinition<'a>, Problem)| {
         let mut setting = environment.setting(definition, "");
         if let (Some("dotted"), LayerOrigin::File(location)) = (problem.variant, &mut setting.origin) {
@@ -59,6 +60,8 @@ fn check_property_name(name: &str, value: &str, kafka_channels: &HashSet<&str>) 
     {
         return Some(renamed("prefix", format!("kafka.{}", key.name())));
     }
+
+    // A quoted key with dots does not reach the client.
     let channel = ["mp.messaging.incoming.", "mp.messaging.outgoing."]
         .iter()
         .find_map(|prefix| split_channel(name.strip_prefix(prefix)?));
@@ -72,6 +75,7 @@ fn check_property_name(name: &str, value: &str, kafka_channels: &HashSet<&str>) 
             .iter()
             .any(|prefix| unquoted.starts_with(prefix)),
     };
+
     let nested = || format!("{}: …{}", key.replace('.', ": {"), "}".repeat(key.matches('.').count()));
     let correction = Correction::moves(&unquoted, Some(value));
     is_for_kafka.then(|| ignored_property_problem("dotted", nested()).with_corrections(correction))
@@ -86,17 +90,18 @@ fn check_channel<'a>(
     channel: &Channel<'a>,
 ) -> Vec<(PropertyDefinition<'a>, Problem)> {
     const HOST_CHECK: &str = "ssl.endpoint.identification.algorithm";
-    let is_ignored = |found: &PropertyDefinition<'_>| {
-        known_text(&environment.setting(*found, HOST_CHECK)) == Some("")
+    let is_ignored = |definition: &PropertyDefinition<'_>| {
+        known_text(&environment.setting(*definition, HOST_CHECK)) == Some("")
             && environment.text(&format!("kafka.{HOST_CHECK}")).as_deref() != Some("")
     };
     let empty = channel
         .attribute(HOST_CHECK)
         .filter(is_ignored)
-        .map(|found| (found, ignored_property_problem("empty", String::new())));
+        .map(|definition| (definition, ignored_property_problem("empty", String::new())));
+
     let bare = if channel.role == ClientKind::Producer { "serializer" } else { "deserializer" };
-    let bare = channel.attribute(bare).map(|found| {
-        (found, ignored_property_problem("misspelt", format!("{}.value.{bare}", channel.prefix)))
+    let bare = channel.attribute(bare).map(|definition| {
+        (definition, ignored_property_problem("misspelt", format!("{}.value.{bare}", channel.prefix)))
     });
     empty.into_iter().chain(bare).collect()
 }
@@ -112,6 +117,7 @@ fn check_channel_names<'a>(channels: &[Channel<'a>]) -> Vec<(PropertyDefinition<
         .filter(|channel| channel.definitions.len() == 1)
         .map(|channel| (channel.role, channel.name))
         .collect();
+
     let check = |channel: &Channel<'a>| {
         let problem = |rule| Problem::for_setting(rule).with_arg("part", channel.name);
         match channel.attribute("connector") {
@@ -121,7 +127,7 @@ fn check_channel_names<'a>(channels: &[Channel<'a>]) -> Vec<(PropertyDefinition<
                 let first = channel
                     .definitions
                     .iter()
-                    .min_by_key(|found| (found.rank, found.property.location.value_span))?;
+                    .min_by_key(|definition| (definition.rank, definition.property.location.value_span))?;
                 let problem =
                     problem(rule_id::CHANNEL_WITHOUT_CONNECTOR).with_arg("meant", bare[&channel.role]);
                 Some((*first, problem.with_corrections([Correction::IGNORED_SETTINGS])))
@@ -139,15 +145,21 @@ pub(super) fn unknown_strategies(environment: &Environment, channel: &Channel<'_
         ("failure-strategy", ["fail", "ignore", "dead-letter-queue", "delayed-retry-topic"]),
         ("commit-strategy", ["latest", "ignore", "throttled", "checkpoint"]),
     ];
-    let check = |(attribute, known): (&str, [&str; 4])| {
-        let definition = channel.attribute(attribute).filter(|_| channel.role == ClientKind::Consumer)?;
+    if channel.role != ClientKind::Consumer {
+        return Vec::new();
+    }
+
+    let check = |(attribute, built_in): (&str, [&str; 4])| {
+        let definition = channel.attribute(attribute)?;
         let setting = environment.setting(definition, attribute);
         let value =
-            relaxed_name(known_text(&setting).filter(|value| !known.contains(&&*value.to_lowercase()))?);
+            relaxed_name(known_text(&setting).filter(|value| !built_in.contains(&&*value.to_lowercase()))?);
+
         let is_short_form = matches!(&*value, "dlq" | "dlt" | "deadletter" | "deadlettertopic");
-        let suggestion = known.into_iter().find(|name| {
-            is_short_form && name.starts_with("dead") || spelling::distance(&relaxed_name(name), &value) < 2
+        let suggestion = built_in.into_iter().find(|name| {
+            (is_short_form && name.starts_with("dead")) || spelling::distance(&relaxed_name(name), &value) < 2
         })?;
+
         let problem = definition.property.problem(rule_id::CHANNEL_STRATEGY_UNKNOWN);
         let problem = problem
             .with_arg("part", channel.name.escape_debug().to_string())

@@ -64,6 +64,8 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     if context.profiles.is_some() || context.is_deployed {
         return environments;
     }
+
+    // Add an environment for each other profile that the application may run with.
     let mut names = context.profiles_with_files();
     if !is_test {
         let mut files = files.clone();
@@ -78,6 +80,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     }
     let others = names.into_iter().filter(|name| !default.contains(name)).take(PROFILE_SETS.max);
     environments.extend(others.map(|name| files.activate(&[name])));
+
     // A parent only runs under its children, unless Quarkus activates it itself.
     let parents =
         environments.iter().flat_map(|environment| environment.profiles.iter().rev().skip(1).cloned());
@@ -86,6 +89,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
     environments.retain(|environment| {
         environment.profiles.last().is_none_or(|name| !parents.contains(name) || default.contains(name))
     });
+
     context.add_unmentioned_profiles(&mut environments, None, &|names| files.activate(names));
     environments
 }
@@ -96,11 +100,13 @@ impl<'a> QuarkusFiles<'a> {
         let environment = Environment { dialect: ConfigDialect::SmallRye, levels, ..Environment::default() };
         let mut files =
             Self { context, all: Vec::new(), loaded: HashSet::new(), unreadable: Vec::new(), environment };
+
         let layout = context.layout;
         if let Some(path) = &layout.single_file {
             files.add(path, 250, profile_of(&path.file_name().unwrap_or_default().to_string_lossy()));
             return files;
         }
+
         for directory in layout.classpath().rev() {
             files.add(&directory.join("META-INF/microprofile-config.properties"), 100, None);
             files.add_directory(directory, 250);
@@ -116,6 +122,7 @@ impl<'a> QuarkusFiles<'a> {
             || names.iter().filter(|name| is_application_file(name) && name.starts_with("application"));
         let main_is_yaml: Vec<bool> =
             names().filter(|name| profile_of(name).is_none()).map(|name| is_yaml(name.as_ref())).collect();
+
         for name in names().rev() {
             let is_yaml = is_yaml(name.as_ref());
             if main_is_yaml.is_empty() || main_is_yaml.contains(&is_yaml) {
@@ -135,6 +142,7 @@ impl<'a> QuarkusFiles<'a> {
     fn add_locations(&mut self, profiles: &[String]) {
         let base = self.build_environment(profiles.to_vec());
         let Some(import) = base.get(LOCATIONS).pop() else { return };
+
         let declares_import = |file: &&QuarkusFile| {
             file.sections.iter().any(|section| Arc::ptr_eq(&section.source, &base.levels[import.rank].source))
         };
@@ -143,11 +151,13 @@ impl<'a> QuarkusFiles<'a> {
             .iter()
             .find(declares_import)
             .map_or(300, |file| file.ordinal_for_profiles(profiles).unwrap_or(file.ordinal));
+
         let imports_start = self.all.len();
         if base.text(LOCATIONS).is_none() {
             self.environment
                 .record_unresolved_import(import.property, "names a location that is only known at run time");
         }
+
         let layout = self.context.layout;
         for name in base.list_value(LOCATIONS).iter().rev() {
             let is_local = !name.starts_with('/') && !name.contains(':');
@@ -163,6 +173,7 @@ impl<'a> QuarkusFiles<'a> {
                 );
             }
         }
+
         for file in &mut self.all[imports_start..] {
             file.is_conditional = base.levels[import.rank].is_profile_specific;
         }
@@ -191,6 +202,7 @@ impl<'a> QuarkusFiles<'a> {
         let properties =
             early.flat_map(|(_, file)| &file.sections).flat_map(|section| section.source.properties());
         let indexed: HashSet<String> = properties.map(|property| property.location.raw_key.clone()).collect();
+
         let late = self.all.iter_mut().enumerate().filter(|(index, file)| is_late(*index, file));
         for section in late
             .flat_map(|(_, file)| &mut file.sections)
@@ -206,6 +218,7 @@ impl<'a> QuarkusFiles<'a> {
                 property.text = String::new();
                 property.location.editable = Editable::NONE;
             }
+
             let source = |properties| Arc::new(PropertySource::new(section.source.file.clone(), properties));
             let with_values = source(kept);
             section.without_values = Some(source(lost));
@@ -261,20 +274,20 @@ impl<'a> QuarkusFiles<'a> {
             let is_specific = file.is_conditional || file.profile.is_some();
             for section in &file.sections {
                 let prefix_priority = section.profiles.iter().filter_map(priority).max();
-                if section.profiles.is_empty() || prefix_priority.is_some() {
-                    let level =
-                        Level::new(Arc::clone(&section.source), is_specific || prefix_priority.is_some());
-                    levels.extend(
-                        section
-                            .without_values
-                            .clone()
-                            .map(|source| ((0, index, None), Level::new(source, true))),
-                    );
-                    levels.push(((ordinal, index, prefix_priority), Level { prefix_priority, ..level }));
+                let is_active = section.profiles.is_empty() || prefix_priority.is_some();
+                if !is_active {
+                    continue;
                 }
+
+                if let Some(source) = &section.without_values {
+                    levels.push(((0, index, None), Level::new(Arc::clone(source), true)));
+                }
+                let level = Level::new(Arc::clone(&section.source), is_specific || prefix_priority.is_some());
+                levels.push(((ordinal, index, prefix_priority), Level { prefix_priority, ..level }));
             }
         }
         levels.sort_by_key(|(order, _)| *order);
+
         let mut environment = Environment { profiles, ..self.environment.clone() };
         environment.levels.splice(..0, levels.into_iter().map(|(_, level)| level));
         environment

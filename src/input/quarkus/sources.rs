@@ -60,9 +60,9 @@ pub(super) fn from_variables(variables: &[LayerSetting]) -> PropertySource {
     let rename = |variable: Property| Property { name: property_name(&variable.name), ..variable };
     PropertySource::from_variables(variables.iter().filter_map(Property::from_variable).map(rename).collect())
         // MicroProfile tries the exact name first, and the upper-case one last.
-        .order_spellings(|all| {
-            all.sort_by_key(|one| {
-                let name = &one.location.raw_key;
+        .order_spellings(|spellings| {
+            spellings.sort_by_key(|variable| {
+                let name = &variable.location.raw_key;
                 (name.contains('.'), name.contains(char::is_lowercase))
             });
         })
@@ -76,13 +76,14 @@ fn property_name(variable: &str) -> String {
     }
     let name = variable.to_ascii_lowercase().replace('_', ".").replace("kafka.streams.", "kafka-streams.");
     let name = name.replace("dead.letter.queue.", "dead-letter-queue.");
+
     let parts: Vec<&str> = name.splitn(32, '.').collect();
     let ["mp", "messaging", direction, rest @ ..] = &parts[..] else { return name };
-    let known = (1..rest.len()).find_map(|start| {
+    let channel_property = (1..rest.len()).find_map(|start| {
         let is_known = |attribute: &String| KeyId::named(attribute).is_some() || is_for_connector(attribute);
         let attribute =
             [".", "-"].map(|separator| rest[start..].join(separator)).into_iter().find(is_known)?;
         Some(format!("mp.messaging.{direction}.{}.{attribute}", rest[..start].join("-")))
     });
-    known.unwrap_or_else(|| name.replace("smallrye.kafka", "smallrye-kafka"))
+    channel_property.unwrap_or_else(|| name.replace("smallrye.kafka", "smallrye-kafka"))
 }

@@ -104,6 +104,7 @@ impl<'a> Binder<'a> {
         if releases.is_empty() || failures.iter().any(|failure| failure.keys.contains(name)) {
             return;
         }
+
         let trimmed = known_text(setting).filter(|text| text.trim() != *text).map(str::trim);
         let (variant, accepted) = match (kind, trimmed.map(|text| convert(kind, text))) {
             (_, Some(Converted::Value(_))) => ("spaces", String::new()),
@@ -111,11 +112,12 @@ impl<'a> Binder<'a> {
             (SpringType::Size, _) => ("size", kind.description().into()),
             _ => ("type", kind.description().into()),
         };
+
         let problem = definition.property.problem(rule_id::SPRING_VALUE_INVALID).variant(variant);
         let problem =
             problem.with_arg("accepted", accepted).with_exception("ConfigurationPropertiesBindException");
         // Unless only spaces are in the way, the user chooses the new value.
-        let correction = Correction::moves(name, trimmed.filter(|_| variant == "spaces"));
+        let correction = Correction::moves(name, if variant == "spaces" { trimmed } else { None });
         failures.push(problem.with_releases(releases).with_corrections(correction));
     }
 }

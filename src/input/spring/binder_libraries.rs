@@ -15,8 +15,8 @@ pub(super) const STREAMS_LIBRARY: &str = "streams-library";
 /// Kafka Streams itself is listed as [`STREAMS_LIBRARY`]. A module that declares none has those of its libraries.
 pub(crate) fn stream_binders(directory: &Path, files: &Files) -> BTreeSet<String> {
     let Some(module) = module_of(directory, files) else { return BTreeSet::new() };
-    let own = binders_in(&Dependencies::direct(module, files));
-    if own.is_empty() { binders_in(&Dependencies::transitive(module, files)) } else { own }
+    let direct = binders_in(&Dependencies::direct(module, files));
+    if direct.is_empty() { binders_in(&Dependencies::transitive(module, files)) } else { direct }
 }
 
 pub(crate) fn has_cloud_bus(directory: &Path, files: &Files) -> bool {

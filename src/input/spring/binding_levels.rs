@@ -56,6 +56,7 @@ impl<'a> CorrectName<'a> {
         let side = if role == ClientKind::Producer { "producer" } else { "consumer" };
         let field = path.strip_prefix(side).and_then(|rest| rest.strip_prefix('.')).unwrap_or(path);
         let name = relaxed_name(field);
+
         // The binder rejects the first two in a binding's map.
         let is_accepted =
             |key: &str| !matches!(key, "bootstrap.servers" | "group.id") && !is_for_other_role(key, role);
@@ -66,14 +67,16 @@ impl<'a> CorrectName<'a> {
                 field: key,
             });
         }
+
         let is_client_setting = field.strip_prefix("configuration.").is_some_and(is_accepted);
-        let level = if name == "destination" || name == "group" && role == ClientKind::Consumer {
+        let is_consumer_group = role == ClientKind::Consumer && name == "group";
+        let is_producer_option =
+            role == ClientKind::Producer && matches!(&*name, "batchtimeout" | "compressiontype" | "sync");
+        let level = if name == "destination" || is_consumer_group {
             format!("{STREAM}.bindings.{binding}")
         } else if common_properties(role).contains(&&*name) {
             format!("{STREAM}.bindings.{binding}.{side}")
-        } else if is_client_setting
-            || kafka_binding_properties(role).contains(&&*name)
-            || role == ClientKind::Producer && matches!(&*name, "batchtimeout" | "compressiontype" | "sync")
+        } else if is_client_setting || kafka_binding_properties(role).contains(&&*name) || is_producer_option
         {
             format!("{KAFKA}.bindings.{binding}.{side}")
         } else {
@@ -87,24 +90,25 @@ impl<'a> CorrectName<'a> {
 pub(super) fn check_levels(binder: &Binder<'_>, binding: &Binding<'_>) -> Vec<Problem> {
     let Some(name) = &binding.name else { return Vec::new() };
     let environment = binder.environment;
-    let mut found = Vec::new();
+    let mut misplaced = Vec::new();
     for parent in [STREAM, KAFKA, "spring.cloud.stream.kafka.binder"] {
         let prefix = format!("{parent}.bindings.{name}");
         for definition in environment.definitions_under(&prefix) {
-            let correct = CorrectName::of(name, binding.role, definition.property.name_after(&prefix));
-            let correct = correct.filter(|correct| {
-                is_ignored(environment, definition, correct)
-                    && !(correct.level.starts_with(KAFKA) && may_use_streams_binder(binder))
-            });
-            found.extend(correct.map(|correct| (definition, correct)));
+            let path = definition.property.name_after(&prefix);
+            if let Some(correct) = CorrectName::of(name, binding.role, path)
+                && is_ignored(environment, definition, &correct)
+                && !(correct.level.starts_with(KAFKA) && may_use_streams_binder(binder))
+            {
+                misplaced.push((definition, correct));
+            }
         }
     }
 
-    let mut problems = group_into_problems(rule_id::BINDING_SETTING_MISPLACED, found);
+    let mut problems = group_into_problems(rule_id::BINDING_SETTING_MISPLACED, misplaced);
     // A block that is indented too far belongs to another binding.
     let own_level = format!(".bindings.{name}.");
     let corrections = problems.iter_mut().flat_map(|problem| &mut problem.corrections);
-    for correction in corrections.filter(|one| !one.key.contains(&own_level)) {
+    for correction in corrections.filter(|correction| !correction.key.contains(&own_level)) {
         correction.receiver = Receiver::Other;
     }
     problems
@@ -112,7 +116,7 @@ pub(super) fn check_levels(binder: &Binder<'_>, binding: &Binding<'_>) -> Vec<Pr
 
 /// Reports `bindings` and `kafka` under `default`, which only has the properties of a single binding.
 pub(super) fn check_default_block(environment: &Environment) -> Vec<Problem> {
-    let mut found = Vec::new();
+    let mut misplaced = Vec::new();
     for (block, parent) in [("bindings", STREAM), ("kafka", KAFKA)] {
         let prefix = format!("{STREAM}.default.{block}");
         for definition in environment.definitions_under(&prefix) {
@@ -124,25 +128,29 @@ pub(super) fn check_default_block(environment: &Environment) -> Vec<Problem> {
                 }
                 _ => continue,
             };
+
             let correct = CorrectName { level, field };
-            found.extend(is_ignored(environment, definition, &correct).then_some((definition, correct)));
+            if is_ignored(environment, definition, &correct) {
+                misplaced.push((definition, correct));
+            }
         }
     }
-    group_into_problems(rule_id::BINDING_SETTING_MISPLACED, found)
+    group_into_problems(rule_id::BINDING_SETTING_MISPLACED, misplaced)
 }
 
 /// Creates a problem for each misplaced property. Those of a YAML block that move together are one problem.
 pub(super) fn group_into_problems(
     rule: &'static str,
-    mut found: Vec<(PropertyDefinition<'_>, CorrectName<'_>)>,
+    mut misplaced: Vec<(PropertyDefinition<'_>, CorrectName<'_>)>,
 ) -> Vec<Problem> {
-    found.sort_by_key(|(definition, _)| (definition.rank, definition.property.location.value_span));
-    let blocks = found.chunk_by(|(first, first_name), (next, next_name)| {
+    misplaced.sort_by_key(|(definition, _)| (definition.rank, definition.property.location.value_span));
+    let blocks = misplaced.chunk_by(|(first, first_name), (next, next_name)| {
         first.property.location.entry().document().syntax() == Syntax::Yaml
             && (first.rank, &first_name.level) == (next.rank, &next_name.level)
             && first.property.name.strip_suffix(first_name.field)
                 == next.property.name.strip_suffix(next_name.field)
     });
+
     let problems = blocks.map(|block| {
         let (first, CorrectName { level, field }) = &block[0];
         let keys = block.iter().map(|(definition, _)| definition.property.name.clone()).collect();

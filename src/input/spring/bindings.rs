@@ -35,8 +35,8 @@ impl Binding<'_> {
     /// Returns the prefixes of the binding's Kafka properties, the winner last.
     pub(super) fn scopes(&self) -> Vec<String> {
         let side = if self.role == ClientKind::Producer { "producer" } else { "consumer" };
-        let own = self.name.as_ref().map(|name| format!("{KAFKA}.bindings.{name}.{side}"));
-        [format!("{KAFKA}.default.{side}")].into_iter().chain(own).collect()
+        let binding_scope = self.name.as_ref().map(|name| format!("{KAFKA}.bindings.{name}.{side}"));
+        [format!("{KAFKA}.default.{side}")].into_iter().chain(binding_scope).collect()
     }
 
     /// Returns the winning definition of one of the binding's Kafka properties, and its relaxed value if known.
@@ -72,14 +72,16 @@ pub(super) fn group_by_binder<'a>(
     let has_binder = versions.stream_binders.contains("kafka");
     let uses_stream = has_binder || !environment.definitions_under(STREAM).is_empty();
     let in_code = if uses_stream { CodeBindings::of(environment, code) } else { CodeBindings::default() };
-    let found = named_bindings(environment, &in_code);
+    let named = named_bindings(environment, &in_code);
+
     // Of the two Kafka binders, only this one serves message channels.
     let serves_channels = has_binder
         && versions.stream_binders.iter().all(|name| name.starts_with("kafka") || name == STREAMS_LIBRARY);
     let default_binder = default_binder(environment);
     let is_only_binder = is_kafka_implicit_binder(environment, versions);
+
     let mut binders: BTreeMap<Option<String>, Vec<Binding<'_>>> = BTreeMap::new();
-    for ((role, name), definitions) in group_by_key(found) {
+    for ((role, name), definitions) in group_by_key(named) {
         let binder =
             environment.text(&format!("{STREAM}.bindings.{name}.binder")).or_else(|| default_binder.clone());
         let is_kafka = match &binder {
@@ -88,29 +90,31 @@ pub(super) fn group_by_binder<'a>(
             }
             None => {
                 is_only_binder
-                    || serves_channels && in_code.role_of(&name).is_some()
+                    || (serves_channels && in_code.role_of(&name).is_some())
                     || !environment.definitions_under(&format!("{KAFKA}.bindings.{name}")).is_empty()
             }
         };
-        if is_kafka {
-            let binder = binder.filter(|binder| {
-                !environment.definitions_under(&format!("{BINDERS}.{binder}.environment")).is_empty()
-            });
-            let is_dynamic = in_code.has_dynamic_output && name == DYNAMIC_OUTPUT;
-            binders.entry(binder).or_default().push(Binding {
-                is_dynamic,
-                is_unused: in_code.lacks(&name)
-                    && !definitions.iter().any(|one| environment.levels[one.rank].is_from_library),
-                name: (!is_dynamic).then_some(name),
-                role,
-                declared: definitions[0],
-            });
+        if !is_kafka {
+            continue;
         }
+
+        let binder = binder.filter(|binder| {
+            !environment.definitions_under(&format!("{BINDERS}.{binder}.environment")).is_empty()
+        });
+        let is_dynamic = in_code.has_dynamic_output && name == DYNAMIC_OUTPUT;
+        let is_unused = in_code.lacks(&name)
+            && !definitions.iter().any(|definition| environment.levels[definition.rank].is_from_library);
+        binders.entry(binder).or_default().push(Binding {
+            is_dynamic,
+            is_unused,
+            name: (!is_dynamic).then_some(name),
+            role,
+            declared: definitions[0],
+        });
     }
-    let unnamed = unnamed_bindings(
-        environment,
-        &binders.values().flatten().map(|binding| binding.role).collect::<Vec<_>>(),
-    );
+
+    let named_roles: Vec<_> = binders.values().flatten().map(|binding| binding.role).collect();
+    let unnamed = unnamed_bindings(environment, &named_roles);
     binders
         .entry(None)
         .or_default()
@@ -142,8 +146,9 @@ impl CodeBindings {
             let bindings = if function.is_streams { &mut streams } else { &mut channels };
             bindings.extend(function.bindings(environment));
         }
-        let adds_clients = |found: &PropertyDefinition<'_>| {
-            let name = relaxed_name(&found.property.name);
+
+        let adds_clients = |definition: &PropertyDefinition<'_>| {
+            let name = relaxed_name(&definition.property.name);
             ["putbindings", "source", "transactionidprefix", "routing.enabled"]
                 .iter()
                 .any(|end| name.ends_with(end))
@@ -156,6 +161,7 @@ impl CodeBindings {
             && functions.iter().all(Option::is_some)
             && environment.unresolved.is_empty()
             && !definitions.iter().any(adds_clients);
+
         let missing_sides = functions.iter().flatten().filter_map(|function| {
             let side = match (function.has_input, function.has_output) {
                 (true, false) if !code.has_dynamic_output => "out",
@@ -163,11 +169,12 @@ impl CodeBindings {
                 _ => return None,
             };
             let name = format!("{}-{side}-0", function.name);
-            let may_declare = |found: &PropertyDefinition<'_>| {
-                adds_clients(found) && found.property.text.contains(&function.name)
+            let may_declare = |definition: &PropertyDefinition<'_>| {
+                adds_clients(definition) && definition.property.text.contains(&function.name)
             };
             (!definitions.iter().any(may_declare)).then_some(name)
         });
+
         Self {
             channels,
             streams,
@@ -180,13 +187,15 @@ impl CodeBindings {
 
     /// Whether the binder is known not to create the binding called `name`.
     fn lacks(&self, name: &str) -> bool {
-        self.role_of(name).is_none()
-            && (self.is_complete && self.knows_functions && !is_further_argument(name)
-                || self.missing_sides.iter().any(|side| is_same_binding(side, name)))
+        if self.role_of(name).is_some() {
+            return false;
+        }
+        let would_be_listed = self.is_complete && self.knows_functions && !is_further_argument(name);
+        would_be_listed || self.missing_sides.iter().any(|side| is_same_binding(side, name))
     }
 
     fn role_of(&self, name: &str) -> Option<ClientKind> {
-        self.channels.iter().find(|(_, known)| is_same_binding(known, name)).map(|(role, _)| *role)
+        self.channels.iter().find(|(_, channel)| is_same_binding(channel, name)).map(|(role, _)| *role)
     }
 }
 
@@ -213,30 +222,33 @@ fn named_bindings<'a>(
     environment: &'a Environment,
     in_code: &CodeBindings,
 ) -> Vec<((ClientKind, String), PropertyDefinition<'a>)> {
-    let mut found = Vec::new();
+    let mut bindings = Vec::new();
     for prefix in [STREAM, KAFKA].map(|prefix| format!("{prefix}.bindings")) {
         for definition in environment.definitions_under(&prefix) {
             if let Some((name, attribute)) = definition.property.name_after(&prefix).split_once('.')
-                && !in_code.streams.iter().any(|(_, known)| is_same_binding(known, name))
+                && !in_code.streams.iter().any(|(_, stream)| is_same_binding(stream, name))
                 && let Some(role) = in_code.role_of(name).or_else(|| infer_binding_role(name, attribute))
             {
-                found.push(((role, name.to_owned()), definition));
+                bindings.push(((role, name.to_owned()), definition));
             }
         }
     }
+
     // An output that is configured, and that nothing else uses, is taken to be the dynamic one.
-    let has_spare_output = found
+    let has_spare_output = bindings
         .iter()
         .any(|((role, name), _)| *role == ClientKind::Producer && in_code.role_of(name).is_none());
     let dynamic = (in_code.has_dynamic_output && !has_spare_output)
         .then(|| (ClientKind::Producer, DYNAMIC_OUTPUT.to_owned()));
     for (role, name) in in_code.channels.iter().cloned().chain(dynamic) {
-        if !found.iter().any(|((known_role, known), _)| *known_role == role && is_same_binding(known, &name))
-        {
-            found.extend(anchor(environment, STREAM).map(|declared| ((role, name), declared)));
+        let is_listed = bindings.iter().any(|((listed_role, listed_name), _)| {
+            *listed_role == role && is_same_binding(listed_name, &name)
+        });
+        if !is_listed && let Some(declared) = anchor(environment, STREAM) {
+            bindings.push(((role, name), declared));
         }
     }
-    found
+    bindings
 }
 
 /// Returns the role of a binding that has a conventional name.
@@ -258,7 +270,8 @@ fn infer_binding_role(name: &str, attribute: &str) -> Option<ClientKind> {
 
 fn default_binder(environment: &Environment) -> Option<String> {
     let declared = environment.definitions_under(BINDERS);
-    let mut names = declared.iter().filter_map(|found| found.property.name_after(BINDERS).split('.').next());
+    let mut names =
+        declared.iter().filter_map(|definition| definition.property.name_after(BINDERS).split('.').next());
     let only = names.next().filter(|first| names.all(|name| name == *first)).map(str::to_owned);
     ["default.binder", "default-binder"]
         .iter()
@@ -276,12 +289,14 @@ fn is_kafka_implicit_binder(environment: &Environment, versions: &Versions) -> b
         "spring.cloud.stream.rocketmq",
         "spring.kafka.streams",
     ];
+
     let binders = &versions.stream_binders;
     let is_kafka = match binders.iter().filter(|name| *name != STREAMS_LIBRARY).count() {
-        0 => has(KAFKA) || has("spring.kafka") && !others.into_iter().any(has),
+        0 => has(KAFKA) || (has("spring.kafka") && !others.into_iter().any(has)),
         count => {
-            (binders.contains("kafka") || binders.contains(REACTIVE_BINDER)) && count == 1
-                || has(KAFKA) && binders.iter().any(|name| name.starts_with("kafka"))
+            let is_only_binder =
+                count == 1 && (binders.contains("kafka") || binders.contains(REACTIVE_BINDER));
+            is_only_binder || (has(KAFKA) && binders.iter().any(|name| name.starts_with("kafka")))
         }
     };
     is_kafka && !has("spring.cloud.stream.kafka.streams")
@@ -293,6 +308,7 @@ fn unnamed_bindings<'a>(environment: &'a Environment, named: &[ClientKind]) -> V
     for declared in environment.definitions_under(KAFKA) {
         let name = relaxed_name(declared.property.name_after(KAFKA)).replace('.', "");
         let is_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| name.starts_with(prefix));
+
         let role = if is_any(&[
             "binderproducerproperties",
             "binderrequiredacks",
@@ -309,14 +325,16 @@ fn unnamed_bindings<'a>(environment: &'a Environment, named: &[ClientKind]) -> V
         };
         roles.entry(role).or_insert(declared);
     }
+
     // Spring ignores this block, but it shows that the application uses the binder.
     if named.is_empty()
         && let Some(declared) = environment.definitions_under(&format!("{STREAM}.default.kafka")).first()
     {
         roles.entry(ClientKind::Clients).or_insert(*declared);
     }
+
     let is_specific = roles.len() > 1;
-    roles.retain(|role, _| !(named.contains(role) || *role == ClientKind::Clients && is_specific));
+    roles.retain(|role, _| !(named.contains(role) || (*role == ClientKind::Clients && is_specific)));
     roles
         .into_iter()
         .map(|(role, declared)| Binding { name: None, role, declared, is_unused: false, is_dynamic: false })

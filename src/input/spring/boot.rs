@@ -72,6 +72,7 @@ pub(super) fn kafka_properties(binder: &Binder<'_>, role: ClientKind, format: &s
     if role == ClientKind::Clients {
         return settings;
     }
+
     let role_settings = bind_section(binder, role);
     for default in role_defaults(binder, role, format) {
         if role_settings.iter().all(|setting| setting.key != default.key) {
@@ -100,8 +101,9 @@ pub(super) fn bind_section(binder: &Binder<'_>, role: ClientKind) -> Vec<LayerSe
         .environment
         .definitions_under(PREFIX)
         .into_iter()
-        .map(|found| relaxed_name(found.property.name_after(PREFIX)));
+        .map(|definition| relaxed_name(definition.property.name_after(PREFIX)));
     let names: BTreeSet<String> = written.filter(|name| role_of(name) == role).collect();
+
     let mut settings = Vec::new();
     for (name, property) in names.iter().filter_map(|name| Some((name, keys::lookup(name)?))) {
         let releases = binder.boot_releases(keys::releases(name));
@@ -109,22 +111,31 @@ pub(super) fn bind_section(binder: &Binder<'_>, role: ClientKind) -> Vec<LayerSe
         // Properties that only Spring reads are bound too, since a bad value stops the application.
         let mut bound =
             binder.bind_field_for_releases(releases, &name, property.kind, property.key.unwrap_or(&name));
-        let Some(key) = property.key.filter(|_| name != TRANSACTION_PREFIX) else { continue };
-        if matches!(key, "batch.size" | "fetch.min.bytes") {
-            bound.iter_mut().for_each(narrow_to_int);
+        let Some(key) = property.key else { continue };
+        // `client` adds the transaction prefix itself.
+        if name == TRANSACTION_PREFIX {
+            continue;
         }
+        if matches!(key, "batch.size" | "fetch.min.bytes") {
+            for setting in &mut bound {
+                narrow_to_int(setting);
+            }
+        }
+
         // Spring Boot 1.5 has too few properties for their absence to be worth reporting.
         let missing = releases!("1.0.0"..).difference(releases);
-        let ignored = bound.last().filter(|_| !missing.is_empty()).cloned();
-        settings.extend(ignored.map(|setting| {
+        if !missing.is_empty()
+            && let Some(setting) = bound.last().cloned()
+        {
             let suggestion = match_name_style(name_in_file(&setting), format!("{PREFIX}.properties.{key}"));
             let problem = Problem::for_setting(rule_id::KEY_UNKNOWN_TO_SPRING).variant("unknown");
             let problem = problem.with_arg("key", name_in_file(&setting)).with_arg("meant", suggestion);
             let correction = Correction::sets(key, setting.value.text().as_deref());
-            setting.with_releases(missing).mark_ignored(problem.with_corrections(correction))
-        }));
+            settings.push(setting.with_releases(missing).mark_ignored(problem.with_corrections(correction)));
+        }
         settings.extend(bound);
     }
+
     settings.extend(binder.bind_map(&format!("{}.properties", prefix(role))));
     settings
 }
@@ -160,19 +171,23 @@ pub(super) fn client(binder: &Binder<'_>, role: ClientKind, declared: PropertyDe
     draft.settings = kafka_properties(binder, role, "String");
     prefer_typed_bootstrap_servers(&mut draft.settings, binder.boot_releases(CONNECTION_DETAILS));
     prefer_typed_security_protocol(binder, role, &mut draft.settings);
+
     // Only the prefix makes Spring Boot create a transaction manager.
     if role != ClientKind::Producer || !binder.environment.get(TRANSACTION_PREFIX).is_empty() {
         draft.offset_links.push(OffsetLink { route: OffsetRoute::ListenerContainer, is_certain: true });
     }
+
     if role == ClientKind::Producer {
         let mut prefix = binder.bind_field(TRANSACTION_PREFIX, SpringType::Text, "transactional.id");
         // The factory appends a counter, so an empty prefix enables transactions too.
-        prefix
-            .iter_mut()
-            .filter(|setting| known_text(setting) == Some(""))
-            .for_each(|setting| setting.value = "0".into());
-        let own_id = draft.settings.iter().rfind(|setting| setting.key == "transactional.id").cloned();
-        if let Some((id, prefix)) = own_id.zip(prefix.last()) {
+        for setting in prefix.iter_mut().filter(|setting| known_text(setting) == Some("")) {
+            setting.value = "0".into();
+        }
+
+        let explicit_id = draft.settings.iter().rfind(|setting| setting.key == "transactional.id").cloned();
+        if let Some(id) = explicit_id
+            && let Some(prefix) = prefix.last()
+        {
             let problem = Problem::for_setting(rule_id::OVERRULED_BY_SPRING)
                 .variant("prefix")
                 .with_arg("key", name_in_file(&id));
@@ -243,24 +258,29 @@ pub(super) fn prefer_typed_bootstrap_servers(settings: &mut Vec<LayerSetting>, r
 }
 
 fn prefer_typed_security_protocol(binder: &Binder<'_>, role: ClientKind, settings: &mut Vec<LayerSetting>) {
-    let named = |role: ClientKind, settings: &[LayerSetting]| {
+    let typed_index = |role: ClientKind, settings: &[LayerSetting]| {
         let name = format!("{}securityprotocol", prefix(role).replace('.', ""));
         let index = settings
             .iter()
             .rposition(|setting| setting.key == "security.protocol" && normalised_name(setting) == name)?;
         (known_text(&settings[index]) != Some("")).then_some(index)
     };
+
     // From 3.5.0 to at least 4.0.4, the consumer gets the shared protocol even if it has its own. 4.0.10 is correct.
-    let ignores_own = match binder.versions.get("spring-boot") {
-        _ if role != ClientKind::Consumer => VersionSet::NONE,
-        Some(boot) if boot.numbers > [4, 0, 4] => VersionSet::NONE,
-        Some(_) => binder.boot_releases(PROTOCOL_IN_DETAILS),
-        None => releases!("3.9.1".."4.1.2"),
+    let ignores_own = if role == ClientKind::Consumer {
+        match binder.versions.get("spring-boot") {
+            Some(boot) if boot.numbers > [4, 0, 4] => VersionSet::NONE,
+            Some(_) => binder.boot_releases(PROTOCOL_IN_DETAILS),
+            None => releases!("3.9.1".."4.1.2"),
+        }
+    } else {
+        VersionSet::NONE
     };
-    let own = named(role, settings);
-    let shared = named(ClientKind::Clients, settings);
     let uses_own = binder.boot_releases(PROTOCOL_IN_DETAILS).difference(ignores_own);
-    for (winner, releases) in [(own.or(shared), uses_own), (shared, ignores_own)] {
+
+    let role_index = typed_index(role, settings);
+    let shared_index = typed_index(ClientKind::Clients, settings);
+    for (winner, releases) in [(role_index.or(shared_index), uses_own), (shared_index, ignores_own)] {
         if let Some(index) = winner {
             override_later_settings(settings, index, releases);
         }
@@ -286,7 +306,9 @@ fn check_default_override(
     role: ClientKind,
     releases: VersionSet,
 ) -> Option<LayerSetting> {
-    let value = known_text(default).filter(|_| matches!(default.origin, LayerOrigin::Framework(_)))?;
+    let LayerOrigin::Framework(_) = default.origin else { return None };
+    let value = known_text(default)?;
+
     let written = name_in_file(setting);
     let suggestion = match_name_style(written, format!("{}.{}", prefix(role), setting.key.replace('.', "-")));
     let problem = Problem::new(rule_id::OVERRULED_BY_SPRING, &setting.key).with_arg("key", written);

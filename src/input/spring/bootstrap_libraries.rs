@@ -34,8 +34,8 @@ pub(crate) fn bootstrap_sources(directory: &Path, files: &Files) -> (Vec<&'stati
     let has = |library: &str| dependencies.has_library(&[library]);
     // An `-all` starter contains the `-config` one.
     let has_source = |library: &str| has(library) || has(&library.replace("-config", "-all"));
-    let found = SOURCES.iter().filter(|(library, _)| has_source(library));
-    (found.map(|(_, prefix)| *prefix).collect(), has("cloud-starter-bootstrap"))
+    let sources = SOURCES.iter().filter(|(library, _)| has_source(library));
+    (sources.map(|(_, prefix)| *prefix).collect(), has("cloud-starter-bootstrap"))
 }
 
 /// Returns a gap for the first of those sources that no property disables.
@@ -46,16 +46,17 @@ pub(super) fn source_gap(
 ) -> Option<Gap> {
     let has_value = |name: &str, value: &str| {
         let switches = environment.get(name);
-        let switch = switches.iter().rfind(|found| environment.is_read_early(found));
-        switch.is_some_and(|found| found.property.text.trim().eq_ignore_ascii_case(value))
+        let switch = switches.iter().rfind(|switch| environment.is_read_early(switch));
+        switch.is_some_and(|switch| switch.property.text.trim().eq_ignore_ascii_case(value))
     };
     let is_disabled = |prefix: &str| has_value(&format!("{prefix}.enabled"), "false");
+
     let is_served = environment.levels.iter().any(|level| level.served.is_some());
     let prefix = versions.bootstrap_sources.iter().find(|prefix| {
-        !(is_disabled(prefix)
-            || is_disabled(prefix.trim_end_matches(".config"))
-            || is_served && **prefix == "spring.cloud.config")
+        let is_loaded = is_served && **prefix == "spring.cloud.config";
+        !(is_loaded || is_disabled(prefix) || is_disabled(prefix.trim_end_matches(".config")))
     })?;
+
     let cause = if versions.has_bootstrap_starter {
         STARTER
     } else if is_before_config_data {

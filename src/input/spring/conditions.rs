@@ -38,7 +38,7 @@ impl BeanCondition {
                 let active = &environment.profiles;
                 let has_stage = active.iter().any(|name| is_stage(name));
                 let is_decided =
-                    |name: String| active.contains(&name) || name == "test" || has_stage && is_stage(&name);
+                    |name: String| active.contains(&name) || name == "test" || (has_stage && is_stage(&name));
                 (*is_exact
                     || self.is_set_by_variable(environment)
                     || expression::profile_names(expressions).all(is_decided))
@@ -71,8 +71,8 @@ impl BeanCondition {
             Self::Property { name, .. } => name,
             _ => return false,
         };
-        let fills_placeholder = environment.get(name).pop().is_some_and(|found| {
-            placeholder::names(&found.property.text).any(|name| is_variable(name, environment))
+        let fills_placeholder = environment.get(name).pop().is_some_and(|definition| {
+            placeholder::names(&definition.property.text).any(|name| is_variable(name, environment))
         });
         (fills_placeholder || is_variable(name, environment)) && environment.text(name).is_some()
     }
@@ -86,7 +86,8 @@ impl BeanCondition {
 }
 
 fn is_variable(name: &str, environment: &Environment) -> bool {
-    environment.get(name).pop().is_some_and(|found| environment.levels[found.rank].source.file.is_none())
+    let winner = environment.get(name).pop();
+    winner.is_some_and(|definition| environment.levels[definition.rank].source.file.is_none())
 }
 
 fn is_stage(profile: &str) -> bool {

@@ -203,30 +203,34 @@ impl<'a> ConfigData<'a> {
     /// Runs the second pass on a copy, loading the documents for `profiles`.
     pub(super) fn activate(&self, profiles: Vec<String>) -> Self {
         let layout = self.context.layout;
-        let mut own = match layout.served_name {
+        let mut local = match layout.served_name {
             Some(_) => Self { profiles: Some(profiles), ..Self::new(self.context, self.cache) },
             None => Self { profiles: Some(profiles), ..self.clone() }.run_pass(),
         };
-        let environment = own.environment();
+
+        let environment = local.environment();
         if let Some(repository) = &layout.repository
             && let Some(request) = Request::of(&environment, repository, self.context)
         {
-            return self.with_answer(own, repository, &request);
+            return self.with_answer(local, repository, &request);
         }
-        let import = layout.repository.as_ref().and_then(|_| config_server::import(&environment));
-        if let Some(found) = import.or_else(|| config_server::bootstrap_address(&environment)) {
+
+        // The application may still use a config server, whose answer is then unknown.
+        let import = if layout.repository.is_some() { config_server::import(&environment) } else { None };
+        if let Some(definition) = import.or_else(|| config_server::bootstrap_address(&environment)) {
             let problem = "loads properties from a configuration server";
-            own.environment.record_unread_source(found.property, problem, layout.repository.is_none());
+            local.environment.record_unread_source(definition.property, problem, layout.repository.is_none());
         }
-        own
+        local
     }
 
-    /// Adds a config server's documents to `own`, which is the result of the second pass without them.
-    fn with_answer(&self, mut own: Self, repository: &ConfigRepository, request: &Request) -> Self {
+    /// Adds a config server's documents to `data`, which is the result of the second pass without them.
+    fn with_answer(&self, mut data: Self, repository: &ConfigRepository, request: &Request) -> Self {
         let Request { names, profiles, .. } = request;
         let mut unreadable = Vec::new();
         let mut ask = |profiles: &[String]| self.served_nodes(repository, names, profiles, &mut unreadable);
         let mut answer = Imports { second_pass: ask(profiles), ..Imports::default() };
+
         // Without the module, it is unknown whether the client asks once or twice.
         let single = (self.context.layout.served_name.is_some() && profiles[..] != ["default"])
             .then(|| answer.clone());
@@ -237,36 +241,35 @@ impl<'a> ConfigData<'a> {
             second_pass
                 .retain(|node| first_pass.iter().all(|first| !Rc::ptr_eq(&first.section, &node.section)));
         }
+
         if let Some(single) = single {
             let both = std::mem::replace(&mut answer, single);
             let section = |node: &ImportNode| Rc::as_ptr(&node.section);
-            if both
-                .second_pass
-                .iter()
-                .chain(&both.first_pass)
-                .map(section)
-                .ne(answer.second_pass.iter().map(section))
-            {
-                own.environment.if_imported =
-                    Some(Arc::new(Self { roots: vec![both], ..own.clone() }.environment()));
+            let sections_of_both = both.second_pass.iter().chain(&both.first_pass).map(section);
+            if sections_of_both.ne(answer.second_pass.iter().map(section)) {
+                data.environment.if_imported =
+                    Some(Arc::new(Self { roots: vec![both], ..data.clone() }.environment()));
             }
         }
+
+        // An imported answer goes to the place of its import. Any other answer overrides all files.
         if request.is_imported {
-            own = Self { profiles: own.profiles, answer, ..self.clone() }.run_pass();
+            data = Self { profiles: data.profiles, answer, ..self.clone() }.run_pass();
         } else {
-            own.roots.insert(0, answer);
-            own.overrides_variables = self.context.layout.served_name.is_none();
+            data.roots.insert(0, answer);
+            data.overrides_variables = self.context.layout.served_name.is_none();
         }
-        let stacked = own.environment();
+
+        let stacked = data.environment();
         unreadable.extend(request.doubts(&stacked, self.context.layout.served_name.is_none()));
         if repository.files.is_empty() {
             let subject = format!("the config server's directory `{}`", file_name(&repository.directory));
             unreadable.push(Gap::unresolved_import(&subject, "is missing or has no Spring files"));
         }
-        own.unreadable.append(&mut unreadable);
+        data.unreadable.append(&mut unreadable);
 
-        own.environment.levels.extend(override_level(repository, &stacked));
-        own
+        data.environment.levels.extend(override_level(repository, &stacked));
+        data
     }
 
     /// Returns the documents with which the server answers one request, highest priority first.
@@ -297,7 +300,9 @@ impl<'a> ConfigData<'a> {
     /// Returns all nodes of the import tree, including inactive ones, highest priority first.
     pub(super) fn nodes(&self) -> Vec<&ImportNode> {
         let mut nodes = Vec::new();
-        self.roots.iter().for_each(|root| root.collect(&mut nodes));
+        for root in &self.roots {
+            root.collect(&mut nodes);
+        }
         nodes
     }
 
@@ -344,6 +349,7 @@ impl<'a> ConfigData<'a> {
             };
             return vec![directories.iter().flat_map(location).collect()];
         }
+
         if let Some(path) = &layout.single_file {
             return vec![vec![FileReference {
                 paths: vec![path.clone()],
@@ -351,6 +357,7 @@ impl<'a> ConfigData<'a> {
                 has_directory: true,
             }]];
         }
+
         let location = |roots: &[PathBuf], name: &str| -> ConfigLocation {
             ["", "config/"]
                 .iter()
@@ -367,20 +374,26 @@ impl<'a> ConfigData<'a> {
     }
 
     fn import(&mut self, imports: &mut Imports, locations: &[ConfigLocation], is_conditional: bool) {
-        imports.first_pass.iter_mut().for_each(|node| self.follow_imports(node));
+        for node in &mut imports.first_pass {
+            self.follow_imports(node);
+        }
+
+        // Read the files from the highest to the lowest priority.
         let mut nodes = Vec::new();
         let is_single_file =
             self.context.layout.single_file.is_some() && self.search.is_none() && self.importers.is_empty();
-        let profiles = self.profiles.clone().filter(|_| !is_single_file).unwrap_or_default();
+        let profiles = if is_single_file { Vec::new() } else { self.profiles.clone().unwrap_or_default() };
         for location in locations.iter().rev() {
             for profile in profiles.iter().rev() {
-                location
-                    .iter()
-                    .rev()
-                    .for_each(|file| nodes.extend(self.read(&file.for_profile(profile), true)));
+                for file in location.iter().rev() {
+                    nodes.extend(self.read(&file.for_profile(profile), true));
+                }
             }
-            location.iter().rev().for_each(|file| nodes.extend(self.read(file, false)));
+            for file in location.iter().rev() {
+                nodes.extend(self.read(file, false));
+            }
         }
+
         for node in &mut nodes {
             node.is_conditional |= is_conditional;
             self.follow_imports(node);
@@ -389,6 +402,8 @@ impl<'a> ConfigData<'a> {
             imports.first_pass = nodes;
             return;
         }
+
+        // In the second pass, a profile-specific import moves up to take precedence over its importer's siblings.
         for child in &mut imports.first_pass {
             let hoisted = child.imports.second_pass.extract_if(.., |node| node.can_hoist);
             imports.second_pass.extend(hoisted.map(|node| ImportNode { can_hoist: false, ..node }));
@@ -407,14 +422,18 @@ impl<'a> ConfigData<'a> {
                 continue;
             };
             self.loaded.insert(path.clone());
+
             let parse = || {
                 sources::from_file(&file)
                     .into_iter()
                     .map(|source| Rc::new(ConfigDocument::new(source, path)))
                     .collect()
             };
+            let mut cache = self.cache.borrow_mut();
+            let sections = cache.entry(path.clone()).or_insert_with(parse);
+
             let is_for_profile = is_profile_file
-                || self.importers.is_empty() && profile_of(file.document.source().file_name()).is_some();
+                || (self.importers.is_empty() && profile_of(file.document.source().file_name()).is_some());
             let node = |section: &Rc<ConfigDocument>| ImportNode {
                 section: Rc::clone(section),
                 is_profile_file,
@@ -424,15 +443,7 @@ impl<'a> ConfigData<'a> {
                 served: None,
                 imports: Imports::default(),
             };
-            return self
-                .cache
-                .borrow_mut()
-                .entry(path.clone())
-                .or_insert_with(parse)
-                .iter()
-                .rev()
-                .map(node)
-                .collect();
+            return sections.iter().rev().map(node).collect();
         }
         Vec::new()
     }
@@ -440,14 +451,15 @@ impl<'a> ConfigData<'a> {
     /// Loads the files that a document imports.
     fn follow_imports(&mut self, node: &mut ImportNode) {
         let section = &node.section;
-        let Some(import) = section.import.as_ref().filter(|_| section.is_active(self.profiles.as_deref()))
-        else {
+        let Some(import) = &section.import else { return };
+        if !section.is_active(self.profiles.as_deref()) {
             return;
-        };
+        }
         if self.importers.len() == IMPORT_DEPTH.max {
             self.environment.unresolved.push((import.file_span().source, IMPORT_DEPTH.exceeded()));
             return;
         }
+
         self.importers.push(section.path.clone());
         let mut scope = self.environment.clone();
         scope.levels.insert(0, Level::new(Arc::clone(&section.source), false));
@@ -458,6 +470,7 @@ impl<'a> ConfigData<'a> {
                 answer.get_or_insert_with(|| std::mem::take(&mut self.answer));
                 continue;
             }
+
             let location = match scope.resolve(&name) {
                 LayerValue::Known(name) => self.locate(&name, node),
                 _ => Err("names a location that is only known at run time"),
@@ -480,6 +493,7 @@ impl<'a> ConfigData<'a> {
             }
             locations.extend(location);
         }
+
         self.import(&mut node.imports, &locations, node.is_conditional);
         if let Some(Imports { first_pass, second_pass }) = answer {
             let inherit = |served: ImportNode| ImportNode {
@@ -496,7 +510,8 @@ impl<'a> ConfigData<'a> {
         let layout = self.context.layout;
         let name = name.strip_prefix("optional:").unwrap_or(name);
         let importer = &node.section.path;
-        let has_directory = name.contains('/') || node.has_directory && !name.contains(':');
+        let has_directory = name.contains('/') || (node.has_directory && !name.contains(':'));
+
         let (roots, name): (Vec<PathBuf>, _) = match name.split_once(':') {
             Some(("classpath", name)) => {
                 (layout.classpath().cloned().collect(), name.trim_start_matches('/'))
@@ -510,6 +525,7 @@ impl<'a> ConfigData<'a> {
             },
             Some(_) => return Err("names a location outside the project"),
         };
+
         let is_directory = name.is_empty() || name.ends_with('/');
         Ok(if is_directory {
             FileReference::in_directory(&roots, &format!("{name}application")).into()

@@ -53,8 +53,10 @@ impl RequestedClients {
     pub(super) fn under(&self, environment: &Environment) -> Cow<'_, Self> {
         let outcomes: Vec<_> = self.conditions.iter().map(|condition| condition.holds(environment)).collect();
         // An environment without profiles stands for all of them.
-        let uses = self.uses_by_outcomes.get(&outcomes).filter(|_| !environment.profiles.is_empty());
-        uses.map_or(Cow::Borrowed(self), |uses| {
+        if environment.profiles.is_empty() {
+            return Cow::Borrowed(self);
+        }
+        self.uses_by_outcomes.get(&outcomes).map_or(Cow::Borrowed(self), |uses| {
             Cow::Owned(Self { uses_boot_client: uses.clone(), ..self.clone() })
         })
     }
@@ -66,14 +68,16 @@ impl RequestedClients {
             let detects = environment.text("spring.cloud.stream.function.autodetect");
             return match &self.functions[..] {
                 [only] if detects.as_deref() != Some("false") => vec![Some(only.clone())],
-                all => vec![None; all.len()],
+                beans => vec![None; beans.len()],
             };
         };
         let Some(definition) = environment.text(property) else { return vec![None] };
+
         let compose = |chain: &str| {
             let parts: Vec<&str> = chain.split(['|', ',']).map(str::trim).collect();
             let bean = |name: &str| self.functions.iter().find(|bean| bean.name == name);
-            let (first, last) = (bean(parts.first()?)?, bean(parts.last()?)?);
+            let first = bean(parts.first()?)?;
+            let last = bean(parts.last()?)?;
             let reactive_at = parts.iter().find_map(|name| bean(name)?.reactive_at.clone());
             Some(FunctionBean { name: parts.concat(), has_output: last.has_output, reactive_at, ..*first })
         };

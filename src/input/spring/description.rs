@@ -29,6 +29,8 @@ impl PropertyDescription {
         let raw_parts = elements(name);
         let parts: Vec<String> = raw_parts.iter().map(|part| relaxed_name(part)).collect();
         let parts: Vec<&str> = parts.iter().map(String::as_str).collect();
+
+        // The key of a map's entry keeps the spelling that the user gave it.
         let in_map = |key: &[&str]| {
             (Some(raw_parts[raw_parts.len() - key.len()..].join(".")), SpringType::Text, VersionSet::ALL)
         };
@@ -70,6 +72,7 @@ impl PropertyDescription {
             },
             _ => return None,
         };
+
         let client = match role {
             "producer" | "producerproperties" => "producers",
             "consumer" | "consumerproperties" | "listener" => "consumers",

@@ -30,6 +30,8 @@ pub(super) fn matches(expressions: &str, active: &[String]) -> bool {
             if !name.is_empty() {
                 group.push(active.iter().any(|profile| profile == name));
             }
+
+            // Each piece ends in the operator that follows its name, if there is one.
             match piece.chars().next_back() {
                 Some('(') => outer.push(std::mem::take(&mut group)),
                 Some(')') => {

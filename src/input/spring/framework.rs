@@ -64,6 +64,7 @@ impl Spring {
             ];
             code.to_mut().bindings.extend(bindings.map(|(role, name)| (role, name.into())));
         }
+
         let binder = Binder::new(environment, versions);
         let code = &*code;
         let mut clients = binder_clients(&binder, code);
@@ -71,6 +72,8 @@ impl Spring {
         if versions.inputs.contains(InputKind::UnmodelledFeatures) {
             clients.extend(stream::streams_dead_letter_client(environment));
         }
+
+        // Unbound properties go to the clients under their full names, so that rules can suggest the correct ones.
         for (role, definition) in unbound_properties(environment) {
             if clients.is_empty() {
                 clients.push(boot::client(&binder, role, definition));
@@ -86,6 +89,7 @@ impl Spring {
                 }
             }
         }
+
         for client in clients.iter_mut().filter(|client| client.name.is_none()) {
             client.is_unused |= uses_boot_client(environment, code, client.role) == Some(false);
         }
@@ -95,6 +99,7 @@ impl Spring {
             client.caveats.extend(unlisted.iter().cloned());
         }
         clients.sort_by_key(|client| client.role);
+
         let problems = [binder.failures.into_inner(), check_default_block(environment)].concat();
         let mut bound = BoundClients { clients, problems };
         if versions.inputs.contains(InputKind::StraySettings) && !bound.clients.is_empty() {
@@ -156,46 +161,51 @@ fn binder_clients(binder: &Binder<'_>, code: &RequestedClients) -> Vec<ClientDra
         let prefix: Vec<_> = name.iter().map(|name| format!("{}.{name}", bindings::BINDERS)).collect();
         let caveats = audit::CLOUD_STREAM.for_properties("named-binder", &prefix, binder.environment);
         let link = OffsetLink { route: OffsetRoute::Binder(name.clone()), is_certain: true };
+
+        // A named binder has an environment of its own.
         let nested = name.map(|name| bindings::binder_environment(binder.environment, &name));
         let nested = nested.as_ref().map(|environment| Binder::new(environment, binder.versions));
-        let own = nested.as_ref().unwrap_or(binder);
+        let scoped = nested.as_ref().unwrap_or(binder);
+
         let mut binding_clients: Vec<ClientDraft> = bindings
             .iter()
             .map(|binding| {
-                let mut client = stream::client(own, binding);
+                let mut client = stream::client(scoped, binding);
                 if binding.role == ClientKind::Consumer {
-                    reactive::record_acknowledgement(own, binding, code, &mut client);
-                    let mode = binding.option(own.environment, "ack-mode").and_then(|(_, mode)| mode);
+                    reactive::record_acknowledgement(scoped, binding, code, &mut client);
+                    let mode = binding.option(scoped.environment, "ack-mode").and_then(|(_, mode)| mode);
                     if mode.is_some_and(|mode| MANUAL_ACK_MODES.contains(&&*mode)) {
                         client.framework_commits = Some(FrameworkCommits::OnAcknowledgement);
                     }
                 }
-                if binding.option(own.environment, "transaction-manager").is_none() {
+                if binding.option(scoped.environment, "transaction-manager").is_none() {
                     client.offset_links.push(link.clone());
                 }
                 client.problems.extend(check_levels(binder, binding));
                 client
             })
-            .chain(bindings.iter().filter_map(|binding| stream::dead_letter_client(own, binding)))
+            .chain(bindings.iter().filter_map(|binding| stream::dead_letter_client(scoped, binding)))
             .collect();
+
+        // Merge the bindings that share a client, as all outputs do if transactions are enabled.
         binding_clients.sort_by_key(|client| client.role);
         binding_clients.dedup_by(|next, previous| {
-            let is_shared = (next.role, &next.name) == (previous.role, &previous.name);
-            previous.is_unused &= !is_shared || next.is_unused;
-            previous.caveats.extend(next.caveats.extract_if(.., |_| is_shared));
-            previous.problems.extend(
-                next.problems
-                    .extract_if(.., |one| is_shared && one.rule == rule_id::BINDING_SETTING_MISPLACED),
-            );
-            is_shared
+            if (next.role, &next.name) != (previous.role, &previous.name) {
+                return false;
+            }
+            previous.is_unused &= next.is_unused;
+            previous.caveats.append(&mut next.caveats);
+            next.problems.retain(|problem| problem.rule == rule_id::BINDING_SETTING_MISPLACED);
+            previous.problems.append(&mut next.problems);
+            true
         });
+
         for client in &mut binding_clients {
             client.caveats.extend(caveats.iter().cloned());
         }
-        binder
-            .failures
-            .borrow_mut()
-            .extend(nested.into_iter().flat_map(|nested| nested.failures.into_inner()));
+        if let Some(nested) = nested {
+            binder.failures.borrow_mut().extend(nested.failures.into_inner());
+        }
         clients.extend(binding_clients);
     }
     clients
@@ -205,6 +215,8 @@ fn binder_clients(binder: &Binder<'_>, code: &RequestedClients) -> Vec<ClientDra
 fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut Vec<ClientDraft>) {
     let environment = binder.environment;
     let streams_binder = environment.definitions_under(&format!("{KAFKA}.streams")).first().copied();
+
+    // Collect the roles that properties configure.
     let mut roles = BTreeMap::new();
     roles.extend(streams_binder.map(|first| (ClientKind::Streams, first)));
     for definition in environment.definitions_under(PREFIX) {
@@ -218,25 +230,29 @@ fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut 
             roles.entry(ClientKind::Streams).or_insert(definition);
         }
     }
+
+    // Add the roles that code uses.
     let uses = |role| uses_boot_client(environment, code, role);
-    let all = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Streams];
+    let candidates = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Streams];
     // Shared properties alone stand for a producer and a consumer, until code shows that one is unused.
     let splits_shared = clients.is_empty()
         && roles.keys().eq([&ClientKind::Clients])
-        && all.iter().any(|role| uses(*role).is_some());
-    for role in all {
+        && candidates.iter().any(|role| uses(*role).is_some());
+    for role in candidates {
         if uses(role).unwrap_or(splits_shared && role != ClientKind::Streams)
             && let Some(declared) = bindings::anchor(environment, PREFIX)
         {
             roles.entry(role).or_insert(declared);
         }
     }
+
     for (role, declared) in roles {
         let is_covered = clients.iter().any(|client| {
             // Dead letters do not explain the producer settings of code that is not in view.
             let is_incidental =
                 client.name.as_ref().is_some_and(|name| name.starts_with(stream::DEAD_LETTERS));
-            client.role == role && (!is_incidental || uses(role).is_some()) || role == ClientKind::Clients
+            let covers_role = client.role == role && (!is_incidental || uses(role).is_some());
+            covers_role || role == ClientKind::Clients
         });
         let has_own_transactions =
             role == ClientKind::Producer && !environment.get(TRANSACTION_PREFIX).is_empty();
@@ -251,6 +267,7 @@ fn add_boot_clients(binder: &Binder<'_>, code: &RequestedClients, clients: &mut 
             clients.push(client);
         }
     }
+
     // A shared key that no client so far reads, such as `acks` when there is only a consumer, implies a
     // client of the other role.
     for declared in environment.definitions_under(&shared) {
@@ -274,10 +291,12 @@ fn unbound_properties(environment: &Environment) -> Vec<(ClientKind, PropertyDef
             || matches!(parts[..], ["listener", _] | ["listener" | "template", "admin", "properties", ..]);
         (!is_bound).then_some((role, definition))
     });
+
     let stream_properties = environment.definitions_under(STREAM).into_iter().filter_map(|definition| {
         let is_producer = correct_misplaced_property(&definition.property.name)?.contains(".producer.");
         Some((if is_producer { ClientKind::Producer } else { ClientKind::Consumer }, definition))
     });
+
     boot_properties
         .chain(stream_properties)
         .filter(|(_, definition)| !definition.property.text.trim().is_empty())
@@ -287,13 +306,14 @@ fn unbound_properties(environment: &Environment) -> Vec<(ClientKind, PropertyDef
 /// Returns the caveats of the Kafka properties that the audits lack. The entries of maps are keys of clients.
 fn unlisted_properties(environment: &Environment, versions: &Versions) -> Vec<Caveat> {
     let names = |prefix: String, skipped: usize| {
-        environment.definitions_under(&prefix).into_iter().filter_map(move |found| {
-            let name = found.property.name_after(&prefix).splitn(skipped + 1, '.').last()?;
+        environment.definitions_under(&prefix).into_iter().filter_map(move |definition| {
+            let name = definition.property.name_after(&prefix).splitn(skipped + 1, '.').last()?;
             let is_entry =
                 ["roperties.", "configuration.", "jaas.", "topic."].iter().any(|map| name.contains(map));
-            (!is_entry).then(|| (name.to_owned(), found.property.file_span()))
+            (!is_entry).then(|| (name.to_owned(), definition.property.file_span()))
         })
     };
+
     let of_binder = names(format!("{KAFKA}.binder"), 0)
         .chain(names(format!("{KAFKA}.bindings"), 2))
         .chain(names(format!("{KAFKA}.default"), 1));
@@ -307,14 +327,18 @@ fn unlisted_properties(environment: &Environment, versions: &Versions) -> Vec<Ca
 /// Marks a producer's transaction timeout if a Streams application gets the same line, as under the Streams binder.
 fn mark_timeout_for_streams(clients: &mut [ClientDraft]) {
     let line = |setting: &LayerSetting| {
-        let at = setting.location().filter(|_| setting.key.ends_with("transaction.timeout.ms"))?;
+        if !setting.key.ends_with("transaction.timeout.ms") {
+            return None;
+        }
+        let at = setting.location()?;
         Some((at.source().name().to_owned(), at.value_span))
     };
     let streams = clients.iter().filter(|client| client.role == ClientKind::Streams);
     let lines: Vec<_> = streams.flat_map(|client| &client.settings).filter_map(line).collect();
+
     let producers = clients.iter_mut().filter(|client| client.role == ClientKind::Producer);
     for setting in producers.flat_map(|client| &mut client.settings) {
-        if line(setting).is_some_and(|own| lines.contains(&own)) {
+        if line(setting).is_some_and(|producer_line| lines.contains(&producer_line)) {
             setting.other_reader = Some(OtherReader::Client);
         }
     }

@@ -117,7 +117,7 @@ static PROPERTIES: LazyLock<Vec<BootProperty>> = LazyLock::new(|| {
 /// Looks up a property by its relaxed name.
 pub(super) fn lookup(relaxed_name: &str) -> Option<&'static BootProperty> {
     PROPERTIES.iter().find(|property| match relaxed_name.strip_prefix(&*property.relaxed_name) {
-        Some(rest) => rest.is_empty() || property.kind == SpringType::Map && rest.starts_with('.'),
+        Some(rest) => rest.is_empty() || (property.kind == SpringType::Map && rest.starts_with('.')),
         None => false,
     })
 }
@@ -125,14 +125,9 @@ pub(super) fn lookup(relaxed_name: &str) -> Option<&'static BootProperty> {
 /// Returns the kafka-clients releases bundled with the Spring Boot versions that have a property. If the
 /// first Spring Boot with Kafka support had it, all older releases are included too.
 pub(super) fn releases(relaxed_name: &str) -> VersionSet {
-    let rows = || {
-        PROPERTIES
-            .iter()
-            .filter(|property| property.relaxed_name == relaxed_name)
-            .map(|property| property.releases)
-    };
-    let all = rows().fold(VersionSet::NONE, VersionSet::union);
-    match (all.iter().next(), all.newest()) {
+    let rows = PROPERTIES.iter().filter(|property| property.relaxed_name == relaxed_name);
+    let bundled = rows.map(|property| property.releases).fold(VersionSet::NONE, VersionSet::union);
+    match (bundled.iter().next(), bundled.newest()) {
         (Some(first), Some(last)) if first > FIRST_BUNDLED_RELEASE => VersionSet::range(first, last),
         (_, Some(last)) => VersionSet::range(Version::OLDEST, last),
         _ => VersionSet::ALL,

@@ -11,8 +11,10 @@ use crate::{input::config_source::relaxed_name, input::document::ClientKind, kaf
 pub(super) fn client_key(names: &[&str]) -> Option<KeyId> {
     let kebab: Vec<String> = names.iter().map(|name| to_kebab_case(name)).collect();
     // `compression-type` is also a property of the binder.
-    let is_binder_property = matches!(&kebab[..], [name] if name == "compression-type");
-    KeyId::named(&kebab.join(".").replace('-', ".")).filter(|_| !is_binder_property)
+    if matches!(&kebab[..], [name] if name == "compression-type") {
+        return None;
+    }
+    KeyId::named(&kebab.join(".").replace('-', "."))
 }
 
 /// Returns the binding properties that only the Kafka binder has, not Spring Cloud Stream itself: fields of
@@ -63,6 +65,7 @@ pub fn correct_misplaced_property(name: &str) -> Option<String> {
     let names = elements(name);
     let parts: Vec<String> = names.iter().take(7).map(|name| relaxed_name(name)).collect();
     let parts: Vec<&str> = parts.iter().map(String::as_str).collect();
+
     // Spring Boot has neither name.
     if let ["spring", "kafka", "binder" | "bindings", _, ..] = &parts[..] {
         return Some(format!("spring.cloud.stream.{}", names[1..].join(".")));
@@ -80,6 +83,7 @@ pub fn correct_misplaced_property(name: &str) -> Option<String> {
     {
         return Some(format!("spring.kafka.{}", names[3..].join(".")));
     }
+
     let ["spring", "cloud", "stream", parts @ ..] = &parts[..] else { return None };
     if lacks_kafka_prefix(parts) {
         return Some(format!("spring.cloud.stream.kafka.{}", names[3..].join(".")));
@@ -88,7 +92,9 @@ pub fn correct_misplaced_property(name: &str) -> Option<String> {
     if let ["kafka", "bindings", _, "transaction"] = parts {
         return Some(format!("spring.cloud.stream.kafka.binder.{}", names[6..].join(".")));
     }
-    let (binding, client, key) = match parts {
+
+    // A client setting belongs under `configuration`. The numbers are indices into `names`.
+    let (binding_index, client, key_start) = match parts {
         ["kafka", "bindings", _, client @ ("producer" | "consumer"), ..] => (5, client, 7),
         ["kafka", "bindings", _, ..] if role_by_name(names[5]) == Some(ClientKind::Producer) => {
             (5, &"producer", 6)
@@ -98,6 +104,6 @@ pub fn correct_misplaced_property(name: &str) -> Option<String> {
         ["bindings", _, client @ ("producer" | "consumer"), ..] => (4, client, 6),
         _ => return None,
     };
-    let key = client_key(&names[key..])?.name();
-    Some(format!("spring.cloud.stream.kafka.bindings.{}.{client}.configuration.{key}", names[binding]))
+    let key = client_key(&names[key_start..])?.name();
+    Some(format!("spring.cloud.stream.kafka.bindings.{}.{client}.configuration.{key}", names[binding_index]))
 }

@@ -1,4 +1,9 @@
 //! Spring Boot and Spring Cloud Stream: which files they load, and what they pass to each Kafka client.
+//!
+//! `profiles.rs` and `config_data.rs` turn an application's files and environment variables into an `Environment` for
+//! each set of profiles. `framework.rs` turns one `Environment`, and what the source code asks for, into a
+//! `ClientDraft` for each client. Read `framework.rs` first, then `boot.rs` for `spring.kafka.*` or `stream.rs` for the
+//! Kafka binder.
 
 mod binder;
 mod binder_acks;

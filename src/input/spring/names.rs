@@ -2,7 +2,7 @@
 
 /// Splits a property name into its elements at dots and brackets. Dots inside brackets do not split.
 pub(super) fn elements(name: &str) -> Vec<&str> {
-    let mut found = Vec::new();
+    let mut elements = Vec::new();
     let mut rest = name;
     while !rest.is_empty() {
         let bracketed = rest.strip_prefix('[').and_then(|inner| inner.split_once(']'));
@@ -11,18 +11,19 @@ pub(super) fn elements(name: &str) -> Vec<&str> {
             rest.split_at(end)
         });
         if !element.is_empty() {
-            found.push(element);
+            elements.push(element);
         }
+
         let next = after.strip_prefix('.').unwrap_or(after);
         // An unclosed bracket is part of the name.
         let is_stuck = next.len() == rest.len();
         if is_stuck {
-            found.push(rest);
+            elements.push(rest);
             break;
         }
         rest = next;
     }
-    found
+    elements
 }
 
 /// Converts a name element to its documented form, so `sessionTimeoutMs` becomes `session-timeout-ms`.
@@ -30,7 +31,9 @@ pub(super) fn to_kebab_case(element: &str) -> String {
     let mut name = String::with_capacity(element.len() + 4);
     let mut before = '-';
     for char in element.chars() {
-        name.extend((char.is_ascii_uppercase() && before.is_ascii_lowercase()).then_some('-'));
+        if char.is_ascii_uppercase() && before.is_ascii_lowercase() {
+            name.push('-');
+        }
         name.push(if char == '_' { '-' } else { char.to_ascii_lowercase() });
         before = char;
     }

@@ -41,6 +41,7 @@ pub(super) fn environments(context: &LaunchContext<'_>) -> Vec<Environment> {
         base,
         included,
     };
+
     match context.profiles {
         Some(requested) => vec![activator.environment_for(requested)],
         None if context.is_deployed => activator.container_environments(&cache),
@@ -63,29 +64,39 @@ impl ProfileActivator<'_> {
     fn environment_for(&self, active: &[String]) -> Environment {
         let mut profiles = self.expand_groups([&self.included, active].concat());
         if profiles.is_empty() {
-            profiles =
-                self.expand_groups(split_list(&self.base.text(DEFAULT).unwrap_or_else(|| "default".into())));
+            let defaults = self.base.text(DEFAULT).unwrap_or_else(|| "default".into());
+            profiles = self.expand_groups(split_list(&defaults));
         }
         let data = self.data.activate(profiles.clone());
         let mut environment = data.environment();
+
         // Before 2.4, a profile could include others. Later versions fail instead.
-        let late = included_profiles(&environment).into_iter().filter(|_| {
-            self.context.versions.affected_releases("spring-boot", CONFIG_DATA) != VersionSet::ALL
-        });
-        let with_included = self.expand_groups(profiles.into_iter().chain(late).collect());
+        let with_config_data = self.context.versions.affected_releases("spring-boot", CONFIG_DATA);
+        let included_late = included_profiles(&environment);
+        if with_config_data != VersionSet::ALL {
+            profiles.extend(included_late);
+        }
+        let with_included = self.expand_groups(profiles);
         let problems = problems_after_activation(&data, self.context);
-        if with_included != environment.profiles && !(problems.is_empty() && self.problems.is_empty()) {
+        let has_problems = !problems.is_empty() || !self.problems.is_empty();
+        if has_problems && with_included != environment.profiles {
             environment = self.data.activate(with_included).environment();
         }
-        if self.base.text("spring.config.use-legacy-processing").is_none_or(|value| value != "true") {
+
+        let uses_legacy_processing =
+            self.base.text("spring.config.use-legacy-processing").is_some_and(|value| value == "true");
+        if !uses_legacy_processing {
             environment.problems = self.problems.iter().cloned().chain(problems).collect();
-            environment.problems.retain(|found| found.releases != Some(VersionSet::NONE));
+            environment.problems.retain(|problem| problem.releases != Some(VersionSet::NONE));
         }
+
+        // Record the sources that may have more properties.
         let gaps = self.cross_module_profile_gaps(&environment, active);
         let environment = environment.with_unreadable_files(gaps).with_outside_sources();
-        let is_old = self.context.versions.affected_releases("spring-boot", CONFIG_DATA).is_empty();
-        let enabled = super::bootstrap_libraries::source_gap(&environment, self.context.versions, is_old);
-        environment.with_unreadable_files(Vec::from_iter(enabled))
+        let predates_config_data = with_config_data.is_empty();
+        let bootstrap_gap =
+            super::bootstrap_libraries::source_gap(&environment, self.context.versions, predates_config_data);
+        environment.with_unreadable_files(Vec::from_iter(bootstrap_gap))
     }
 
     /// Returns a gap for each active profile whose configuration file is in another module, because that
@@ -142,11 +153,12 @@ impl ProfileActivator<'_> {
         } else {
             vec![self.environment_for(&self.base.list_value(ACTIVE))]
         };
+
         let is_json = self
             .base
             .text(APPLICATION_JSON)
             .is_some_and(|text| serde_json::from_str::<serde_json::Value>(&text).is_ok());
-        if let Some(variable) = self.base.get(APPLICATION_JSON).pop().filter(|_| !is_json) {
+        if !is_json && let Some(variable) = self.base.get(APPLICATION_JSON).pop() {
             for environment in &mut environments {
                 environment.record_unresolved_import(variable.property, "is not literal JSON");
             }
@@ -168,26 +180,24 @@ impl ProfileActivator<'_> {
             // The profiles in a request replace those that a served file activates.
             environments.push(self.environment_for(&[]));
         }
-        let groups = self
-            .base
-            .definitions_under(GROUP)
-            .into_iter()
-            .map(|group| group.property.name_after(GROUP).to_owned());
-        let mut groups: Vec<String> =
-            groups.filter(|_| self.context.layout.inherited.is_none()).take(PROFILE_SETS.max).collect();
-        groups.sort_by_cached_key(|group| std::cmp::Reverse(self.expand_groups(vec![group.clone()]).len()));
+
         let mut pending: VecDeque<String> =
-            groups.into_iter().chain(self.context.profiles_with_files()).collect();
-        let mut conditions = BTreeSet::new();
-        while let Some(condition) =
-            pending.pop_front().or_else(|| self.queue_new_conditions(cache, &mut conditions, &mut pending))
-        {
+            self.groups_largest_first().into_iter().chain(self.context.profiles_with_files()).collect();
+        let mut seen_conditions = BTreeSet::new();
+        loop {
+            // Building an environment may load documents with further conditions.
+            if pending.is_empty() {
+                self.queue_new_conditions(cache, &mut seen_conditions, &mut pending);
+            }
+            let Some(condition) = pending.pop_front() else { break };
+
             let is_name = expression::profile_names(&condition).eq([condition.clone()]);
             let is_satisfied =
                 |environment: &Environment| expression::matches(&condition, &environment.profiles);
-            if covered.contains(&condition) || !is_name && environments.iter().any(is_satisfied) {
+            if covered.contains(&condition) || (!is_name && environments.iter().any(is_satisfied)) {
                 continue;
             }
+
             let Some(profiles) = expression::satisfying_profiles(&condition) else { continue };
             let environment = self.environment_choosing(&profiles);
             if environments.len() > PROFILE_SETS.max {
@@ -197,42 +207,55 @@ impl ProfileActivator<'_> {
             covered.extend(environment.profiles.iter().cloned());
             environments.push(environment);
         }
-        environments.drain(..usize::from(self.is_chosen_later() && environments.len() > 1));
+
+        // The first environment lacks the profiles that the build or the deployment chooses, so any others replace it.
+        if self.is_chosen_later() && environments.len() > 1 {
+            environments.remove(0);
+        }
+
         // Production needs no file of its own.
-        let implied =
+        let implies_production =
             self.context.layout.inherited.is_none() && environments.iter().all(hides_production_setting);
-        self.context.add_unmentioned_profiles(&mut environments, implied.then_some("prod"), &|names| {
+        let implied_profile = implies_production.then_some("prod");
+        self.context.add_unmentioned_profiles(&mut environments, implied_profile, &|names| {
             self.environment_choosing(names)
         });
         environments
     }
 
-    /// Queues the activation conditions of newly loaded documents, then pops the next pending condition.
+    fn groups_largest_first(&self) -> Vec<String> {
+        if self.context.layout.inherited.is_some() {
+            return Vec::new();
+        }
+        let definitions = self.base.definitions_under(GROUP).into_iter().take(PROFILE_SETS.max);
+        let mut groups: Vec<String> =
+            definitions.map(|group| group.property.name_after(GROUP).to_owned()).collect();
+        groups.sort_by_cached_key(|group| std::cmp::Reverse(self.expand_groups(vec![group.clone()]).len()));
+        groups
+    }
+
+    /// Queues the activation conditions of newly loaded documents.
     fn queue_new_conditions(
         &self,
         cache: &SectionCache,
-        known: &mut BTreeSet<String>,
+        seen: &mut BTreeSet<String>,
         pending: &mut VecDeque<String>,
-    ) -> Option<String> {
+    ) {
         let cache = cache.borrow();
         let layout = self.context.layout;
-        let mut found = BTreeSet::new();
+        let mut conditions = BTreeSet::new();
         for (path, sections) in
             cache.iter().filter(|(path, _)| layout.inherited.is_none() || path.starts_with(&layout.resources))
         {
-            found.extend(sections.iter().filter_map(|section| section.condition.clone()));
+            conditions.extend(sections.iter().filter_map(|section| section.condition.clone()));
             if layout.single_file.is_none() && !layout.is_served(path) {
-                found.extend(self.context.profile_variants(path));
+                conditions.extend(self.context.profile_variants(path));
             }
         }
-        found.retain(|condition| known.insert(condition.clone()));
-        pending.extend(
-            found
-                .iter()
-                .flat_map(|condition| expression::profile_names(condition))
-                .chain(found.iter().cloned()),
-        );
-        pending.pop_front()
+        conditions.retain(|condition| seen.insert(condition.clone()));
+
+        pending.extend(conditions.iter().flat_map(|condition| expression::profile_names(condition)));
+        pending.extend(conditions);
     }
 
     /// Expands profile groups recursively, listing each group's members after the group.
@@ -256,23 +279,24 @@ fn is_placeholder(text: &str) -> bool {
 
 /// Whether a profile for development or testing overrides a delivery setting of the base configuration.
 fn hides_production_setting(environment: &Environment) -> bool {
-    environment.profiles.iter().any(|name| Stage::of_exact_name(name).is_early())
-        && ["spring.kafka", "spring.cloud.stream.kafka"]
-            .iter()
-            .flat_map(|prefix| environment.definitions_under(prefix))
-            .any(|found| {
-                let name = found.property.name.trim_end_matches(']').to_ascii_lowercase();
-                let all = environment.get(&found.property.name);
-                let specific =
-                    all.iter().filter(|one| environment.levels[one.rank].is_profile_specific).count();
-                DeliveryUse::Guarantee.may_be_named(&name) && (1..all.len()).contains(&specific)
-            })
+    if !environment.profiles.iter().any(|name| Stage::of_exact_name(name).is_early()) {
+        return false;
+    }
+
+    let prefixes = ["spring.kafka", "spring.cloud.stream.kafka"];
+    prefixes.iter().flat_map(|prefix| environment.definitions_under(prefix)).any(|definition| {
+        let name = definition.property.name.trim_end_matches(']').to_ascii_lowercase();
+        let rivals = environment.get(&definition.property.name);
+        let is_set_by_profile = rivals.iter().any(|rival| environment.levels[rival.rank].is_profile_specific);
+        let is_set_by_base = rivals.iter().any(|rival| !environment.levels[rival.rank].is_profile_specific);
+        DeliveryUse::Guarantee.may_be_named(&name) && is_set_by_profile && is_set_by_base
+    })
 }
 
 /// Collects `spring.profiles.include` from all sources, which add to it instead of overriding it.
 fn included_profiles(environment: &Environment) -> Vec<String> {
     let values =
-        environment.get(INCLUDE).into_iter().rev().map(|found| environment.resolve(&found.property.text));
+        environment.get(INCLUDE).into_iter().rev().map(|include| environment.resolve(&include.property.text));
     values
         .flat_map(|value| if let LayerValue::Known(text) = value { split_list(&text) } else { Vec::new() })
         .collect()
@@ -301,21 +325,24 @@ fn problems_before_activation(data: &ConfigData<'_>, context: &LaunchContext<'_>
 fn problems_after_activation(data: &ConfigData<'_>, context: &LaunchContext<'_>) -> Vec<Problem> {
     const EXCEPTION: &str = "InvalidConfigDataPropertyException";
     let releases = |shipped| context.versions.affected_releases("spring-boot", shipped);
-    let mut found = Vec::new();
+    let mut problems = Vec::new();
     for node in data.nodes() {
         if let Some(property) = &node.section.legacy_condition {
-            found.push(invalid_property(property, "removed", EXCEPTION, releases(BOOT_3)));
-            let before_boot_3 = releases(CONFIG_DATA.difference(BOOT_3));
-            let with_import = |_| invalid_property(property, "import", "NullPointerException", before_boot_3);
-            found.extend(node.section.import.as_ref().map(with_import));
+            problems.push(invalid_property(property, "removed", EXCEPTION, releases(BOOT_3)));
+            if node.section.import.is_some() {
+                let before_boot_3 = releases(CONFIG_DATA.difference(BOOT_3));
+                problems.push(invalid_property(property, "import", "NullPointerException", before_boot_3));
+            }
         }
-        let names = [ACTIVE, DEFAULT, INCLUDE].into_iter().filter(|_| node.is_profile_file);
-        let properties = names.flat_map(|name| node.section.source.get(name));
-        found.extend(
-            properties.map(|property| invalid_property(property, "file", EXCEPTION, releases(CONFIG_DATA))),
-        );
+
+        if node.is_profile_file {
+            let source = &node.section.source;
+            for property in [ACTIVE, DEFAULT, INCLUDE].into_iter().flat_map(|name| source.get(name)) {
+                problems.push(invalid_property(property, "file", EXCEPTION, releases(CONFIG_DATA)));
+            }
+        }
     }
-    found
+    problems
 }
 
 fn invalid_property(

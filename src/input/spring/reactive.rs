@@ -32,6 +32,8 @@ pub(super) fn record_acknowledgement(
         draft.caveats.extend(early);
         return;
     }
+
+    // If no function is known to have this input, any reactive input in the code may belong to it.
     let bound = code.bound_functions(environment);
     let mut functions = bound
         .iter()
@@ -39,11 +41,12 @@ pub(super) fn record_acknowledgement(
         .chain(&code.functions)
         .filter(|function| is_input_of(binding, function, environment))
         .peekable();
-    let unidentified = code.reactive_input.clone().filter(|_| functions.peek().is_none());
+    let unidentified = if functions.peek().is_none() { code.reactive_input.clone() } else { None };
     let Some(at) = functions.find_map(|function| function.reactive_at.clone()).or(unidentified) else {
         return;
     };
     draft.depends_on.push(at.source.clone());
+
     if let Some((definition, mode)) = binding.option(environment, "ack-mode") {
         // The client is listed under the profile that chooses its mode.
         draft.declared = (definition.property.file_span(), definition.rank);

@@ -73,8 +73,10 @@ pub(super) fn from_variables(settings: &[LayerSetting]) -> Vec<Arc<PropertySourc
     });
     // Spring Boot tries the upper-case name without hyphens first, then the one with underscores, then any other.
     let rank = |name: &str| (!name.contains(char::is_lowercase), Reverse(name.matches('_').count()));
-    let variables = PropertySource::from_variables(properties.collect())
-        .order_spellings(|all| all.sort_by_key(|one| (!one.is_list()).then(|| rank(&one.location.raw_key))));
+    let variables = PropertySource::from_variables(properties.collect()).order_spellings(|spellings| {
+        spellings.sort_by_key(|variable| (!variable.is_list()).then(|| rank(&variable.location.raw_key)));
+    });
+
     let mut inline = Vec::new();
     if let Some(variable) = variables.get(APPLICATION_JSON).last()
         && let Ok(json) = serde_json::from_str(&variable.text)
@@ -86,22 +88,25 @@ pub(super) fn from_variables(settings: &[LayerSetting]) -> Vec<Arc<PropertySourc
 
 pub(super) const APPLICATION_JSON: &str = "spring.application.json";
 
-fn flatten(name: &str, json: &Json, variable: &Property, found: &mut Vec<Property>) {
+fn flatten(name: &str, json: &Json, variable: &Property, properties: &mut Vec<Property>) {
     let text = match json {
         Json::Null => return,
         Json::Object(map) => {
-            return map
-                .iter()
-                .for_each(|(key, value)| flatten(&format!("{name}.{key}"), value, variable, found));
+            for (key, value) in map {
+                flatten(&format!("{name}.{key}"), value, variable, properties);
+            }
+            return;
         }
-        Json::Array(items) => {
-            return (0..).zip(items).for_each(|(index, item): (u32, _)| {
-                flatten(&format!("{name}[{index}]"), item, variable, found);
-            });
+        Json::Array(values) => {
+            for (index, value) in values.iter().enumerate() {
+                flatten(&format!("{name}[{index}]"), value, variable, properties);
+            }
+            return;
         }
         Json::String(text) => text.clone(),
         other => other.to_string(),
     };
+
     let mut location = variable.location.clone();
     // The rest of the JSON may be secret, so it must not count as this property's value.
     location.value_span = Span::at(location.value_span.start);
@@ -109,7 +114,7 @@ fn flatten(name: &str, json: &Json, variable: &Property, found: &mut Vec<Propert
     let mut property =
         with_normalised_name(Property { name: String::new(), text, shape: Shape::Text, location }, name);
     property.location.raw_key.clone_from(&property.name);
-    found.push(property);
+    properties.push(property);
 }
 
 /// Returns the properties of a file that declare bindings.

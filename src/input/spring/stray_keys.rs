@@ -65,7 +65,7 @@ struct KafkaProperty<'a> {
 
 /// Reports the stray keys that no other check reports, unless a client has their value anyway.
 pub(super) fn check_stray_keys(environment: &Environment, bound: &BoundClients) -> Vec<Problem> {
-    let mut found = Vec::new();
+    let mut stray = Vec::new();
     for definition in environment.definitions_under("spring") {
         let Property { name, text, .. } = definition.property;
         if text.trim().is_empty() || environment.levels[definition.rank].source.file.is_none() {
@@ -76,32 +76,42 @@ pub(super) fn check_stray_keys(environment: &Environment, bound: &BoundClients) 
         }
         let Some(property) = KafkaProperty::parse(name) else { continue };
         let Some(correct) = property.correct_name(environment, &bound.clients) else { continue };
+
+        // Skip a key that another check reports.
         let mut problems = bound.clients.iter().flat_map(|client| &client.problems).chain(&bound.problems);
         if problems.any(|problem| problem.keys.contains(name)) || correct_misplaced_property(name).is_some() {
             continue;
         }
+
+        // Skip a key whose value a client has anyway.
         let value = environment.resolve(text).text().unwrap_or_default();
         let settings = bound.clients.iter().filter_map(|client| client.winning_setting(property.key));
-        if settings.filter_map(|setting| setting.value.text()).any(|own| own.eq_ignore_ascii_case(&value)) {
+        let mut effective_values = settings.filter_map(|setting| setting.value.text());
+        if effective_values.any(|effective| effective.eq_ignore_ascii_case(&value)) {
             continue;
         }
+
+        // A key that a placeholder refers to is read after all.
         let placeholder = relaxed_name(&format!("${{{name}"));
-        if !environment
+        let is_referenced = environment
             .sources()
-            .any(|source| relaxed_name(&String::from_utf8_lossy(source.bytes())).contains(&placeholder))
-        {
-            found.push((definition, correct));
+            .any(|source| relaxed_name(&String::from_utf8_lossy(source.bytes())).contains(&placeholder));
+        if !is_referenced {
+            stray.push((definition, correct));
         }
     }
-    group_into_problems(rule_id::KEY_UNKNOWN_TO_SPRING, found)
+    group_into_problems(rule_id::KEY_UNKNOWN_TO_SPRING, stray)
 }
 
 impl<'a> KafkaProperty<'a> {
     fn parse(name: &'a str) -> Option<Self> {
         /// The most words in the name of a Kafka setting.
         const MAX_WORDS: usize = 8;
+
+        // Try the longest ending of the name first.
         let names = elements(name);
-        (names.len().saturating_sub(MAX_WORDS).max(1)..names.len()).find_map(|start| {
+        let first_start = names.len().saturating_sub(MAX_WORDS).max(1);
+        (first_start..names.len()).find_map(|start| {
             let written = relaxed_name(&names[start..].join("."));
             let (key, boot_name) = match &*written {
                 "ackmode" => (ACK_MODE, Some("ack-mode")),
@@ -202,10 +212,11 @@ impl<'a> KafkaProperty<'a> {
         if path.first().is_some_and(|first| !STREAM_BLOCKS.contains(first)) {
             return false;
         }
-        let (["kafka", "streams", own @ ..] | ["kafka", own @ ..]) = path else {
+        let (["kafka", "streams", rest @ ..] | ["kafka", rest @ ..]) = path else {
             return !matches!(path, ["binders", _, "environment", ..]) && ends_in_block(path);
         };
-        let is_bound = match own {
+
+        let is_bound = match rest {
             ["binder"] => self.is_required_acks,
             ["binder", "transaction"] => self.boot_name.is_some(),
             [
@@ -215,7 +226,7 @@ impl<'a> KafkaProperty<'a> {
             ]
             | ["binder", "functions", _, "configuration", ..] => true,
             ["bindings" | "default", ..] | ["binder", "transaction", ..] => {
-                own.windows(2).any(|pair| {
+                rest.windows(2).any(|pair| {
                     matches!(
                         pair,
                         [
@@ -223,7 +234,7 @@ impl<'a> KafkaProperty<'a> {
                             "configuration" | "topic" | "admin"
                         ]
                     )
-                }) && !own.starts_with(&["bindings", "binder"])
+                }) && !rest.starts_with(&["bindings", "binder"])
             }
             _ => false,
         };

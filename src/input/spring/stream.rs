@@ -34,25 +34,29 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
     let side = if binding.role == ClientKind::Producer { "producer" } else { "consumer" };
     let scopes = binding.scopes();
     let map = match scopes.get(1) {
-        Some(own) => format!("{own}.configuration"),
+        Some(binding_scope) => format!("{binding_scope}.configuration"),
         None if binding.role == ClientKind::Clients => format!("{BINDER}.configuration"),
         None => format!("{BINDER}.{side}-properties"),
     };
+
     let mut draft = ClientDraft::new(Host::Spring, binding.role, &map, binding.declared);
     let name = if binding.is_dynamic { Some(DYNAMIC_OUTPUT) } else { binding.name.as_deref() };
     draft.name = Some(name.map_or_else(|| "binder".into(), |name| format!("binding {name}")));
     draft.is_binding = name.is_some();
     draft.is_unused = binding.is_unused;
+
     let manager = binding.option(binder.environment, "transaction-manager");
     if binding.role == ClientKind::Producer && manager.is_some_and(|(_, name)| name.as_deref() != Some("")) {
         draft.overridden_by = Some(OWN_MANAGER);
         return draft;
     }
+
     draft.settings = merged_settings(binder, binding.role, side);
     draft.caveats = CLOUD_STREAM.for_properties(side, &scopes, binder.environment);
     if binder.versions.stream_binders.contains(REACTIVE_BINDER) {
         draft.caveats.extend(CLOUD_STREAM.for_properties("reactive-binder", &[BINDER], binder.environment));
     }
+
     match binding.role {
         ClientKind::Producer => configure_producer(binder, binding, &scopes, &mut draft),
         ClientKind::Consumer => configure_consumer(binder, binding, &scopes, &mut draft),
@@ -69,9 +73,11 @@ pub(super) fn client(binder: &Binder<'_>, binding: &Binding<'_>) -> ClientDraft 
 /// Builds the producer of an input with `enable-dlq`, as `KafkaMessageChannelBinder.getErrorMessageHandler`
 /// does. `dlq-producer-properties` takes the place of an output's properties and of their defaults.
 pub(super) fn dead_letter_client(binder: &Binder<'_>, input: &Binding<'_>) -> Option<ClientDraft> {
-    let (declared, _) = input
-        .enabled_option(binder.environment, "enable-dlq")
-        .filter(|_| input.role == ClientKind::Consumer)?;
+    let (declared, _) = input.enabled_option(binder.environment, "enable-dlq")?;
+    if input.role != ClientKind::Consumer {
+        return None;
+    }
+
     let scopes: Vec<_> =
         input.scopes().iter().map(|scope| format!("{scope}.dlq-producer-properties")).collect();
     let role = ClientKind::Producer;
@@ -86,6 +92,7 @@ pub(super) fn dead_letter_client(binder: &Binder<'_>, input: &Binding<'_>) -> Op
         draft.overridden_by = Some(OWN_MANAGER);
         return Some(draft);
     }
+
     draft.settings = merged_settings(binder, role, "producer");
     let output = Binding { name: None, role, declared, is_unused: input.is_unused, is_dynamic: false };
     configure_producer(binder, &output, &scopes, &mut draft);
@@ -149,18 +156,20 @@ pub(super) fn brokers(binder: &Binder<'_>, prefix: &str) -> Vec<LayerSetting> {
         binder.environment.text(&format!("{prefix}.default-broker-port")).unwrap_or_else(|| "9092".into());
     let mut settings = framework_defaults(&[(BOOTSTRAP_SERVERS, "localhost")], DEFAULT);
     settings.extend(binder.bind_field(&format!("{prefix}.brokers"), SpringType::List, BOOTSTRAP_SERVERS));
+
+    let with_port = |host: &str| {
+        if host.is_empty() || host.contains([':', '{', '@', '<', '$']) {
+            host.to_owned()
+        } else {
+            format!("{host}:{port}")
+        }
+    };
     for setting in &mut settings {
-        let with_port = |host: &str| {
-            if host.is_empty() || host.contains([':', '{', '@', '<', '$']) {
-                host.to_owned()
-            } else {
-                format!("{host}:{port}")
-            }
-        };
         if let LayerValue::Known(hosts) = &mut setting.value {
             *hosts = hosts.split(',').map(str::trim).map(with_port).collect::<Vec<_>>().join(",");
         }
     }
+
     remove_if(&mut settings, BOOTSTRAP_SERVERS, |servers| servers == "localhost:9092");
     settings
 }
@@ -187,8 +196,12 @@ fn configure_producer(
         "transactional.id",
     );
     remove_if(&mut transaction, "transactional.id", |prefix| prefix.trim().is_empty());
+
+    // With transactions, the properties of the shared producer take the place of the binding's.
     let shared = [format!("{BINDER}.transaction.producer")];
     let (used, unused) = if transaction.is_empty() { (scopes, &shared[..]) } else { (&shared[..], scopes) };
+
+    // The binder's typed properties and their defaults go below all other settings.
     let mut base = default_acks(binder);
     base.extend(binder.bind_field(&format!("{BINDER}.required-acks"), SpringType::Text, "acks"));
     for (key, default, field, kind) in [
@@ -202,16 +215,20 @@ fn configure_producer(
             framework_defaults(&[(key, default)], DEFAULT).into_iter().chain(used.iter().flat_map(bind)),
         );
         // An invalid value stops the application even if it is not used.
-        unused.iter().map(bind).for_each(drop);
+        for scope in unused {
+            bind(scope);
+        }
     }
     draft.settings.splice(..0, base);
     draft.settings.extend(used.iter().flat_map(|scope| binder.bind_map(&format!("{scope}.configuration"))));
+
     if !transaction.is_empty() {
         draft.name = Some("binder transaction".into());
         draft.map = shared[0].split('.').chain(["configuration"]).map(str::to_owned).collect();
     }
     draft.settings.extend(transaction);
     boot::enable_idempotence_for_transactions(draft);
+
     flag_double_encoding(binder, binding, draft);
     draft.problems.extend(check_default_acks(binder, binding, draft));
 }
@@ -231,8 +248,11 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
     {
         return None;
     }
+
     let prefix = environment.get(&format!("{BINDER}.transaction.transaction-id-prefix")).pop();
-    if let Some(prefix) = prefix.filter(|_| draft.is_set_in_file("transactional.id")) {
+    if let Some(prefix) = prefix
+        && draft.is_set_in_file("transactional.id")
+    {
         return Some(
             prefix
                 .property
@@ -240,6 +260,7 @@ fn check_default_acks(binder: &Binder<'_>, binding: &Binding<'_>, draft: &Client
                 .with_releases(releases_defaulting_to_acks_1(binder.versions)),
         );
     }
+
     // Point at the binder's properties if there are any, so that all bindings share one finding.
     let at = environment.definitions_under(BINDER).first().copied().unwrap_or(binding.declared);
     let problem = Problem::new(rule_id::BINDER_DEFAULT_ACKS, format!("{BINDER}.required-acks"));
@@ -292,6 +313,7 @@ fn configure_consumer(
     if remove_if(&mut draft.settings, "enable.auto.commit", |value| value.eq_ignore_ascii_case("true")) {
         draft.caveats.extend(commits.and_then(|setting| kept_auto_commit(binder, &setting)));
     }
+
     let names = [format!("{STREAM}.default.group")]
         .into_iter()
         .chain(binding.name.as_ref().map(|name| format!("{STREAM}.bindings.{name}.group")));
@@ -306,12 +328,14 @@ fn configure_consumer(
             "a binding without a group gets an anonymous one",
         ));
     }
+
     let base = framework_defaults(
         &[("enable.auto.commit", "false"), ("auto.commit.interval.ms", "100"), ("auto.offset.reset", reset)],
         DEFAULT,
     );
     draft.settings.splice(..0, base.into_iter().chain(group));
     draft.settings.extend(scopes.iter().flat_map(|scope| binder.bind_map(&format!("{scope}.configuration"))));
+
     let start_offset = |scope| {
         binder.bind_field(
             &format!("{scope}.start-offset"),
@@ -348,15 +372,22 @@ pub(super) fn streams_dead_letter_client(environment: &Environment) -> Option<Cl
     let streams = format!("{KAFKA}.streams");
     let bindings = format!("{KAFKA}.streams.bindings");
     let definitions = environment.definitions_under(&bindings);
-    let names = definitions.iter().filter_map(|found| found.property.name_after(&bindings).split('.').next());
+    let names = definitions
+        .iter()
+        .filter_map(|definition| definition.property.name_after(&bindings).split('.').next());
     let inputs = sorted_unique(names).into_iter().map(|name| format!("{bindings}.{name}.consumer"));
     let scopes = [("streams-binder", format!("{streams}.binder"))].into_iter().chain(
         inputs.chain([format!("{streams}.default.consumer")]).map(|prefix| ("streams-consumer", prefix)),
     );
+
     let caveats: Vec<_> = scopes
         .flat_map(|(scope, prefix)| CLOUD_STREAM.for_properties(scope, &[prefix], environment))
         .collect();
-    let declared = *environment.definitions_under(&streams).first().filter(|_| !caveats.is_empty())?;
+    if caveats.is_empty() {
+        return None;
+    }
+
+    let declared = *environment.definitions_under(&streams).first()?;
     Some(ClientDraft {
         name: Some(format!("{DEAD_LETTERS} the Streams binder")),
         open: Some("the Streams binder builds this producer".into()),

@@ -60,11 +60,11 @@ fn streams_client_settings(binder: &Binder<'_>, prefix: &str) -> Vec<LayerSettin
         // Spring Boot's defaults equal Kafka's, so they matter only if they override a property.
         merged.retain(|setting| {
             setting.location().is_some()
-                || definitions.iter().any(|found| found.property.name.ends_with(&setting.key))
+                || definitions.iter().any(|definition| definition.property.name.ends_with(&setting.key))
         });
         copied.extend(merged.into_iter().map(|setting| LayerSetting {
             key: format!("{side}.{}", setting.key),
-            releases: Some(setting.releases.map_or(copying, |own| own.intersection(copying))),
+            releases: Some(setting.releases.map_or(copying, |releases| releases.intersection(copying))),
             ..setting
         }));
     }
@@ -80,15 +80,16 @@ fn input_configuration(binder: &Binder<'_>, function: &str) -> Option<String> {
 /// Whether a binding or a named binder sets a guarantee or the transaction window, outside the maps in `applied`.
 fn has_unread_settings(binder: &Binder<'_>, applied: &[String]) -> bool {
     let mut unread = binder.environment.definitions_under(BINDERS);
-    unread.retain(|found| found.property.name.contains(".kafka.streams."));
+    unread.retain(|definition| definition.property.name.contains(".kafka.streams."));
     for map in ["bindings", "default"] {
         unread.extend(binder.environment.definitions_under(&format!("{KAFKA}.streams.{map}")));
     }
-    unread.retain(|found| !applied.iter().any(|map| found.property.name.starts_with(map)));
+    unread.retain(|definition| !applied.iter().any(|map| definition.property.name.starts_with(map)));
+
     // Streams always disables auto-commit.
     let keys = DeliveryUse::RunTimeValue.keys().filter(|key| *key != "enable.auto.commit");
     keys.chain(["transaction.timeout.ms"])
-        .any(|key| unread.iter().any(|found| found.property.name.ends_with(key)))
+        .any(|key| unread.iter().any(|definition| definition.property.name.ends_with(key)))
 }
 
 /// Returns a Streams client for each function that needs its own. A function needs one if it has its own
@@ -103,6 +104,8 @@ pub(super) fn function_clients(
 ) -> Vec<ClientDraft> {
     let prefix = format!("{KAFKA}.streams.binder.functions");
     let bound = code.bound_functions(binder.environment);
+
+    // Collect the functions that need their own client.
     let mut functions = BTreeMap::new();
     for declared in binder.environment.definitions_under(&prefix) {
         if let Some((name, _)) = declared.property.name_after(&prefix).split_once(".configuration.") {
@@ -110,11 +113,15 @@ pub(super) fn function_clients(
         }
     }
     let streams: Vec<_> = bound.iter().flatten().filter(|function| function.is_streams).collect();
-    if let Some(declared) = anchor(binder.environment, STREAM).filter(|_| streams.len() > 1) {
+    if streams.len() > 1
+        && let Some(declared) = anchor(binder.environment, STREAM)
+    {
         for function in &streams {
             functions.entry(function.name.as_str()).or_insert(declared);
         }
     }
+
+    // The settings of an input are applied only if it is known which client runs its function.
     let is_only_function = streams.len() == 1
         && bound.iter().all(Option::is_some)
         && code.uses(ClientKind::Streams) != Some(true);
@@ -124,7 +131,8 @@ pub(super) fn function_clients(
     if has_unread_settings(binder, &inputs) {
         shared.overridden_by = Some("a Streams binding or a named binder has delivery settings");
     }
-    let shared_input = inputs.first().filter(|_| !functions.contains_key(&*streams[0].name));
+
+    let first_uses_shared = streams.first().is_some_and(|function| !functions.contains_key(&*function.name));
     shared.is_unused = code.uses(ClientKind::Streams) != Some(true)
         && !streams.is_empty()
         && bound.iter().all(|function| {
@@ -132,6 +140,7 @@ pub(super) fn function_clients(
                 .as_ref()
                 .is_some_and(|function| !function.is_streams || functions.contains_key(&*function.name))
         });
+
     let clients = functions.into_iter().map(|(name, declared)| {
         let map = format!("{prefix}.{name}.configuration");
         ClientDraft {
@@ -149,7 +158,12 @@ pub(super) fn function_clients(
         }
     });
     let mut clients: Vec<_> = clients.collect();
-    shared.settings.extend(shared_input.into_iter().flat_map(|input| binder.bind_map(input)));
+
+    // The input's settings are added only now, so that the clients above do not copy them from `shared`.
+    if first_uses_shared && let Some(input) = inputs.first() {
+        shared.settings.extend(binder.bind_map(input));
+    }
+
     for client in clients.iter_mut().chain([shared]) {
         drop_forced_copies(client);
         apply_copied_isolation(client);

@@ -13,11 +13,14 @@ pub(super) enum Converted {
 }
 
 pub(super) fn convert(kind: SpringType, text: &str) -> Converted {
+    if text.is_empty() && !matches!(kind, SpringType::Text | SpringType::List | SpringType::Map) {
+        return Converted::Null;
+    }
+
     let trimmed = text.trim();
     let without_spaces = || text.replace(char::is_whitespace, "");
     let value = match kind {
         SpringType::Text | SpringType::List | SpringType::Map => Some(text.to_owned()),
-        _ if text.is_empty() => return Converted::Null,
         SpringType::Class => Some(trimmed.to_owned()),
         SpringType::Resource => Some(trimmed.strip_prefix("file:").unwrap_or(trimmed).to_owned()),
         SpringType::Boolean => parse_boolean(trimmed).map(str::to_owned),
@@ -42,7 +45,10 @@ fn parse_integer(text: &str) -> Option<i32> {
 fn parse_size(text: &str) -> Option<i64> {
     const UNITS: [(&str, i64); 6] =
         [("", 1), ("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30), ("TB", 1 << 40)];
-    let (number, unit) = parse_with_unit(text, &UNITS).filter(|_| !text.contains(char::is_lowercase))?;
+    if text.contains(char::is_lowercase) {
+        return None;
+    }
+    let (number, unit) = parse_with_unit(text, &UNITS)?;
     number.checked_mul(unit)
 }
 
@@ -91,8 +97,8 @@ fn parse_with_unit(text: &str, units: &[(&str, i64)]) -> Option<(i64, i64)> {
     let digits =
         text.find(|char: char| !char.is_ascii_digit() && !matches!(char, '-' | '+')).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
-    let known = units.iter().find(|(known, _)| known.eq_ignore_ascii_case(unit))?;
-    Some((number.parse().ok()?, known.1))
+    let (_, multiplier) = units.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit))?;
+    Some((number.parse().ok()?, *multiplier))
 }
 
 /// Normalises a boolean to `true` or `false`, as spring-core's `StringToBooleanConverter` does.

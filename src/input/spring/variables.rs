@@ -27,17 +27,17 @@ pub(super) fn property_name(variable: &str) -> Option<String> {
         return None;
     }
     let Some(rest) = variable.strip_prefix(BOOT_PREFIX) else { return Some(binder_property_name(variable)) };
+
     // A trailing number is a list index.
-    let item = rest.rsplit_once('_').filter(|(_, last)| last.bytes().all(|byte| byte.is_ascii_digit()));
+    let indexed = rest.rsplit_once('_').filter(|(_, last)| last.bytes().all(|byte| byte.is_ascii_digit()));
     // Hyphens inside an element are ignored.
-    let known = PROPERTIES.get(&rest.replace('-', "")).map(|name| (*name).to_owned()).or_else(|| {
-        let (list, index) = item?;
+    let boot_name = PROPERTIES.get(&rest.replace('-', "")).map(|name| (*name).to_owned()).or_else(|| {
+        let (list, index) = indexed?;
         PROPERTIES.get(list).map(|name| format!("{name}[{index}]"))
     });
-    Some(format!(
-        "spring.kafka.{}",
-        known.unwrap_or_else(|| map_entry_name(rest).unwrap_or_else(|| unknown_property_name(rest)))
-    ))
+
+    let name = boot_name.or_else(|| map_entry_name(rest)).unwrap_or_else(|| unknown_property_name(rest));
+    Some(format!("spring.kafka.{name}"))
 }
 
 /// Returns the environment variable that sets a property, such as `SPRING_KAFKA_CONSUMER_GROUP_ID`.
@@ -73,8 +73,8 @@ fn to_dotted(name: &str) -> String {
 /// Converts a variable that Spring Boot does not bind to a kebab-case name. If that would match a real
 /// property because only a word separator is missing, uses dots instead, so that it stays unknown.
 fn unknown_property_name(name: &str) -> String {
-    let found = to_kebab_case_property(name);
-    if keys::is_known(&found) { to_dotted(name) } else { found }
+    let kebab_case = to_kebab_case_property(name);
+    if keys::is_known(&kebab_case) { to_dotted(name) } else { kebab_case }
 }
 
 fn to_kebab_case_property(name: &str) -> String {

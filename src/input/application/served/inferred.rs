@@ -31,6 +31,7 @@ const CLIENT_FILES: [&str; 4] =
 /// Returns the highest directory of the project, at or above `directory`, that has a shared `application` file.
 pub(super) fn top_directory(directory: &Path, files: &Files) -> Option<PathBuf> {
     struct Top(Option<PathBuf>);
+
     let find = || {
         let is_inside =
             |parent: &&Path| files.project().root(directory).is_some_and(|root| parent.starts_with(root));
@@ -39,6 +40,7 @@ pub(super) fn top_directory(directory: &Path, files: &Files) -> Option<PathBuf> 
             .nth(1)
             .filter(is_inside)
             .and_then(|parent| top_directory(parent, files));
+
         let has_shared_file = || {
             files.list(directory).iter().any(|entry| {
                 is_application_file(entry.name())
@@ -54,12 +56,14 @@ pub(super) fn top_directory(directory: &Path, files: &Files) -> Option<PathBuf> 
 /// Returns the repository at `directory`, if that is outside any module and has files for a named application.
 pub(super) fn repository(directory: &Path, files: &Files) -> Option<Arc<ConfigRepository>> {
     struct Inferred(Option<Arc<ConfigRepository>>);
+
     let infer = || {
         let root = files.project().root(directory).unwrap_or_else(|| directory.into());
         let mut above = files.ancestors(directory).take_while(|above| above.starts_with(&root));
         if has_other_use(directory, files) || above.any(|above| has_sources(above, files)) {
             return None;
         }
+
         let mut repository = ConfigRepository { directory: directory.into(), ..ConfigRepository::default() };
         repository
             .locations
@@ -69,9 +73,11 @@ pub(super) fn repository(directory: &Path, files: &Files) -> Option<Arc<ConfigRe
         }
         names::add_files(&mut repository, false, files);
         repository.locations = bind_locations(&repository);
+
         if repository.files.keys().all(|path| CLIENT_FILES.contains(&file_name(path))) {
             return None;
         }
+
         names::add_applications(&mut repository);
         if repository.applications.is_empty() && repository.locations.iter().any(|at| at.profile.is_some()) {
             repository.applications.insert("application".into(), repository.files.keys().next()?.clone());
@@ -122,23 +128,24 @@ fn has_other_use(directory: &Path, files: &Files) -> bool {
         || files.list(directory).iter().any(|entry| OTHER_USES.iter().any(|end| entry.name().ends_with(end)))
 }
 
-fn add_directories(parent: &Path, depth: usize, files: &Files, found: &mut Vec<SearchLocation>) {
+fn add_directories(parent: &Path, depth: usize, files: &Files, locations: &mut Vec<SearchLocation>) {
     for directory in subdirectories(parent, files) {
         if is_hidden(&directory) || has_other_use(&directory, files) {
             continue;
         }
+
         let is_served = |path: &PathBuf| {
             contents::is_spring_file(path, files) || file_name(path).starts_with(file_name(&directory))
         };
         if contents::candidates(&directory, files).iter().any(is_served) {
-            found.push(SearchLocation {
+            locations.push(SearchLocation {
                 directory: directory.clone(),
                 order: depth,
                 ..SearchLocation::default()
             });
         }
         if depth < MAX_DEPTH {
-            add_directories(&directory, depth + 1, files, found);
+            add_directories(&directory, depth + 1, files, locations);
         }
     }
 }
@@ -149,10 +156,12 @@ fn bind_locations(repository: &ConfigRepository) -> Vec<SearchLocation> {
     for (path, owner) in &repository.files {
         owners.entry(path.parent().unwrap_or(path)).or_default().extend(owner.as_deref());
     }
+
     let mut bound = Vec::new();
     for location in &repository.locations {
         let directory = &*location.directory;
-        let Some(own) = owners.get(directory) else { continue };
+        let Some(owners_here) = owners.get(directory) else { continue };
+
         let relative = directory.strip_prefix(&repository.directory).unwrap_or(directory);
         // Spring Boot itself reads `config/application.yml`, so `config` is not the name of an application or a
         // profile.
@@ -164,6 +173,7 @@ fn bind_locations(repository: &ConfigRepository) -> Vec<SearchLocation> {
             bound.push(SearchLocation { order, profile, ..location.clone() });
             continue;
         };
+
         let below = owners.range(directory..).take_while(|(other, _)| other.starts_with(directory));
         let mut applications: BTreeSet<&str> = below.flat_map(|(_, names)| names).copied().collect();
         if applications.is_empty() {
@@ -171,7 +181,7 @@ fn bind_locations(repository: &ConfigRepository) -> Vec<SearchLocation> {
         }
         for name in applications {
             // `eu/orders.yml` and `us/orders.yml` are alternatives.
-            let is_variant = own.contains(name)
+            let is_variant = owners_here.contains(name)
                 && owners.iter().any(|(other, names)| {
                     names.contains(name)
                         && !other.starts_with(directory)

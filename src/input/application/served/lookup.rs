@@ -49,6 +49,7 @@ fn is_spring_file_or_variant(path: &Path, files: &Files) -> bool {
         let entries = files.list(path.parent().unwrap_or(path));
         entries.binary_search_by(|entry| entry.path.file_name().cmp(&base.file_name())).is_ok()
     };
+
     let has_spring_variant = || {
         let entries = files.list(path.parent().unwrap_or(path));
         let start = format!("{stem}-");
@@ -58,6 +59,7 @@ fn is_spring_file_or_variant(path: &Path, files: &Files) -> bool {
             contents::has_served_name(&entry.path) && contents::is_spring_file(&entry.path, files)
         })
     };
+
     contents::is_spring_file(path, files)
         || has_spring_variant()
         || bases.any(|base| is_listed(&base) && contents::is_spring_file(&base, files))

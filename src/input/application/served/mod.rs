@@ -1,4 +1,8 @@
 //! Finds the repositories of Spring Cloud Config in a project, and the services that get their files.
+//!
+//! The input is a file or a module's resource directory. The output is the `ConfigRepository` that serves it. Read
+//! `lookup.rs` first. It asks `servers.rs` for a repository that a server names, and otherwise lets `inferred.rs`
+//! guess.
 
 mod contents;
 mod inferred;

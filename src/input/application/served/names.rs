@@ -58,6 +58,7 @@ impl Names {
         if path.parent().is_some_and(|directory| directory.ends_with(stem)) {
             self.applications.insert(stem.into());
         }
+
         for entry in file.document.entries() {
             let is = |prefix| entry.key.starts_with(prefix);
             if is("spring.application.name")
@@ -73,6 +74,7 @@ impl Names {
                     parts.filter(|part| contents::has_served_name(part)).map(|part| file_stem(part).into()),
                 );
             }
+
             let references = entry.value.split("${").skip(1).filter_map(|rest| rest.split([':', '}']).next());
             self.placeholders.extend(references.map(str::to_owned));
         }
@@ -89,7 +91,7 @@ impl Names {
                 || self.profiles.contains(*profile)
                 || is_usual_profile(profile)
                 || self.imported.contains(*name)
-                || self.stems.contains(*name) && profile.split('-').next().is_some_and(is_usual_profile)
+                || (self.stems.contains(*name) && profile.split('-').next().is_some_and(is_usual_profile))
         });
         split.map_or(stem, |(name, _)| name)
     }
@@ -100,13 +102,13 @@ impl Names {
 pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files: &Files) {
     let paths = repository.locations.iter().flat_map(|at| contents::candidates(&at.directory, files));
     let load = |path: PathBuf| contents::load_with_client_keys(&path, files).map(|file| (path, file));
-    let is_served = |file: &ConfigFile, placeholders: &BTreeSet<String>| match FileUse::of(
-        &file.document,
-        Loading::Seen(&|key| placeholders.contains(key)),
-    ) {
-        FileUse::Framework | FileUse::MaybeBoth => true,
-        FileUse::Both => is_named,
-        FileUse::PlainClient => false,
+    let is_served = |file: &ConfigFile, placeholders: &BTreeSet<String>| {
+        let is_read = |key: &str| placeholders.contains(key);
+        match FileUse::of(&file.document, Loading::Seen(&is_read)) {
+            FileUse::Framework | FileUse::MaybeBoth => true,
+            FileUse::Both => is_named,
+            FileUse::PlainClient => false,
+        }
     };
 
     // Most files of plain clients need not be parsed.
@@ -117,6 +119,7 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
         .into_iter()
         .filter_map(|(_, path)| load(path))
         .partition(|(_, file)| !is_served(file, &BTreeSet::new()));
+
     let mut names = Names::default();
     names.profiles.extend(files.project().profiles().into_iter().flatten().cloned());
     names.applications.extend(repository.clients.iter().flat_map(|(_, names)| names.clone()));
@@ -126,13 +129,16 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
         names.add(path, file);
         names.profiles.extend(files.project().required_profiles(path).into_iter().flatten());
     }
+
     // A key such as `acks` may only be the value of another file's placeholder.
-    plain.extend(
-        unparsed
-            .into_iter()
-            .filter_map(|(key, path)| names.placeholders.contains(key?.name()).then(|| load(path))?),
-    );
+    for (key, path) in unparsed {
+        if key.is_some_and(|key| names.placeholders.contains(key.name())) {
+            plain.extend(load(path));
+        }
+    }
     loaded.extend(plain.into_iter().filter(|(_, file)| is_served(file, &names.placeholders)));
+
+    // Give each file its owner, and mark the applications that show a sign of Spring.
     let mut marked = BTreeSet::new();
     for (path, file) in &loaded {
         let stem = file_stem(path);
@@ -144,6 +150,7 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
         let is_shared = is_application_file(file_name(path))
             && (stem == "application" || !names.applications.contains(name) || name == "application");
         let owner = Some(name).filter(|name| !is_shared && !names.imported.contains(*name));
+
         if is_named
             || detect::has_prefix(file, &APPLICATION_PREFIXES)
             || file.document.entries().any(|entry| names.placeholders.contains(entry.key))
@@ -155,6 +162,8 @@ pub(super) fn add_files(repository: &mut ConfigRepository, is_named: bool, files
             .extend(owner.filter(|name| *name != stem || declared == Some(stem)).map(str::to_owned));
         repository.files.insert(path.clone(), owner.map(str::to_owned));
     }
+
+    // The file of an unmarked `orders-api` goes to a marked `orders`. Without such a base, the file is left out.
     repository.files.retain(|_, owner| {
         let Some(name) = owner.as_ref().filter(|name| !marked.contains(name.as_str())) else { return true };
         *owner = name

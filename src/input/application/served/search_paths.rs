@@ -25,32 +25,32 @@ pub(super) fn is_supported(pattern: &Path) -> bool {
 pub(super) fn expand(pattern: &Path, order: usize, files: &Files) -> Vec<SearchLocation> {
     let directory = fixed_part(pattern);
     let parts = pattern.iter().skip(directory.iter().count());
-    let mut found = vec![SearchLocation { directory, order, ..SearchLocation::default() }];
+    let mut locations = vec![SearchLocation { directory, order, ..SearchLocation::default() }];
     for part in parts.map(|part| part.to_string_lossy()) {
         if part.matches(['{', '*']).count() > MAX_WILDCARDS {
             return Vec::new();
         }
-        for parent in std::mem::take(&mut found) {
+        for parent in std::mem::take(&mut locations) {
             // The server also searches the directories that the layout skips, such as `build`.
             let entries = files.list(&parent.directory);
             let visible =
                 entries.iter().filter(|entry| entry.kind == FileKind::Directory && !is_hidden(&entry.path));
-            found.extend(visible.filter_map(|entry| {
+            locations.extend(visible.filter_map(|entry| {
                 Some(SearchLocation { directory: entry.path.clone(), ..bind(&part, entry.name(), &parent)? })
             }));
         }
     }
-    found
+    locations
 }
 
-/// Matches a directory's name, and returns `known` with the values of the placeholders. Earlier ones are greedy.
-fn bind(pattern: &str, name: &str, known: &SearchLocation) -> Option<SearchLocation> {
-    let Some(start) = pattern.find(['{', '*']) else { return (pattern == name).then(|| known.clone()) };
+/// Matches a directory's name, and returns `parent` with the values of the placeholders. Earlier ones are greedy.
+fn bind(pattern: &str, name: &str, parent: &SearchLocation) -> Option<SearchLocation> {
+    let Some(start) = pattern.find(['{', '*']) else { return (pattern == name).then(|| parent.clone()) };
     let name = name.strip_prefix(&pattern[..start])?;
     let (wildcard, rest) = pattern[start..].split_at(pattern[start..].find(['}', '*'])? + 1);
     (usize::from(wildcard != "*")..=name.len()).rev().find_map(|end| {
         let (value, after) = name.split_at_checked(end)?;
-        let mut bound = bind(rest, after, known)?;
+        let mut bound = bind(rest, after, parent)?;
         let slot = match wildcard {
             "{application}" => &mut bound.application,
             "{profile}" => &mut bound.profile,

@@ -47,18 +47,23 @@ impl ConfigUse {
         files.cached(resources, || {
             let layout = ResourceLayout::for_resources(resources);
             let paths = application_files(&layout, files);
+
             let has_client = paths.iter().any(|path| is_bootstrap_file(file_name(path)))
                 && Dependencies::direct(&layout.module, files).has_library(&CLIENT_LIBRARIES);
             let mentions_server = paths.iter().filter_map(|path| files.scan(path).ok()).any(|source| {
-                source.contains_any(&["configserver:", "cloud.config"])
-                    || source.contains_any(&["cloud:"]) && source.contains_any(&[" config:", " config."])
-                    || source.contains_any(&["native"])
+                let has_config_keys = source.contains_any(&["configserver:", "cloud.config"])
+                    || (source.contains_any(&["cloud:"]) && source.contains_any(&[" config:", " config."]));
+                let may_be_native_server = || {
+                    source.contains_any(&["native"])
                         && Dependencies::direct(&layout.module, files).has_library(&SERVER_LIBRARIES)
+                };
+                has_config_keys || may_be_native_server()
             });
             if !mentions_server && !has_client {
                 return Self::default();
             }
-            let all = Spring.environments(&LaunchContext {
+
+            let environments = Spring.environments(&LaunchContext {
                 files,
                 layout: &layout,
                 versions: &Versions::default(),
@@ -66,13 +71,16 @@ impl ConfigUse {
                 variables: &[],
                 is_deployed: false,
             });
-            let is_client = |one: &Environment| has_client && one.definitions_under(SERVER).is_empty();
+
+            let is_client =
+                |environment: &Environment| has_client && environment.definitions_under(SERVER).is_empty();
+            let requested = environments
+                .iter()
+                .filter_map(|environment| requested_names(environment, is_client(environment)));
             Self {
-                server: native_server(&all, &layout, files).map(Arc::new),
-                names: sorted_unique(
-                    all.iter().filter_map(|one| requested_names(one, is_client(one))).flatten(),
-                ),
-                overrides: overrides(&all),
+                server: native_server(&environments, &layout, files).map(Arc::new),
+                names: sorted_unique(requested.flatten()),
+                overrides: overrides(&environments),
             }
         })
     }
@@ -83,24 +91,32 @@ fn native_server(
     layout: &ResourceLayout,
     files: &Files,
 ) -> Option<ConfigServer> {
-    let named = environments.iter().map(|one| one.list_value(LOCATIONS)).find_map(|written| {
-        let paths: Vec<_> = written.iter().filter_map(|location| locate(location, layout, files)).collect();
-        (!paths.is_empty()).then_some((written, paths))
-    });
+    let named =
+        environments.iter().map(|environment| environment.list_value(LOCATIONS)).find_map(|written| {
+            let paths: Vec<_> =
+                written.iter().filter_map(|location| locate(location, layout, files)).collect();
+            (!paths.is_empty()).then_some((written, paths))
+        });
     let (written, paths) =
         named.or_else(|| Some((Vec::new(), default_locations(environments, layout, files)?)))?;
-    let uses_kafka = |one: &Environment| {
-        one.profiles.iter().any(|profile| profile == "native")
+
+    let uses_kafka = |environment: &Environment| {
+        environment.profiles.iter().any(|profile| profile == "native")
             && ["spring.kafka", "spring.cloud.stream"]
                 .iter()
-                .any(|prefix| !one.definitions_under(prefix).is_empty())
+                .any(|prefix| !environment.definitions_under(prefix).is_empty())
     };
-    let has_other_source = |one: &Environment| {
-        let is_active = |name: &str| one.profiles.iter().any(|profile| profile == name);
-        !one.get(LOCATIONS).is_empty() && one.list_value(LOCATIONS) != written
-            || !one.definitions_under(&format!("{SERVER}.git")).is_empty() && !is_active("native")
+    let has_other_source = |environment: &Environment| {
+        let is_active = |name: &str| environment.profiles.iter().any(|profile| profile == name);
+        let has_other_locations =
+            !environment.get(LOCATIONS).is_empty() && environment.list_value(LOCATIONS) != written;
+        let uses_git =
+            || !environment.definitions_under(&format!("{SERVER}.git")).is_empty() && !is_active("native");
+        has_other_locations
+            || uses_git()
             || ["awss3", "composite", "credhub", "git", "jdbc", "redis", "vault"].into_iter().any(is_active)
     };
+
     let doubt = if paths.len() < written.len() || environments.iter().any(has_other_source) {
         Some("may also read files outside the project")
     } else if written.is_empty() && environments.iter().any(uses_kafka) {
@@ -142,16 +158,20 @@ fn default_locations(
     layout: &ResourceLayout,
     files: &Files,
 ) -> Option<Vec<PathBuf>> {
-    environments.iter().find(|one| {
-        one.profiles.iter().any(|profile| profile == "native")
-            && one.get(LOCATIONS).is_empty()
+    let searches_defaults = |environment: &Environment| {
+        environment.profiles.iter().any(|profile| profile == "native")
+            && environment.get(LOCATIONS).is_empty()
             && Dependencies::direct(&layout.module, files).has_library(&SERVER_LIBRARIES)
-    })?;
+    };
+    if !environments.iter().any(searches_defaults) {
+        return None;
+    }
+
     let mut directories = layout.config_directories();
     directories.retain(|directory| {
         contents::candidates(directory, files).iter().any(|path| {
             directory.ends_with("config")
-                || file_stem(path) != "application" && contents::is_spring_file(path, files)
+                || (file_stem(path) != "application" && contents::is_spring_file(path, files))
         })
     });
     (!directories.is_empty()).then_some(directories)
@@ -186,31 +206,34 @@ impl Servers {
         let project = files.project();
         files.cached(&project.root(directory).unwrap_or_default(), || {
             let modules: Vec<_> =
-                project.modules(directory, files).iter().map(|one| one.join(MAIN_RESOURCES)).collect();
-            let uses: Vec<_> = modules.iter().map(|one| ConfigUse::of(one, files)).collect();
-            let mut all: Vec<_> = uses.iter().filter_map(|one| one.server.clone()).collect();
+                project.modules(directory, files).iter().map(|module| module.join(MAIN_RESOURCES)).collect();
+            let uses: Vec<_> = modules.iter().map(|resources| ConfigUse::of(resources, files)).collect();
+            let mut servers: Vec<_> = uses.iter().filter_map(|module| module.server.clone()).collect();
             let overrides = uses.iter().flat_map(|module| &module.overrides).cloned().collect();
 
-            let clients = modules.into_iter().filter(|one| !ConfigUse::of(one, files).names.is_empty());
+            let clients =
+                modules.into_iter().filter(|resources| !ConfigUse::of(resources, files).names.is_empty());
             let clients: Vec<_> = clients
                 .filter_map(|resources| {
                     let declared = project.config_server(&resources.join("application.yml"));
-                    declared.or_else(|| nearest(&all, &resources)).map(|server| (resources, server))
+                    declared.or_else(|| nearest(&servers, &resources)).map(|server| (resources, server))
                 })
                 .collect();
-            all.splice(..0, clients.iter().map(|(_, server)| Arc::clone(server)));
-            all.dedup_by(|a, b| a.defined_in == b.defined_in);
-            Self { all, clients, overrides }
+
+            servers.splice(..0, clients.iter().map(|(_, server)| Arc::clone(server)));
+            servers.dedup_by(|a, b| a.defined_in == b.defined_in);
+            Self { all: servers, clients, overrides }
         })
     }
 }
 
 /// Returns the server that shares the longest path with a module, unless there is a tie.
 fn nearest(servers: &[Arc<ConfigServer>], module: &Path) -> Option<Arc<ConfigServer>> {
-    let below =
-        |above: &Path| -> Vec<_> { servers.iter().filter(|one| one.defined_in.starts_with(above)).collect() };
-    let found = module.ancestors().map(below).find(|found| !found.is_empty())?;
-    (found.len() == 1).then(|| Arc::clone(found[0]))
+    let below = |above: &Path| -> Vec<_> {
+        servers.iter().filter(|server| server.defined_in.starts_with(above)).collect()
+    };
+    let closest = module.ancestors().map(below).find(|candidates| !candidates.is_empty())?;
+    (closest.len() == 1).then(|| Arc::clone(closest[0]))
 }
 
 fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
@@ -218,7 +241,7 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
     files.cached(defined_in, || {
         let directory = search_paths::fixed_part(&patterns[0]);
         let servers = Servers::around(&directory, files);
-        let clients = servers.clients.iter().filter(|(_, own)| own.defined_in == *defined_in);
+        let clients = servers.clients.iter().filter(|(_, used)| used.defined_in == *defined_in);
         let is_supported = patterns.iter().all(|pattern| search_paths::is_supported(pattern));
 
         // A declared repository may belong to any server of the project.
@@ -234,7 +257,7 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
             locations: patterns
                 .iter()
                 .zip(0..)
-                .flat_map(|(one, order)| search_paths::expand(one, order, files))
+                .flat_map(|(pattern, order)| search_paths::expand(pattern, order, files))
                 .collect(),
             clients: clients
                 .map(|(root, _)| (root.clone(), ConfigUse::of(root, files).names.clone()))
@@ -243,6 +266,7 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
             overrides,
             ..ConfigRepository::default()
         };
+
         names::add_files(&mut repository, true, files);
         names::add_applications(&mut repository);
         if let Some(first) = repository.files.keys().next()

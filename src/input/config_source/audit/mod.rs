@@ -1,5 +1,8 @@
 //! The keys and annotations of each framework, with the guarantees that each can change.
 //!
+//! A reader passes an application's properties or a name from its code to an [`Audit`], and gets caveats for its
+//! client. Each table is a `.tsv` file in this directory, such as `spring.tsv`.
+//!
 //! A row has a scope, a name and its guarantees, or `-` if it changes none. The scope says under which prefixes a
 //! reader looks the name up; `code` is for annotations and calls. If there are guarantees, `handling` is one of:
 //!
@@ -61,10 +64,10 @@ impl Audit {
         let unmodelled = self.0.iter().filter(|row| row.effect.is_some() && row.scope == scope);
         let set = unmodelled.filter_map(|row| {
             let mut names = prefixes.iter().rev().map(|prefix| format!("{}.{}", prefix.as_ref(), row.name));
-            let (name, found) =
-                names.find_map(|name| environment.get(&name).pop().map(|found| (name, found)))?;
+            let (name, definition) =
+                names.find_map(|name| environment.get(&name).pop().map(|definition| (name, definition)))?;
             let is_harmless = environment.text(&name).is_some_and(|value| row.is_harmless(&value));
-            (!is_harmless).then(|| row.caveats(&found.property.file_span()))
+            (!is_harmless).then(|| row.caveats(&definition.property.file_span()))
         });
         set.flatten().collect()
     }
@@ -78,7 +81,7 @@ impl Audit {
 
     pub(crate) fn is_outdated(&self, versions: &Versions) -> bool {
         let is_newer = |(library, audited): &(&str, [u32; 2])| {
-            versions.get(library).is_some_and(|own| own.numbers[..2] > audited[..])
+            versions.get(library).is_some_and(|version| version.numbers[..2] > audited[..])
         };
         self.1.iter().any(is_newer) && versions.inputs.contains(InputKind::UnmodelledFeatures)
     }
@@ -132,7 +135,8 @@ pub(crate) fn weakened_by(key: &str, value: &str) -> Option<DeliveryGuarantee> {
 
 impl Row {
     fn is_harmless(&self, value: &str) -> bool {
-        value.is_empty() || self.harmless.split(',').any(|one| relaxed_name(one) == relaxed_name(value))
+        value.is_empty()
+            || self.harmless.split(',').any(|harmless| relaxed_name(harmless) == relaxed_name(value))
     }
 
     fn caveats(&self, at: &FileSpan) -> Vec<Caveat> {
