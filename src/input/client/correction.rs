@@ -93,8 +93,10 @@ impl Correction {
 
     /// Returns the group that the client will join, if the correction changes it and the new name is known.
     pub(crate) fn new_group(&self) -> Option<String> {
-        let is_rename = matches!(self.effect, Effect::NewGroupId | Effect::NewApplicationId);
-        let name = self.value.as_deref().filter(|_| is_rename)?;
+        if !matches!(self.effect, Effect::NewGroupId | Effect::NewApplicationId) {
+            return None;
+        }
+        let name = self.value.as_deref()?;
         Some(if self.renames_connector() { format!("connect-{name}") } else { name.into() })
     }
 }

@@ -53,7 +53,9 @@ impl DeclaredClient {
     }
 
     pub(crate) fn instances(&self) -> impl Iterator<Item = DeclaredInstance> {
-        self.environments.iter().map(|own| DeclaredInstance::new(&self.full_name(), &own.name))
+        self.environments
+            .iter()
+            .map(|environment| DeclaredInstance::new(&self.full_name(), &environment.name))
     }
 
     /// If a base revision has this client only to compare a new environment with, returns the file that creates that.
@@ -67,28 +69,29 @@ impl DeclaredClient {
     }
 
     pub(crate) fn environment_names(&self) -> Vec<String> {
-        self.environments.iter().map(|own| own.name.clone()).collect()
+        self.environments.iter().map(|environment| environment.name.clone()).collect()
     }
 
     /// Returns the own and the shared files, in the order of loading.
     pub(crate) fn sources(&self) -> impl DoubleEndedIterator<Item = &Source> + ExactSizeIterator {
-        self.files.iter().map(|one| &one.file)
+        self.files.iter().map(|declared| &declared.file)
     }
 
     pub(crate) fn own_files(&self) -> impl DoubleEndedIterator<Item = &Source> {
-        self.files.iter().filter(|one| one.is_own).map(|one| &one.file)
+        self.files.iter().filter(|declared| declared.is_own).map(|declared| &declared.file)
     }
 
     /// Whether a new line in the last own file may override or contradict what another environment sets.
     pub(crate) fn may_disturb_others(&self, key: &str) -> bool {
         let is_decisive = |name: &str| DeliveryUse::Decisive.keys().any(|key| name.ends_with(key));
         self.varying_keys.iter().any(|VaryingKey { name, is_loaded_earlier }| {
-            *is_loaded_earlier && name.ends_with(key) || is_decisive(name) && is_decisive(key)
+            let would_override = *is_loaded_earlier && name.ends_with(key);
+            would_override || (is_decisive(name) && is_decisive(key))
         })
     }
 
     pub(crate) fn is_selected_by(&self, profile: &str) -> bool {
-        self.environments.iter().any(|own| own.is_selected_by(profile) != Some(false))
+        self.environments.iter().any(|environment| environment.is_selected_by(profile) != Some(false))
     }
 }
 

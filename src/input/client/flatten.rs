@@ -17,8 +17,12 @@ pub(crate) fn attach(document: Document, clients: Vec<LayeredClient>) -> Documen
     if clients.is_empty() {
         return document;
     }
+
     let mut map = SourceMap::new(document.source().clone());
-    clients.iter().flat_map(LayeredClient::sources).for_each(|source| map.add(source));
+    for source in clients.iter().flat_map(LayeredClient::sources) {
+        map.add(source);
+    }
+
     let map = Arc::new(map);
     let problems = Arc::default();
     let parts = clients.into_iter().map(|client| flatten(client, &document, &map, &problems)).collect();
@@ -36,33 +40,41 @@ fn flatten(
     map: &Arc<SourceMap>,
     problems: &Arc<ProblemCache>,
 ) -> Document {
-    let mut place = client.metadata.clone();
+    // Settings from files become entries, and those from a framework go in the metadata.
+    let mut metadata = client.metadata.clone();
     let mut from_files = Vec::new();
-    let all = VersionSet::all_of(client.library.family());
-    for WinningSetting { position, setting, releases } in winning_settings(&client, all) {
-        let Some(value) = setting.value.text().filter(|_| setting.explicit != Explicit::No) else { continue };
+    let all_releases = VersionSet::all_of(client.library.family());
+    for WinningSetting { position, setting, releases } in winning_settings(&client, all_releases) {
+        if setting.explicit == Explicit::No {
+            continue;
+        }
+        let Some(value) = setting.value.text() else { continue };
+
         match &setting.origin {
             LayerOrigin::File(location) => {
                 from_files.push((flattened_entry(&setting.key, value, location, map), position, releases));
             }
             LayerOrigin::Framework(reason) => {
-                place.given.push(FrameworkSetting::new(
+                metadata.given.push(FrameworkSetting::new(
                     setting.key.clone(),
                     value,
                     reason,
-                    releases.unwrap_or(all),
+                    releases.unwrap_or(all_releases),
                 ));
             }
         }
     }
-    from_files.sort_by_key(|(read, position, _)| (read.key_span, read.value_span, *position));
+
+    // A draft needs its entries in file order.
+    from_files.sort_by_key(|(entry, position, _)| (entry.key_span, entry.value_span, *position));
     let mut draft = Draft::with_capacity(from_files.len());
     let mut entries = Vec::with_capacity(from_files.len());
-    for (read, position, releases) in from_files {
-        place.partly.extend(releases.map(|releases| (entries.len(), releases)));
-        draft.entry(file.source(), read);
+    for (entry, position, releases) in from_files {
+        metadata.partly.extend(releases.map(|releases| (entries.len(), releases)));
+        draft.entry(file.source(), entry);
         entries.push(position);
     }
+
     let gaps = client.gaps.clone();
     let flattened = Arc::new(FlattenedClient { client, entries });
     let grammar = LayeredGrammar {
@@ -71,7 +83,7 @@ fn flatten(
         map: Arc::clone(map),
         problems: Arc::clone(problems),
     };
-    let document = draft.finish(file.source().clone(), Box::new(grammar)).with_metadata(place);
+    let document = draft.finish(file.source().clone(), Box::new(grammar)).with_metadata(metadata);
     document.with_gaps(gaps).with_source_map(Arc::clone(map)).with_backing(flattened)
 }
 
@@ -84,32 +96,33 @@ struct WinningSetting<'a> {
 }
 
 /// Returns the settings that are not overridden, plus any earlier duplicates of them that should be reported.
-fn winning_settings(client: &LayeredClient, all: VersionSet) -> Vec<WinningSetting<'_>> {
+fn winning_settings(client: &LayeredClient, all_releases: VersionSet) -> Vec<WinningSetting<'_>> {
     let mut winners: Vec<WinningSetting<'_>> = Vec::new();
     // For each key, the releases that are still undecided and the latest of its winners.
     let mut keys: HashMap<&str, (VersionSet, usize)> = HashMap::new();
     for (level, layer) in client.layers.iter().enumerate().rev() {
         for (index, setting) in layer.settings.iter().enumerate().rev() {
-            let applies_to = setting.releases.unwrap_or(all);
+            let applies_to = setting.releases.unwrap_or(all_releases);
             let (undecided, releases) = match keys.get(&*setting.key) {
-                None => (all, setting.releases.filter(|releases| *releases != all)),
+                None => (all_releases, setting.releases.filter(|releases| *releases != all_releases)),
                 Some(&(undecided, above)) => {
                     let above = &winners[above];
                     let is_duplicate = layer.reports_duplicates
                         && above.position.0 == level
                         && is_duplicate_of(above.setting, setting);
-                    (
-                        undecided,
-                        if is_duplicate { above.releases } else { Some(undecided.intersection(applies_to)) },
-                    )
+                    let releases =
+                        if is_duplicate { above.releases } else { Some(undecided.intersection(applies_to)) };
+                    (undecided, releases)
                 }
             };
+
             if releases.is_none_or(|releases| !releases.is_empty()) {
                 keys.insert(&setting.key, (undecided.difference(applies_to), winners.len()));
                 winners.push(WinningSetting { position: (level, index), setting, releases });
             }
         }
     }
+
     winners.reverse();
     winners
 }
@@ -132,6 +145,12 @@ fn flattened_entry<'a>(
     let entry = location.entry();
     let global = |span| map.global_span(location.source(), span).unwrap_or(span);
     let is_extended = location.value_span != entry.value_span;
+    let last_line = if is_extended {
+        location.source().line_at(location.value_span.end).max(entry.line)
+    } else {
+        entry.last_line
+    };
+
     ParsedEntry {
         key: key.into(),
         value: value.into(),
@@ -139,11 +158,7 @@ fn flattened_entry<'a>(
         value_span: global(location.value_span),
         separator: entry.separator,
         line: entry.line,
-        last_line: if is_extended {
-            location.source().line_at(location.value_span.end).max(entry.line)
-        } else {
-            entry.last_line
-        },
+        last_line,
         has_lone_surrogate: entry.has_lone_surrogate,
         malformed: entry
             .is_malformed

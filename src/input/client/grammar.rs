@@ -49,8 +49,9 @@ impl Document {
     /// `channel orders, profile prod`.
     pub(crate) fn label(&self) -> Option<String> {
         let name = self.client().and_then(|client| client.name.clone());
-        let environments =
-            self.declared().and_then(|own| describe_declared_environments(&own.environment_names()));
+        let environments = self
+            .declared()
+            .and_then(|declared| describe_declared_environments(&declared.environment_names()));
         let profile = self.profile(None).map(|name| format!("profile {name}"));
         let parts: Vec<String> = name.into_iter().chain(profile).chain(environments).collect();
         (!parts.is_empty()).then(|| parts.join(", "))
@@ -83,7 +84,8 @@ impl Document {
             return false;
         };
 
-        let [own_group, other_group] = [self, other].map(|one| one.last("group.id").map(|entry| entry.value));
+        let [own_group, other_group] =
+            [self, other].map(|document| document.last("group.id").map(|entry| entry.value));
         self.is_whole_file()
             && self.declared().is_none()
             && (own_group.is_none() || own_group == other_group || client.has_certain_offset_link())
@@ -146,8 +148,10 @@ impl LayeredGrammar {
         if problems.is_empty() {
             return Vec::new();
         }
+
         let in_document = self.locations().filter(|(_, at)| Arc::ptr_eq(&at.document, document));
         let indices: HashMap<usize, usize> = in_document.map(|(index, at)| (at.entry, index)).collect();
+
         let translate = |problem: &SyntaxProblem| {
             let mut problem = problem.clone();
             problem.span = self.map.global_span(document.source(), problem.span)?;
@@ -181,7 +185,7 @@ impl Grammar for LayeredGrammar {
     fn locate(&self, _: &Source, span: Span, part: Range<usize>) -> Span {
         let (source, local) = self.map.local_span(span);
         let mut candidates = self.locations().filter(|(_, at)| at.source().name() == source.name());
-        let found = candidates.find_map(|(index, at)| {
+        let part_span = candidates.find_map(|(index, at)| {
             let setting = self.flattened.setting(index)?;
             let entry = at.entry();
             if entry.value_span == local
@@ -191,7 +195,7 @@ impl Grammar for LayeredGrammar {
             }
             (entry.key_span == local && entry.key == setting.key).then(|| entry.key_part(part.clone()))
         });
-        found.and_then(|found| self.map.global_span(source, found)).unwrap_or(span)
+        part_span.and_then(|part_span| self.map.global_span(source, part_span)).unwrap_or(span)
     }
 
     fn with_value(&self, entry: Entry<'_>, value: &str) -> Option<Change> {
@@ -227,8 +231,12 @@ impl Grammar for LayeredGrammar {
 
     fn with_entry(&self, _: &Document, after: Option<Entry<'_>>, new: NewEntry<'_>) -> Option<Change> {
         let client = &self.flattened.client;
+        let insertion = client.insertion.as_ref()?;
         // The new key could replace a value that cannot be seen.
-        let insertion = client.insertion.as_ref().filter(|_| !client.may_override(new.key))?;
+        if client.may_override(new.key) {
+            return None;
+        }
+
         let after = after.and_then(|entry| self.flattened.location(entry.index)).map(SettingLocation::entry);
         let (source, change) = insertion.insert(after, new)?;
         self.to_global_change(&source, change)
@@ -254,6 +262,7 @@ impl Grammar for LayeredGrammar {
         if self.flattened.client.library == ClientLibrary::ConfluentDotnet {
             return Vec::new();
         }
+
         let mut seen = HashSet::new();
         let mut is_new = |document: &&Arc<Document>| seen.insert(Arc::as_ptr(document));
         let mut problems = Vec::new();
@@ -264,6 +273,7 @@ impl Grammar for LayeredGrammar {
         for document in self.locations().map(|(_, at)| &at.document).chain([&self.file]).filter(is_new) {
             problems.extend(self.translate_problems(document, &self.shared_problems(document)));
         }
+
         problems.sort_by_key(|problem| problem.span);
         problems.dedup();
         problems

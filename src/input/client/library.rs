@@ -80,9 +80,9 @@ impl Registry {
     pub(crate) fn packages(self) -> impl Iterator<Item = (&'static str, ClientLibrary)> {
         ClientLibrary::all().flat_map(move |library| {
             let (family, packages) = library.definition();
-            let all =
-                packages.iter().copied().chain(family.go_modules().iter().map(|path| (Self::Go, *path)));
-            all.filter(move |(registry, _)| *registry == self).map(move |(_, name)| (name, library))
+            let go_modules = family.go_modules().iter().map(|path| (Self::Go, *path));
+            let packages = packages.iter().copied().chain(go_modules);
+            packages.filter(move |(registry, _)| *registry == self).map(move |(_, name)| (name, library))
         })
     }
 }

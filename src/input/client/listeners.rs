@@ -26,6 +26,7 @@ impl Listener {
         let declares = |(word, before): (&str, &str)| {
             " (<{:\r\n".chars().any(|after| file.contains_any(&[&format!("{before}{word}{after}")]))
         };
-        file.name() == name || !name.contains('/') && name.split('.').zip(["class ", " "]).all(declares)
+        let is_path = name.contains('/');
+        file.name() == name || (!is_path && name.split('.').zip(["class ", " "]).all(declares))
     }
 }

@@ -2,6 +2,8 @@
 //!
 //! Readers build [`LayeredClient`]s. [`attach`] flattens each into a [`Document`](crate::document::Document)
 //! part that contains the winning settings, which is the form that rules and commands read.
+//!
+//! Read `stack.rs` first, then `flatten.rs`. Most other files define one fact that a reader records about a client.
 
 mod call;
 mod caveat;

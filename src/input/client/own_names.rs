@@ -27,8 +27,9 @@ impl OwnNames {
             let name = &setting.location()?.raw_key;
             let (before, _) = split_own_name(name).filter(|(_, key)| key.name().contains('.'))?;
             // A client's prefix that is part of the setting's key is part of the new key too.
-            let client = Client::ALL.map(Client::prefix).into_iter().find(|own| setting.key.starts_with(own));
-            let prefix = before.strip_suffix(client.unwrap_or_default())?.into();
+            let client_prefix =
+                Client::ALL.map(Client::prefix).into_iter().find(|prefix| setting.key.starts_with(prefix));
+            let prefix = before.strip_suffix(client_prefix.unwrap_or_default())?.into();
             Some(Self { prefix, separator: name[before.len()..].chars().find(|next| "-_.".contains(*next)) })
         });
         style.unwrap_or(Self { prefix, separator: Some('.') })
@@ -72,7 +73,9 @@ pub(crate) fn split_own_name(name: &str) -> Option<(&str, KeyId)> {
 pub(crate) fn to_dotted_key(name: &str) -> String {
     let mut dotted = String::with_capacity(name.len() + 4);
     for (before, char) in std::iter::once('.').chain(name.chars()).zip(name.chars()) {
-        dotted.extend((char.is_ascii_uppercase() && before.is_ascii_lowercase()).then_some('.'));
+        if char.is_ascii_uppercase() && before.is_ascii_lowercase() {
+            dotted.push('.');
+        }
         dotted.push(if matches!(char, '-' | '_') { '.' } else { char.to_ascii_lowercase() });
     }
     dotted

@@ -33,15 +33,17 @@ impl Profiles {
     pub(crate) fn include(&self, name: &String, label: Option<&str>, is_in_container: bool) -> bool {
         let evaluated =
             self.evaluated.iter().filter(|(profile, _)| profile == name).map(|(_, gives)| *gives).max();
-        let is_active = label.is_some_and(|names| names.split(',').any(|own| own == name))
+        let is_active = label.is_some_and(|names| names.split(',').any(|profile| profile == name))
             || self.active.contains(name)
             || self.with_client.contains(name);
+
         let is_other_stage = is_in_container
             && self.active.len() == self.known.len()
-            && self.active.iter().all(|own| Stage::of_exact_name(own).is_early())
+            && self.active.iter().all(|profile| Stage::of_exact_name(profile).is_early())
             && !self.active.is_empty();
         let is_base =
             matches!(label, None | Some("default")) && !self.known.contains(name) && !is_other_stage;
+
         !self.without_client.contains(name) && (is_active || evaluated.unwrap_or(is_base))
     }
 
@@ -56,8 +58,8 @@ impl Profiles {
 
     /// Returns the profiles that the application's files or beans name, possibly more than once.
     pub(crate) fn mentioned(&self) -> impl Iterator<Item = &String> {
-        let all =
-            self.known.iter().chain(&self.with_client).chain(self.evaluated.iter().map(|(name, _)| name));
-        all.filter(|name| !self.unmentioned.contains(name))
+        let evaluated = self.evaluated.iter().map(|(name, _)| name);
+        let names = self.known.iter().chain(&self.with_client).chain(evaluated);
+        names.filter(|name| !self.unmentioned.contains(name))
     }
 }

@@ -45,7 +45,7 @@ pub(crate) struct JobLimits {
 impl JobLimits {
     /// Returns the time between checkpoints, unless batch mode disables them.
     pub(crate) fn active_interval(&self) -> Option<&Period> {
-        self.commit_interval.as_ref().filter(|_| self.is_batch != Some(true))
+        if self.is_batch == Some(true) { None } else { self.commit_interval.as_ref() }
     }
 
     pub(crate) fn periods(&self) -> impl Iterator<Item = &Period> {

@@ -154,7 +154,7 @@ pub(crate) struct LayeredClient {
 impl LayeredClient {
     /// Whether the project has the code or the application that creates the client.
     pub(crate) const fn has_code(&self) -> bool {
-        self.call.is_some() || self.application.is_some() && !self.lacks_application_files
+        self.call.is_some() || (self.application.is_some() && !self.lacks_application_files)
     }
 
     /// Whether the client is known to take part in committing offsets in a transaction.

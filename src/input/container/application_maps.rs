@@ -22,14 +22,16 @@ const FRAMEWORK_ROOTS: [&str; 3] = ["mp", "quarkus", "spring"];
 /// Returns a client for each application-defined map of Kafka keys in an application's file.
 #[must_use]
 pub fn application_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
-    let first = |name: &'a str| name.split('.').next().unwrap_or_default();
     let uses_smallrye = is_smallrye_config(root);
-    let custom = root.members().iter().filter(|member| {
-        let first = first(&member.name);
-        !(FRAMEWORK_ROOTS.contains(&first) || first == "kafka" && uses_smallrye)
-    });
+    let is_framework_key = |name: &str| {
+        let root_key = name.split('.').next().unwrap_or_default();
+        FRAMEWORK_ROOTS.contains(&root_key) || (uses_smallrye && root_key == "kafka")
+    };
+
     let mut parts = Vec::new();
-    custom.for_each(|member| collect_maps(member, &|node| Some(client_kind_of_map(node)), &mut parts));
+    for member in root.members().iter().filter(|member| !is_framework_key(&member.name)) {
+        collect_maps(member, &|node| Some(client_kind_of_map(node)), &mut parts);
+    }
     drop_merged_maps(parts, root)
 }
 
@@ -37,20 +39,28 @@ pub fn application_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
 /// Their roles can only be inferred from their settings.
 pub(super) fn find_config_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
     let mut parts = Vec::new();
-    root.members().iter().for_each(|member| collect_maps(member, &|_| None, &mut parts));
+    for member in root.members() {
+        collect_maps(member, &|_| None, &mut parts);
+    }
     drop_merged_maps(parts, root)
 }
 
 /// Drops maps that are merged into others with YAML's `<<`. Their settings are checked at the merge site.
 fn drop_merged_maps<'a>(mut parts: Vec<Part<'a>>, root: &Node<'_>) -> Vec<Part<'a>> {
+    if parts.is_empty() {
+        return parts;
+    }
+
+    // A merged member keeps the span that it has at its anchor, which is before the map.
     let mut inherited: HashSet<Span> = HashSet::new();
     let mut pending = vec![root];
-    while let Some(node) = pending.pop().filter(|_| !parts.is_empty()) {
+    while let Some(node) = pending.pop() {
         let names = node.members().iter().map(|member| member.name_span);
         inherited.extend(names.filter(|name| name.start < node.span.start));
         let children = node.members().iter().map(|member| &member.value).chain(node.items());
         pending.extend(children.filter(|child| !child.is_alias));
     }
+
     parts.retain(|part| {
         let mut declared = part.settings.iter().filter(|setting| setting.key_span.start >= part.map_start);
         !declared.any(|setting| inherited.contains(&setting.key_span))
@@ -82,23 +92,30 @@ fn collect_nested_maps<'a>(
     if node.is_alias {
         return;
     }
+
     let keys: Vec<KeyId> = node.members().iter().filter_map(|member| distinctive_key(&member.name)).collect();
     // A single Kafka key may be a coincidence, unless it is `bootstrap.servers`.
     if keys.len() > 1 || node.get("bootstrap.servers").is_some() {
         let mut part = Part::new(SOURCE_KIND, reader(node)).with_external_settings();
         part.map_start = node.span.start;
         part.inference = Some(Inference::CustomMap);
-        let plain = node.members().iter().filter(|member| member.value.text().is_some());
-        plain.for_each(|member| part.add_member(member));
+        for member in node.members().iter().filter(|member| member.value.text().is_some()) {
+            part.add_member(member);
+        }
         parts.push(part);
     }
-    node.members().iter().for_each(|member| collect_maps(member, reader, parts));
-    node.items().iter().for_each(|node| collect_nested_maps(node, reader, parts));
+
+    for member in node.members() {
+        collect_maps(member, reader, parts);
+    }
+    for element in node.items() {
+        collect_nested_maps(element, reader, parts);
+    }
 }
 
 /// Looks up a client key, ignoring names without a dot because other software uses them too.
 fn distinctive_key(name: &str) -> Option<KeyId> {
-    KeyId::named(name).filter(|_| name.contains('.'))
+    if name.contains('.') { KeyId::named(name) } else { None }
 }
 
 /// Reads a document that has Kafka keys at the top level, like a properties file.
@@ -108,11 +125,11 @@ pub(crate) fn read_top_level_keys<'a>(root: &'a Node<'_>) -> Option<Part<'a>> {
     if keys < 2 && root.get("bootstrap.servers").is_none() && !is_connector {
         return None;
     }
+
     let mut part = Part::new("yaml", is_connector.then_some(ClientKind::Connector)).with_external_settings();
-    root.members()
-        .iter()
-        .filter(|member| member.value.whole_text().is_some())
-        .for_each(|member| part.add_member(member));
+    for member in root.members().iter().filter(|member| member.value.whole_text().is_some()) {
+        part.add_member(member);
+    }
     Some(part)
 }
 
@@ -123,6 +140,10 @@ fn client_kind_of_map(node: &Node<'_>) -> ClientKind {
 /// Infers the kind of client from the keys that only one kind accepts.
 pub(crate) fn infer_client_kind<'n>(names: impl Iterator<Item = &'n str>) -> ClientKind {
     let names: Vec<&str> = names.collect();
+    if names.contains(&"application.id") {
+        return ClientKind::Streams;
+    }
+
     let keys: Vec<KeyId> = names.iter().copied().filter_map(distinctive_key).collect();
     let has_exclusive_key = |client: Client| {
         let is_exclusive =
@@ -130,7 +151,6 @@ pub(crate) fn infer_client_kind<'n>(names: impl Iterator<Item = &'n str>) -> Cli
         keys.iter().any(|key| is_exclusive(&key))
     };
     match (has_exclusive_key(Client::Producer), has_exclusive_key(Client::Consumer)) {
-        _ if names.contains(&"application.id") => ClientKind::Streams,
         (true, false) => ClientKind::Producer,
         (false, true) => ClientKind::Consumer,
         _ => ClientKind::Clients,

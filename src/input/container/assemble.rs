@@ -95,17 +95,20 @@ impl Contents<'_> {
     pub(crate) fn assemble(mut self, source: &Source, grammars: GrammarFactory<'_>) -> Deployment {
         self.separate_parts();
         let whole = self.whole_document(source, &|context| grammars(None, context));
-        let mut clients = Vec::new();
-        let mut env_files = Vec::new();
-        let mut gaps = Vec::new();
+
+        // Brokers go first. That moves the parts, so their links to brokers need new indices.
         let mut parts: Vec<(usize, Part<'_>)> =
             self.parts.into_iter().enumerate().filter(|(_, part)| !part.is_checked_elsewhere).collect();
         parts.sort_by_key(|(_, part)| part.metadata.reader != Some(ClientKind::Broker));
         let new_indices: HashMap<usize, usize> = parts.iter().map(|(index, _)| *index).zip(0..).collect();
-        let mut modules = BTreeMap::new();
-        let mut mounts = BTreeMap::new();
         let broker_hosts = brokers_by_host(parts.iter().map(|(_, part)| part));
         let clusters = parts.iter_mut().map(|(_, part)| part.worker.take()).collect();
+
+        let mut clients = Vec::new();
+        let mut modules = BTreeMap::new();
+        let mut mounts = BTreeMap::new();
+        let mut env_files = Vec::new();
+        let mut gaps = Vec::new();
         for (_, mut part) in parts {
             part.metadata.brokers =
                 part.metadata.brokers.iter().filter_map(|index| new_indices.get(index).copied()).collect();
@@ -117,10 +120,16 @@ impl Contents<'_> {
                     env_files.push((file.clone(), variables.to_vec()));
                 }
             }
-            modules.extend(part.module.take().map(|module| (clients.len(), module)));
-            mounts.extend(part.mounts.take().map(|files| (clients.len(), files)));
+
+            if let Some(module) = part.module.take() {
+                modules.insert(clients.len(), module);
+            }
+            if let Some(files) = part.mounts.take() {
+                mounts.insert(clients.len(), files);
+            }
             clients.push(build_client(part, source, grammars));
         }
+
         gaps.sort_unstable();
         gaps.dedup();
         let document = whole.with_gaps(gaps);
@@ -129,17 +138,21 @@ impl Contents<'_> {
 }
 
 fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_>) -> LayeredClient {
+    // The framework's settings are the lowest layer.
     let supplied = std::mem::take(&mut part.metadata.given).into_iter();
     let mut layers = vec![ClientLayer::new(supplied.map(|supplied| {
         LayerSetting::from_framework(supplied.key, parse_value(&supplied.value), supplied.because)
     }))];
     layers.extend(part.open.map(ClientLayer::open));
+
+    // Add the part's own settings, then its variables. New settings go into the last document that can take them.
     let mut insertion = None;
     if !part.is_container() {
         let document = part.document(source, &|context| grammars(None, context));
         layers.push(build_layer(&document, &[]));
         insertion = Some(document.shared_copy());
     }
+
     for environment in &part.environment.layers {
         layers.extend(environment.open.clone().map(ClientLayer::open));
         for variables in environment.variables.chunk_by(is_same_file) {
@@ -151,32 +164,38 @@ fn build_client(mut part: Part<'_>, source: &Source, grammars: GrammarFactory<'_
             let document =
                 piece.document(file.as_ref().unwrap_or(source), &|context| grammars(syntax, context));
             layers.push(build_layer(&document, variables));
+
             // A new line in `.env` reaches a service only if the service passes it on.
             if !environment.is_inherited && document.source().file_name() != ".env" {
                 insertion = Some(document.shared_copy());
             }
         }
     }
-    if let Some((offset, reason)) = part.overridable_before.zip(part.open)
+
+    // A template may override the settings before the offset, but not those after it.
+    if let Some(offset) = part.overridable_before
+        && let Some(reason) = part.open
         && let Some(top) = layers.last_mut()
     {
         let is_later =
             |setting: &mut LayerSetting| setting.location().is_some_and(|at| at.value_span.start > offset);
-        let settings = top.settings.extract_if(.., is_later).collect();
-        layers.push(ClientLayer { settings, reports_duplicates: true, ..ClientLayer::open(reason) });
+        let later_settings = top.settings.extract_if(.., is_later).collect();
+        layers.push(ClientLayer {
+            settings: later_settings,
+            reports_duplicates: true,
+            ..ClientLayer::open(reason)
+        });
     }
+
     // Help text needs the names of variables even if there is nowhere to insert one.
-    let empty = || {
-        Part { image: part.image, ..Part::default() }
-            .document(source, &|context| grammars(None, context))
-            .shared_copy()
-    };
+    let insertion = insertion.unwrap_or_else(|| {
+        let empty = Part { image: part.image, ..Part::default() };
+        empty.document(source, &|context| grammars(None, context)).shared_copy()
+    });
+
     LayeredClient {
         has_unknown_image: part.has_unknown_image,
-        insertion: Some(Arc::new(PrefixedInsertion {
-            document: insertion.unwrap_or_else(empty),
-            prefix: String::new(),
-        })),
+        insertion: Some(Arc::new(PrefixedInsertion { document: insertion, prefix: String::new() })),
         problems: part.client_problems,
         name: part.name,
         environment: part.workload,
@@ -209,13 +228,16 @@ fn build_layer(document: &Document, variables: &[EnvVar]) -> ClientLayer {
 }
 
 fn parse_value(text: &str) -> LayerValue {
-    match text {
-        UNKNOWN => LayerValue::Unknown,
-        _ if text.contains(UNKNOWN) => LayerValue::Partial(text.split(UNKNOWN).map(str::to_owned).collect()),
-        _ => text.into(),
+    if text == UNKNOWN {
+        LayerValue::Unknown
+    } else if text.contains(UNKNOWN) {
+        LayerValue::Partial(text.split(UNKNOWN).map(str::to_owned).collect())
+    } else {
+        text.into()
     }
 }
 
-fn is_same_file(one: &EnvVar, other: &EnvVar) -> bool {
-    one.file.as_ref().map(|(source, _)| source.name()) == other.file.as_ref().map(|(source, _)| source.name())
+fn is_same_file(left: &EnvVar, right: &EnvVar) -> bool {
+    left.file.as_ref().map(|(source, _)| source.name())
+        == right.file.as_ref().map(|(source, _)| source.name())
 }

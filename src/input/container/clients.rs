@@ -39,23 +39,30 @@ pub(crate) fn find_clients_with_neighbours<'a>(
             parts.push(Part::unchecked(limit.exceeded().at(Span::at(document.span.start))));
             break;
         }
-        let is_known = ["kind", "services"].iter().any(|name| document.get(name).is_some());
-        let others =
-            (!is_known).then(|| find_environments(document).into_iter().chain(find_config_maps(document)));
-        let found = read_manifest(document, &context)
+
+        let is_manifest_or_compose = ["kind", "services"].iter().any(|name| document.get(name).is_some());
+        let inferred = (!is_manifest_or_compose)
+            .then(|| find_environments(document).into_iter().chain(find_config_maps(document)));
+        let declared = read_manifest(document, &context)
             .into_iter()
             .chain(read_compose_services(document, tags, neighbours));
-        parts.extend(found.chain(others.into_iter().flatten()).inspect(|part| settings += part.count()));
+        for part in declared.chain(inferred.into_iter().flatten()) {
+            settings += part.count();
+            parts.push(part);
+        }
     }
+
     report_shared_groups(&mut parts, || neighbours.earlier_connect_clusters());
     copy_releases_to_mounted_files(&mut parts);
     drop_loaded_config_maps(&mut parts);
     drop_duplicate_parts(&mut parts);
+
     // Applications go last: each expands to several clients, which would shift the indices of brokers.
     parts.sort_by_key(|part| part.metadata.reader == Some(ClientKind::Application));
     link_clients_to_brokers(&mut parts);
     propagate_broker_counts(&mut parts);
     link_connectors_to_workers(&mut parts);
+
     let has_service = has_kafka_service(documents);
     for part in &mut parts {
         part.metadata.container.has_port_of_service &= has_service;
@@ -101,7 +108,7 @@ fn drop_loaded_config_maps(parts: &mut Vec<Part<'_>>) {
 
 /// Keeps only one of the services that share a YAML anchor and interpret its settings in the same way.
 fn drop_duplicate_parts(parts: &mut Vec<Part<'_>>) {
-    let mut known = HashSet::new();
+    let mut seen = HashSet::new();
     parts.retain(|part| {
         let spans: Vec<(Span, Span)> =
             part.settings.iter().map(|setting| (setting.key_span, setting.value_span)).collect();
@@ -112,12 +119,13 @@ fn drop_duplicate_parts(parts: &mut Vec<Part<'_>>) {
             .filter_map(|variable| Some((variable.file_span()?, variable.text())));
         let foreign: Vec<_> =
             foreign.map(|(at, value)| (at.source.name().to_owned(), at.span, value.to_owned())).collect();
+
         // Brokers are never duplicates, because each has its own host names.
         part.metadata.reader == Some(ClientKind::Broker)
             || part.settings.is_empty()
             || part.is_checked_elsewhere
             || part.mounts.is_some()
-            || known.insert((
+            || seen.insert((
                 spans,
                 foreign,
                 part.replicas,
@@ -143,8 +151,10 @@ pub(super) fn brokers_by_host<'p, 'a: 'p>(
     let mut brokers: HashMap<String, Vec<usize>> = HashMap::new();
     for (index, part) in parts.enumerate().filter(|(_, part)| is_broker(part)) {
         for name in &part.host_names {
-            let known = brokers.entry(name.clone()).or_default();
-            known.extend((known.len() < MAX_LINKED_BROKERS && known.last() != Some(&index)).then_some(index));
+            let indices = brokers.entry(name.clone()).or_default();
+            if indices.len() < MAX_LINKED_BROKERS && indices.last() != Some(&index) {
+                indices.push(index);
+            }
         }
     }
     brokers

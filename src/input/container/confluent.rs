@@ -52,6 +52,8 @@ fn read_config_overrides<'a>(reader: ClientKind, spec: &'a Node<'_>) -> Part<'a>
 fn read_connector<'a>(spec: &'a Node<'_>) -> Part<'a> {
     let mut part = Part::new("confluent", Some(ClientKind::Connector));
     part.add_fields(spec, &[("class", "connector.class"), ("taskMax", "tasks.max")]);
-    spec.get("configs").into_iter().flat_map(Node::members).for_each(|member| part.add_member(member));
+    for member in spec.get("configs").into_iter().flat_map(Node::members) {
+        part.add_member(member);
+    }
     part
 }

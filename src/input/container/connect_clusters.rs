@@ -46,19 +46,15 @@ impl ConnectCluster {
     }
 
     fn of(worker: &Part<'_>) -> Option<Self> {
-        let is_worker = worker.metadata.reader == Some(ClientKind::Worker);
-        let (namespace, name) = worker.worker.as_ref().filter(|_| is_worker)?;
+        if worker.metadata.reader != Some(ClientKind::Worker) {
+            return None;
+        }
+        let (namespace, name) = worker.worker.as_ref()?;
         let brokers = worker.value("bootstrap.servers")?;
+
         let claims = IDENTITY_FIELDS.into_iter().filter_map(|(_, key, _)| {
-            let default = || {
-                worker
-                    .metadata
-                    .given
-                    .iter()
-                    .find(|supplied| supplied.key == key)
-                    .map(|supplied| &*supplied.value)
-            };
-            let value = worker.value(key).or_else(default)?.to_owned();
+            let default = || worker.metadata.given.iter().find(|supplied| supplied.key == key);
+            let value = worker.value(key).or_else(|| Some(&*default()?.value))?.to_owned();
             Some(Claim { namespace: namespace.clone(), brokers: brokers.to_owned(), key, value })
         });
         Some(Self { name: name.clone(), claims: claims.collect(), source: None })
@@ -80,15 +76,18 @@ pub(super) fn report_shared_groups(
         });
         clashes.collect::<Vec<_>>()
     };
+
     if local_clusters.iter().any(|(_, part)| Host::Strimzi.is_source_of(&part.metadata)) {
         for cluster in earlier_files() {
             register(&cluster);
         }
     }
+
     for (cluster, part) in local_clusters {
         let Some((key, first)) = register(&cluster).into_iter().next() else { continue };
         let setting = |key: &str| part.settings.iter().rfind(|setting| setting.key == key);
         let Some(at) = setting(key).or_else(|| setting("bootstrap.servers")) else { continue };
+
         let file =
             first.source.as_ref().map(|source| format!(" in {}", source.file_name())).unwrap_or_default();
         let problem = Problem::new(rule_id::CONNECT_CLUSTERS_SHARE_GROUP, key)

@@ -16,13 +16,19 @@ pub fn connectors<'a>(root: &'a Node<'_>) -> Option<Vec<Part<'a>>> {
 
 fn read_connector<'a>(node: &'a Node<'_>) -> Option<Part<'a>> {
     let config = node.get("config").filter(|config| !config.members().is_empty());
-    config.unwrap_or(node).members().iter().find(|member| is_connector_only_key(&member.name))?;
+    let settings = config.unwrap_or(node).members();
+    if !settings.iter().any(|member| is_connector_only_key(&member.name)) {
+        return None;
+    }
+
     let metadata = ClientMetadata { reader: Some(ClientKind::Connector), ..ClientMetadata::default() };
     let mut part = Part { metadata, ..Part::default() };
     // The worker puts the name into the configuration.
     let name = node.members().iter().filter(|member| config.is_some() && member.name == "name");
     part.outer_keys.extend(name.clone().map(|name| name.name_span));
-    name.chain(config.unwrap_or(node).members()).for_each(|member| part.add_member(member));
+    for member in name.chain(settings) {
+        part.add_member(member);
+    }
     Some(part)
 }
 

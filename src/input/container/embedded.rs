@@ -54,18 +54,23 @@ impl Embedded {
                 at += line.len();
                 continue;
             }
+
             let raw = file.get(rest..)?;
             let spaces = raw.bytes().take(indent).take_while(|byte| *byte == b' ').count();
             // `start` already excludes the indentation of the first line.
             let begin = if rest == start { start } else { rest + spaces };
             let spaces = if rest == start { indent } else { spaces };
-            file[begin..].starts_with(bare).then_some(())?;
+            if !file[begin..].starts_with(bare) {
+                return None;
+            }
+
             lines.push(SegmentStart { inside: at, outside: begin, spaces });
             at += line.len();
             let end = begin + bare.len();
-            rest =
-                end + file[end..].bytes().take(2).position(|byte| byte == b'\n').map_or(0, |found| found + 1);
+            let line_feed = file[end..].bytes().take(2).position(|byte| byte == b'\n');
+            rest = end + line_feed.map_or(0, |offset| offset + 1);
         }
+
         if text.ends_with('\n') && !file[..rest].ends_with('\n') {
             // The final line break is implied and does not appear in the file.
             text.pop();
@@ -86,11 +91,15 @@ impl Embedded {
             let raw = &file[outside..span.end];
             let plain = raw.find('\\').unwrap_or(raw.len());
             if plain > 0 {
-                text[inside..].starts_with(&raw[..plain]).then_some(())?;
+                if !text[inside..].starts_with(&raw[..plain]) {
+                    return None;
+                }
                 inside += plain;
                 outside += plain;
                 continue;
             }
+
+            // An escape in the file is one character of the text.
             let digits = match raw.as_bytes().get(1)? {
                 b'\n' | b'\r' => return None,
                 b'x' => 2,
@@ -101,8 +110,11 @@ impl Embedded {
             inside += text[inside..].chars().next()?.len_utf8();
             outside += 2 + digits;
         }
-        let document =
-            (inside == text.len()).then(|| properties::read(Source::new("", text.into_bytes())))?;
+        if inside != text.len() {
+            return None;
+        }
+
+        let document = properties::read(Source::new("", text.into_bytes()));
         Some(Self { document, lines, end: span.end, indent: 0, is_quoted: true })
     }
 
@@ -120,14 +132,19 @@ impl Embedded {
                 // Folding turns a line break into a space or drops one of several, and keeps extra
                 // indentation.
                 inside += text[inside..].len() - text[inside..].trim_start().len();
-                text[inside..].starts_with(bare).then_some(())?;
+                if !text[inside..].starts_with(bare) {
+                    return None;
+                }
                 lines.push(SegmentStart { inside, outside: outside + spaces, spaces: 0 });
                 inside += bare.len();
             }
             outside += raw.len();
         }
-        let document =
-            text[inside..].trim().is_empty().then(|| properties::read(Source::new("", text.into_bytes())))?;
+        if !text[inside..].trim().is_empty() {
+            return None;
+        }
+
+        let document = properties::read(Source::new("", text.into_bytes()));
         Some(Self { document, lines, end: span.end, indent: 0, is_quoted: true })
     }
 
@@ -235,7 +252,8 @@ impl Embedded {
         }
         let Change { span, text } = change;
         let indent = " ".repeat(self.indent);
-        let is_whole_lines = text.ends_with('\n') || text.is_empty() && !span.is_empty();
+        let is_deletion = text.is_empty() && !span.is_empty();
+        let is_whole_lines = text.ends_with('\n') || is_deletion;
         Some(match (self.line_start(span.start), self.line_start(span.end)) {
             (Some(start), Some(end)) if is_whole_lines => {
                 Change { span: Span::new(start, end), text: indent_lines(&text, &indent) }

@@ -139,12 +139,12 @@ impl ContainerEnv {
     /// Returns the variables that are not overridden by a later layer.
     pub(super) fn effective_variables(&self) -> Vec<&EnvVar> {
         let mut keys = HashSet::new();
-        let mut found = Vec::new();
+        let mut effective = Vec::new();
         for layer in self.layers.iter().rev() {
-            found.extend(layer.variables.iter().filter(|variable| !keys.contains(&variable.key)));
+            effective.extend(layer.variables.iter().filter(|variable| !keys.contains(&variable.key)));
             keys.extend(layer.variables.iter().map(|variable| &variable.key));
         }
-        found
+        effective
     }
 
     pub(super) fn get(&self, key: &str) -> Option<&EnvVar> {

@@ -33,13 +33,16 @@ impl<'a> ManifestContext<'a> {
     pub(super) fn of(documents: &[Node<'_>], neighbours: &'a dyn Neighbours) -> Self {
         let mut sources = VariableSources::default();
         sources.add(documents, None);
-        let all = || documents.iter().flat_map(resources);
-        let has_node_pools = all().any(|resource| string_field(resource, "kind") == "KafkaNodePool");
-        let has_one_workload = all().filter(|resource| containers(resource).next().is_some()).count() == 1;
+
+        let all_resources = || documents.iter().flat_map(resources);
+        let has_node_pools =
+            all_resources().any(|resource| string_field(resource, "kind") == "KafkaNodePool");
+        let has_one_workload =
+            all_resources().filter(|resource| containers(resource).next().is_some()).count() == 1;
         Self {
             sources,
             neighbours,
-            rewritten: all().flat_map(rewritten_keys).collect(),
+            rewritten: all_resources().flat_map(rewritten_keys).collect(),
             has_node_pools,
             has_one_workload,
         }
@@ -47,21 +50,23 @@ impl<'a> ManifestContext<'a> {
 
     fn variables(&self, resource: &ResourceRef) -> Option<Vec<EnvVar>> {
         let local = self.sources.get(resource).map(<[_]>::to_vec);
-        let found = local.or_else(|| self.neighbours.variable_sources().get(resource).map(<[_]>::to_vec))?;
+        let variables =
+            local.or_else(|| self.neighbours.variable_sources().get(resource).map(<[_]>::to_vec))?;
         let is_extended = resource.id.starts_with("Secret")
             && (self.sources.extends(resource) || self.neighbours.extends(resource));
-        (!is_extended).then_some(found)
+        (!is_extended).then_some(variables)
     }
 }
 
 /// Returns the tokens of command and script lines that run `sed`, append to a file or pass `--override`.
 fn rewritten_keys(resource: &Node<'_>) -> Vec<String> {
-    let all = pod_items(resource, "containers").chain(pod_items(resource, "initContainers"));
-    let commands = all.map(|container| container.join_fields(&["command", "args"]));
+    let all_containers = pod_items(resource, "containers").chain(pod_items(resource, "initContainers"));
+    let commands = all_containers.map(|container| container.join_fields(&["command", "args"]));
     let files = resource.get("data").into_iter().flat_map(Node::members);
     let scripts = files.filter(|file| file.name.rsplit('.').next() == Some("sh"));
     let scripts = scripts.filter_map(|script| Some(script.value.whole_text()?.0.to_owned()));
     let code = commands.chain(scripts).collect::<Vec<_>>().join("\n").replace("\\\n", " ").replace('\\', "");
+
     let lines =
         code.lines().filter(|line| ["sed ", ">>", "--override"].iter().any(|word| line.contains(word)));
     let words = lines.flat_map(|line| line.split(|next: char| !next.is_ascii_alphanumeric() && next != '.'));
@@ -93,7 +98,7 @@ fn read_resource<'a>(root: &'a Node<'_>, context: &ManifestContext<'_>) -> Vec<P
     let api_version = string_field(root, "apiVersion");
     let kind = string_field(root, "kind");
     // IBM ships the same operator under its own name.
-    if ["kafka.strimzi.io/", "eventstreams.ibm.com/"].iter().any(|known| api_version.starts_with(known)) {
+    if ["kafka.strimzi.io/", "eventstreams.ibm.com/"].iter().any(|group| api_version.starts_with(group)) {
         return read_strimzi_resource(
             kind,
             root,
@@ -127,13 +132,14 @@ fn read_data_map<'a>(
     context: &ManifestContext<'_>,
 ) -> Vec<Part<'a>> {
     let Some(data) = root.get(field) else { return Vec::new() };
-    let mut parts = Vec::new();
-    let mut keys = Part::new(source_kind, None);
     let resource = ResourceRef::of(root);
     let is_replaced = |key: &str| {
         context.rewritten.contains(key)
             || resource.as_ref().is_some_and(|resource| context.neighbours.is_overridden(resource, key))
     };
+
+    let mut parts = Vec::new();
+    let mut keys = Part::new(source_kind, None);
     for member in data.members() {
         match &*member.value.content {
             Content::Lines(text) if is_properties(&member.name) => {
@@ -156,12 +162,17 @@ fn read_data_map<'a>(
     }
 
     // Under `envFrom`, the keys are variables, and the image decides what their names mean.
-    let with_keys = resource.as_ref().filter(|_| keys.count() > 0);
-    let image = with_keys.and_then(|resource| context.neighbours.consumer_image_in_any_file(resource));
-    keys.has_unknown_image = image.is_some_and(|image| !Image::is_known(&image));
+    if keys.count() > 0
+        && let Some(resource) = &resource
+    {
+        let image = context.neighbours.consumer_image_in_any_file(resource);
+        keys.has_unknown_image = image.is_some_and(|image| !Image::is_known(&image));
+    }
 
     let variables = parts_from_variables(root, data, source_kind, context.neighbours);
-    parts.extend((variables.is_empty() && keys.count() > 0).then_some(keys));
+    if variables.is_empty() && keys.count() > 0 {
+        parts.push(keys);
+    }
     parts.extend(variables);
     parts
 }

@@ -1,4 +1,8 @@
 //! Extracts the settings of each client from a tree of maps and lists, independently of the file's syntax.
+//!
+//! A parser supplies the tree as [`Node`]s. The readers for Compose, Kubernetes, operators and connectors find one
+//! [`Part`] for each client, worker or broker in it. [`Contents`] turns the parts into a document, or into a
+//! `Deployment` of layered clients (`assemble.rs`). Start with `find_clients_with_neighbours` in `clients.rs`.
 
 mod application_maps;
 mod assemble;
@@ -130,8 +134,8 @@ impl<'a> Contents<'a> {
     }
 
     fn whole_document(&self, source: &Source, grammar: MakeGrammar<'_>) -> Document {
-        let all: Vec<&Part<'_>> = self.parts.iter().chain([&self.whole]).collect();
-        build_document(&all, &self.comments, source, grammar)
+        let parts: Vec<&Part<'_>> = self.parts.iter().chain([&self.whole]).collect();
+        build_document(&parts, &self.comments, source, grammar)
     }
 }
 
@@ -154,13 +158,15 @@ fn build_document(
     for span in comments {
         draft.comment(Comment { span: *span, line: source.line_at(span.start) });
     }
+
     let mut settings: Vec<&ParsedEntry<'_>> = parts.iter().flat_map(|part| &part.settings).collect();
     settings.sort_by(|a, b| (a.key_span, &a.key).cmp(&(b.key_span, &b.key)));
     settings.dedup_by(|a, b| (a.key_span, &a.key) == (b.key_span, &b.key));
     for setting in settings {
         draft.entry(source, with_line_numbers(setting, source));
     }
-    let only = parts.first().filter(|_| parts.len() == 1);
+
+    let only = if let [only] = parts { Some(only) } else { None };
     let context = GrammarContext {
         problems: parts.iter().flat_map(|part| part.problems.iter().cloned()).collect(),
         text: only.and_then(|only| only.text.clone()),

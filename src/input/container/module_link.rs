@@ -119,17 +119,19 @@ impl ModuleLink {
     pub(super) fn read_volumes(&mut self, volumes: &str, mounted: &[MountedFile], unread: &[(String, bool)]) {
         let files = mounted.iter().filter(|file| is_application_file(&file.path));
         self.mounted_files.extend(files.map(|file| (file.name().into(), file.text.text().into())));
+
         for path in volumes.split([' ', ':']).filter(|path| path.starts_with('/')) {
             let path = path.trim_end_matches('/');
             // Spring Boot also loads the files in `config/*/`.
             let (parent, name) = path.rsplit_once('/').unwrap_or_default();
-            if !(is_application_file(path)
-                || name == "config"
-                || parent.ends_with("/config") && !name.contains('.'))
-            {
+            let is_config_directory =
+                name == "config" || (parent.ends_with("/config") && !name.contains('.'));
+            if !is_application_file(path) && !is_config_directory {
                 continue;
             }
-            let mut sources = unread.iter().filter(|(own, _)| own.trim_end_matches('/') == path).peekable();
+
+            let mut sources =
+                unread.iter().filter(|(target, _)| target.trim_end_matches('/') == path).peekable();
             if sources.peek().is_none() {
                 self.has_other_files |=
                     mounted.iter().all(|file| file.directory() != path && file.path != path);

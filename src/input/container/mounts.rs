@@ -54,7 +54,9 @@ pub(super) fn mounted_files(
     let mut unread = Vec::new();
     for mount in items(container, "volumeMounts") {
         let volume = volumes.iter().copied().find(|volume| text(volume, "name") == text(mount, "name"));
-        let Some((volume, target)) = volume.zip(text(mount, "mountPath")) else { continue };
+        let Some(volume) = volume else { continue };
+        let Some(target) = text(mount, "mountPath") else { continue };
+
         let projected = volume.get("projected").map_or(&[][..], |projected| items(projected, "sources"));
         for source in projected.iter().chain([volume]) {
             let of_kind = |kind, field| {
@@ -64,9 +66,12 @@ pub(super) fn mounted_files(
             let Some((selected, resource)) =
                 of_kind("ConfigMap", "configMap").or_else(|| of_kind("Secret", "secret"))
             else {
-                unread.extend(source.get("csi").map(|_| (target.to_owned(), true)));
+                if source.get("csi").is_some() {
+                    unread.push((target.to_owned(), true));
+                }
                 continue;
             };
+
             let Some(values) = lookup(&resource) else {
                 unread.push((target.to_owned(), !may_define(&resource)));
                 continue;
@@ -76,11 +81,15 @@ pub(super) fn mounted_files(
                 unread.push((target.to_owned(), false));
                 continue;
             }
+
             // A Secret's values are encoded, or only named by an ExternalSecret.
             let is_hidden = |value: &EnvVar| {
                 value.embedded.is_none() && (is_application_file(&value.name) || !selected.is_empty())
             };
-            unread.extend(values.iter().any(is_hidden).then(|| (target.to_owned(), false)));
+            if values.iter().any(is_hidden) {
+                unread.push((target.to_owned(), false));
+            }
+
             files.extend(values.into_iter().filter_map(|value| {
                 let relative = match selected {
                     [] => &value.name,

@@ -326,6 +326,7 @@ impl<'a> Part<'a> {
                 }
                 self.expanded_aliases += 1;
             }
+
             let is_short = !path.is_empty() && path.len() + name.len() < MAX_PATH_LENGTH;
             let path: Cow<'a, str> =
                 if is_short { format!("{path}.{name}").into() } else { (&**name).into() };
@@ -340,15 +341,17 @@ impl<'a> Part<'a> {
                 _ => self.flatten_children(&path, value),
             }
         }
-        for item in node.items().iter().filter(|item| !item.is_alias) {
-            match &*item.content {
+
+        for element in node.items().iter().filter(|element| !element.is_alias) {
+            match &*element.content {
                 Content::Text(text) | Content::Bare(text) => {
+                    let whole_element = (path, Span::at(element.span.start), &**text, element.span);
                     let (key, key_span, value, value_span) =
-                        split_assignment(item).unwrap_or((path, Span::at(item.span.start), text, item.span));
+                        split_assignment(element).unwrap_or(whole_element);
                     self.set(key.to_owned(), key_span, value, value_span);
                 }
                 Content::Lines(text) => self.add_embedded_entries(text),
-                _ => self.flatten_children(path, item),
+                _ => self.flatten_children(path, element),
             }
         }
     }

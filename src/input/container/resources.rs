@@ -61,25 +61,14 @@ impl VariableSources {
                 Some("ConfigMap") => (resource.get("data"), None),
                 Some("Secret") => (resource.get("stringData"), resource.get("data")),
                 _ => {
-                    let Some(GeneratedSecret { reference, keys, is_complete }) =
-                        GeneratedSecret::of(resource)
-                    else {
-                        continue;
-                    };
-                    if !is_complete {
-                        self.extended.push(reference);
-                        continue;
+                    if let Some(secret) = GeneratedSecret::of(resource) {
+                        self.add_generated_secret(secret, file.as_ref());
                     }
-                    let variables =
-                        keys.into_iter().map(|key| EnvVar { value: None, file: file.clone(), ..key });
-                    self.defined
-                        .entry(reference.id.clone())
-                        .or_default()
-                        .push((reference, variables.collect()));
                     continue;
                 }
             };
             let Some(reference) = plain.or(encoded).and_then(|_| ResourceRef::of(resource)) else { continue };
+
             // Base64 values are never decoded.
             let encoded = encoded.into_iter().flat_map(Node::members).map(EnvVar::from_member);
             let variables = encoded
@@ -90,14 +79,24 @@ impl VariableSources {
         }
     }
 
+    fn add_generated_secret(&mut self, secret: GeneratedSecret, file: Option<&(Source, Syntax)>) {
+        let GeneratedSecret { reference, keys, is_complete } = secret;
+        if is_complete {
+            let variables = keys.into_iter().map(|key| EnvVar { value: None, file: file.cloned(), ..key });
+            self.defined.entry(reference.id.clone()).or_default().push((reference, variables.collect()));
+        } else {
+            self.extended.push(reference);
+        }
+    }
+
     pub(crate) fn extends(&self, secret: &ResourceRef) -> bool {
-        self.extended.iter().any(|one| one.id == secret.id && one.may_share_namespace(secret))
+        self.extended.iter().any(|extended| extended.id == secret.id && extended.may_share_namespace(secret))
     }
 
     /// Returns the variables of the referenced resource, if exactly one resource matches.
     pub(crate) fn get(&self, reference: &ResourceRef) -> Option<&[EnvVar]> {
-        let mut matching =
-            self.defined.get(&reference.id)?.iter().filter(|(found, _)| found.may_share_namespace(reference));
+        let same_name = self.defined.get(&reference.id)?;
+        let mut matching = same_name.iter().filter(|(resource, _)| resource.may_share_namespace(reference));
         let (_, variables) = matching.next()?;
         matching.next().is_none().then_some(variables)
     }
@@ -117,6 +116,7 @@ impl GeneratedSecret {
         let members = |node: Option<&Node<'_>>| -> Vec<_> {
             node.into_iter().flat_map(Node::members).map(EnvVar::from_member).collect()
         };
+
         let (target, template, listed) = match resource.get("kind")?.text()? {
             "SealedSecret" => (None, spec.get("template"), members(spec.get("encryptedData"))),
             "ExternalSecret" => {
@@ -134,6 +134,7 @@ impl GeneratedSecret {
             }
             _ => return None,
         };
+
         let has_other_keys = spec.get("dataFrom").is_some()
             || target.and_then(|target| target.get("creationPolicy")?.text()) == Some("Merge")
             || template.is_some_and(|template| template.get("templateFrom").is_some());
@@ -153,35 +154,35 @@ pub(crate) fn defined_resources(documents: &[Node<'_>]) -> Vec<(String, Option<V
     let mut sources = VariableSources::default();
     sources.add(documents, None);
     let plain = sources.defined.into_values().flatten().map(|(reference, keys)| (reference.id, Some(keys)));
-    let partial =
-        documents.iter().flat_map(resources).filter_map(GeneratedSecret::of).filter(|one| !one.is_complete);
-    let mut found: Vec<_> =
+    let secrets = documents.iter().flat_map(resources).filter_map(GeneratedSecret::of);
+    let partial = secrets.filter(|secret| !secret.is_complete);
+    let mut defined: Vec<_> =
         plain.chain(partial.map(|secret| (secret.reference.id, Some(secret.keys)))).collect();
+
     for (kind, field) in [("ConfigMap", "configMapGenerator"), ("Secret", "secretGenerator")] {
-        for item in documents.iter().filter_map(|root| root.get(field)).flat_map(Node::items) {
-            let literals =
-                item.get("literals").into_iter().flat_map(Node::items).map(EnvVar::from_assignment);
-            let has_files = ["env", "envs", "files"].iter().any(|name| item.get(name).is_some());
-            let keys = literals.collect::<Option<_>>().filter(|_| !has_files);
-            found.extend(ResourceRef::from_reference(kind, item, item).map(|reference| (reference.id, keys)));
+        for generator in documents.iter().filter_map(|root| root.get(field)).flat_map(Node::items) {
+            let Some(reference) = ResourceRef::from_reference(kind, generator, generator) else { continue };
+            let literals = generator.get("literals").into_iter().flat_map(Node::items);
+            let has_files = ["env", "envs", "files"].iter().any(|name| generator.get(name).is_some());
+            let keys = if has_files { None } else { literals.map(EnvVar::from_assignment).collect() };
+            defined.push((reference.id, keys));
         }
     }
-    found
+    defined
 }
 
 /// Returns the resources loaded with `envFrom`, each paired with the image of the container that loads it.
 pub(crate) fn env_from_references(documents: &[Node<'_>]) -> Vec<(ResourceRef, String)> {
-    let mut found = Vec::new();
+    let mut references = Vec::new();
     for workload in documents.iter().flat_map(resources) {
         for container in containers(workload) {
             let image = container.get("image").and_then(Node::text).unwrap_or_default();
-            let items = container.get("envFrom").into_iter().flat_map(Node::items);
-            found.extend(items.filter_map(|item| {
-                Some((ResourceRef::from_env_from_item(item, workload)?, image.to_owned()))
-            }));
+            let entries = container.get("envFrom").into_iter().flat_map(Node::items);
+            let loaded = entries.filter_map(|entry| ResourceRef::from_env_from_item(entry, workload));
+            references.extend(loaded.map(|resource| (resource, image.to_owned())));
         }
     }
-    found
+    references
 }
 
 /// Returns the keys that `command` sets with `--override KEY=VALUE`. These take precedence over the broker's
@@ -198,7 +199,7 @@ pub(super) fn overridden_keys(command: &str) -> impl Iterator<Item = &str> {
 pub(crate) fn mounted_config_map_overrides(
     documents: &[Node<'_>],
 ) -> Vec<(ResourceRef, Arc<HashSet<String>>)> {
-    let mut found = Vec::new();
+    let mut overrides = Vec::new();
     for workload in documents.iter().flat_map(resources) {
         let commands: Vec<String> =
             containers(workload).map(|container| container.join_fields(&["command", "args"])).collect();
@@ -207,9 +208,9 @@ pub(crate) fn mounted_config_map_overrides(
         let maps = pod_items(workload, "volumes").filter_map(|volume| {
             ResourceRef::from_reference("ConfigMap", volume.get("configMap")?, workload)
         });
-        found.extend(maps.map(|map| (map, Arc::clone(&keys))));
+        overrides.extend(maps.map(|map| (map, Arc::clone(&keys))));
     }
-    found
+    overrides
 }
 
 /// Iterates over the items of a `List` or the objects of an OpenShift `Template`. Any other `root` is one resource.
@@ -244,25 +245,25 @@ pub(super) fn pod_specs<'a, 't>(workload: &'a Node<'t>) -> Vec<&'a Node<'t>> {
     let Some(spec) = workload.get("spec") else { return Vec::new() };
     let job = spec.get("jobTemplate").and_then(|job| job.get("spec")).unwrap_or(spec);
     let usual = job.get("template").and_then(|template| template.get("spec")).unwrap_or(job);
-    let mut found = Vec::new();
+    let mut pods = Vec::new();
     if usual.get("containers").is_none() {
-        find_pod_specs(spec, &mut found);
+        find_pod_specs(spec, &mut pods);
     }
-    if found.is_empty() { vec![usual] } else { found }
+    if pods.is_empty() { vec![usual] } else { pods }
 }
 
 /// Collects the maps that have containers with an image. Without an image they are patches, such as those of a policy.
-fn find_pod_specs<'a, 't>(node: &'a Node<'t>, found: &mut Vec<&'a Node<'t>>) {
-    if node
-        .get("containers")
-        .is_some_and(|list| list.items().iter().any(|container| container.get("image").is_some()))
-    {
-        return found.push(node);
+fn find_pod_specs<'a, 't>(node: &'a Node<'t>, pods: &mut Vec<&'a Node<'t>>) {
+    let has_image = |container: &Node<'_>| container.get("image").is_some();
+    if node.get("containers").is_some_and(|list| list.items().iter().any(has_image)) {
+        pods.push(node);
+        return;
     }
+
     // The values for a chart, in a resource of Argo CD or Flux, are not yet a workload.
     let members = node.members().iter().filter(|member| !member.name.starts_with("values"));
     // Aliases can expand a small file enormously.
     for child in members.map(|member| &member.value).chain(node.items()).filter(|child| !child.is_alias) {
-        find_pod_specs(child, found);
+        find_pod_specs(child, pods);
     }
 }

@@ -23,6 +23,7 @@ impl Part<'_> {
             });
             has_hole(value) || continues
         };
+
         if self.settings.iter().any(|setting| has_hole(setting.key_span)) {
             self = self.with_unseen_settings("a key is templated");
         }
@@ -35,11 +36,15 @@ impl Part<'_> {
                 self.gaps.push(Gap::unknown_value(&setting.key).at(setting.key_span));
             }
         }
+
         self.environment =
             self.environment.filter_map(|variable| (!has_hole(variable.name_span)).then(|| variable.clone()));
         for variable in self.environment.variables_mut() {
-            variable.value.take_if(|_| is_unknown(variable.name_span, variable.value_span));
+            if variable.value.is_some() && is_unknown(variable.name_span, variable.value_span) {
+                variable.value = None;
+            }
         }
+
         if !holes.is_empty() {
             self.client_problems.clear();
             self.problems.retain(|problem| {

@@ -47,11 +47,11 @@ pub(crate) struct LoadOrder {
 
 impl LoadOrder {
     pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
-        self.files.iter().map(|one| &*one.file)
+        self.files.iter().map(|declared| &*declared.file)
     }
 
     pub(crate) fn own_files(&self) -> impl DoubleEndedIterator<Item = &Path> {
-        self.files.iter().filter(|one| one.is_own).map(|one| &*one.file)
+        self.files.iter().filter(|declared| declared.is_own).map(|declared| &*declared.file)
     }
 }
 
@@ -70,13 +70,16 @@ impl DeclaredClients {
         {
             names.insert(0, DEFAULT.into());
         }
+
         // A list without production must not exempt its clients from a requirement for production.
-        let listed = matched.files.values().filter(|_| !block.environments.is_empty());
-        for profile in &sorted_unique(listed.flat_map(|path| profiles_of(path))) {
-            if names.iter().all(|name| environment(name, &names).is_selected_by(profile) == Some(false)) {
-                names.push(profile.clone());
+        if !block.environments.is_empty() {
+            for profile in &sorted_unique(matched.files.values().flat_map(|path| profiles_of(path))) {
+                if names.iter().all(|name| environment(name, &names).is_selected_by(profile) == Some(false)) {
+                    names.push(profile.clone());
+                }
             }
         }
+
         let environments =
             names.iter().map(|name| (Arc::new(environment(name, &names)), name.clone())).collect();
         Ok(Self { block: Arc::clone(block), matched, environments })
@@ -90,13 +93,13 @@ impl DeclaredClients {
     pub(crate) fn unmatched_patterns(&self) -> impl Iterator<Item = PathBuf> {
         let unmatched = self.block.patterns.iter().enumerate().filter(|(index, pattern)| {
             let is_optional = pattern.is_literal() && (0..=*index).any(|earlier| self.block.is_own(earlier));
-            !is_optional && self.matched.files.keys().all(|one| one.pattern != *index)
+            !is_optional && self.matched.files.keys().all(|reading| reading.pattern != *index)
         });
         unmatched.map(|(_, pattern)| pattern.fill(&Captures::default()))
     }
 
     pub(crate) fn environments(&self) -> impl Iterator<Item = &String> {
-        self.environments.iter().map(|(own, _)| &own.name).filter(|name| *name != DEFAULT)
+        self.environments.iter().map(|(environment, _)| &environment.name).filter(|name| *name != DEFAULT)
     }
 
     /// Adds the environments that only a later revision has, so that their guarantees can be compared. Each loads the
@@ -109,8 +112,10 @@ impl DeclaredClients {
             let similar = old.difference(&new).filter(|old| is_early(old) == is_early(name));
             let replaced =
                 similar.max_by_key(|old| old.chars().zip(name.chars()).take_while(|(a, b)| a == b).count());
-            let files = later.matched.files.iter().filter(|(one, _)| one.environment() == Some(name));
-            let first = files.map(|(_, path)| path).min().filter(|_| later.block.environments.is_empty());
+
+            let files = later.matched.files.iter().filter(|(reading, _)| reading.environment() == Some(name));
+            let first =
+                if later.block.environments.is_empty() { files.map(|(_, path)| path).min() } else { None };
             let anticipated = NamedEnvironment {
                 added_later_by: Some(first.map_or_else(|| later.block.origin.clone(), |path| display(path))),
                 ..environment(name, &Vec::from_iter(new.clone()))
@@ -121,20 +126,28 @@ impl DeclaredClients {
 
     pub(crate) fn clients(&self) -> Vec<DeclaredFiles> {
         let (own, shared): (Vec<_>, Vec<_>) =
-            self.matched.files.keys().partition(|one| self.block.is_own(one.pattern));
+            self.matched.files.keys().partition(|reading| self.block.is_own(reading.pattern));
         let names_in =
-            |files: &[&Match]| sorted_unique(files.iter().filter_map(|one| one.values[NAME].clone()));
+            |files: &[&Match]| sorted_unique(files.iter().filter_map(|reading| reading.values[NAME].clone()));
         let shared_names = names_in(&shared);
+
         let mut clients = Vec::new();
-        for (service, files) in group_by_key(own.into_iter().map(|one| (&one.values[SERVICE], one))) {
+        for (service, files) in
+            group_by_key(own.into_iter().map(|reading| (&reading.values[SERVICE], reading)))
+        {
             let own_names = names_in(&files);
             let names = if own_names.is_empty() { &shared_names } else { &own_names };
             // A service's file for all of its clients is shared among them.
             let is_own = |index| {
                 self.block.is_own(index) && (own_names.is_empty() || self.block.patterns[index].has(NAME))
             };
-            let names = names.iter().cloned().map(Some).chain(names.is_empty().then_some(None));
-            clients.extend(names.filter_map(|name| self.client(service.clone(), name, is_own)));
+
+            if names.is_empty() {
+                clients.extend(self.client(service.clone(), None, is_own));
+            }
+            for name in names {
+                clients.extend(self.client(service.clone(), Some(name.clone()), is_own));
+            }
         }
         clients
     }
@@ -149,28 +162,29 @@ impl DeclaredClients {
         let files_in = |environment: &String| -> Vec<_> {
             let values = [service.as_ref(), name.as_ref(), Some(environment)];
             let present = patterns().filter_map(|(index, pattern)| {
-                let own = [SERVICE, NAME, ENV].map(|at| values[at].filter(|_| pattern.has(at)).cloned());
-                let file = self.matched.files.get(&Match { pattern: index, values: own })?.clone();
+                let captures =
+                    [SERVICE, NAME, ENV].map(|at| if pattern.has(at) { values[at].cloned() } else { None });
+                let file = self.matched.files.get(&Match { pattern: index, values: captures })?.clone();
                 Some(DeclaredFile { file, is_own: is_own(index) })
             });
             present.collect()
         };
-        let orders = group_by_key(
-            self.environments
-                .iter()
-                .map(|(one, loaded)| ((&one.added_later_by, files_in(loaded)), Arc::clone(one))),
-        );
+
+        let orders = group_by_key(self.environments.iter().map(|(environment, loaded)| {
+            ((&environment.added_later_by, files_in(loaded)), Arc::clone(environment))
+        }));
         let orders = orders.into_iter().map(|((_, files), environments)| LoadOrder { environments, files });
         let orders = orders.filter(|order| order.own_files().next().is_some()).collect();
+
         let template = patterns().find(|(index, _)| is_own(*index))?.1.fill(&[None, name.clone(), None]);
         Some(DeclaredFiles { service, name, template, orders })
     }
 }
 
-fn environment(name: &str, all: &[String]) -> NamedEnvironment {
+fn environment(name: &str, alternatives: &[String]) -> NamedEnvironment {
     NamedEnvironment {
         name: name.into(),
-        alternatives: all.to_vec(),
+        alternatives: alternatives.to_vec(),
         may_be_any_stage: name != DEFAULT && Stage::of_any_word(name) == Stage::Unnamed,
         ..NamedEnvironment::default()
     }

@@ -58,34 +58,38 @@ pub(crate) struct MatchedFiles {
 
 impl MatchedFiles {
     pub(super) fn of(block: &DeclaredBlock, files: &dyn FileSystem) -> Result<Self, Ambiguity> {
-        let mut found = Self::default();
-        let mut matches = Vec::new();
+        let mut matched = Self::default();
+        let mut readings = Vec::new();
         for (index, pattern) in block.patterns.iter().enumerate() {
             for path in pattern.find(files) {
                 if let Some(values) = pattern.captures(&path, &block.environments) {
-                    matches.push((path, Match { pattern: index, values }));
-                } else if let Some([.., Some(name)]) =
-                    pattern.captures(&path, &[]).filter(|_| !block.matches(&path))
+                    readings.push((path, Match { pattern: index, values }));
+                } else if let Some([.., Some(name)]) = pattern.captures(&path, &[])
+                    && !block.matches(&path)
                 {
-                    found.unlisted.push((path, name));
+                    matched.unlisted.push((path, name));
                 }
             }
         }
-        found.choose_patterns(block, &group_by_key(matches))?;
-        let is_only_file =
-            |name: &String| found.files.keys().filter(|one| one.environment() == Some(name)).nth(1).is_none();
-        found.unclear.retain(|(_, name)| Stage::of_any_word(name) == Stage::Unnamed && is_only_file(name));
+        matched.choose_patterns(block, &group_by_key(readings))?;
+
+        // An environment is only unclear if it names no stage, and no second file is for it.
+        let is_only_file = |name: &String| {
+            matched.files.keys().filter(|reading| reading.environment() == Some(name)).nth(1).is_none()
+        };
+        matched.unclear.retain(|(_, name)| Stage::of_any_word(name) == Stage::Unnamed && is_only_file(name));
+
         if !block.environments.is_empty() {
-            found.unclear.clear();
-            let known = found.files.keys().map(Match::without_environment).collect();
-            for (Match { values, .. }, path) in &found.files {
-                found.unlisted.extend(
-                    stage_in_client_name(block, path, values, &known).map(|name| (path.clone(), name)),
-                );
+            matched.unclear.clear();
+            let clients = matched.files.keys().map(Match::without_environment).collect();
+            for (Match { values, .. }, path) in &matched.files {
+                if let Some(name) = stage_in_client_name(block, path, values, &clients) {
+                    matched.unlisted.push((path.clone(), name));
+                }
             }
         }
-        found.unlisted.sort();
-        Ok(found)
+        matched.unlisted.sort();
+        Ok(matched)
     }
 
     /// Gives each file the one of its `matches` that fits best.
@@ -94,19 +98,24 @@ impl MatchedFiles {
         block: &DeclaredBlock,
         matches: &[(PathBuf, Vec<Match>)],
     ) -> Result<(), Ambiguity> {
-        let all = matches.iter().flat_map(|(path, own)| own.iter().map(move |one| (&one.values, path)));
-        let by_values: FilesByValues<'_> = group_by_key(all).into_iter().collect();
+        let values_and_paths = matches
+            .iter()
+            .flat_map(|(path, readings)| readings.iter().map(move |reading| (&reading.values, path)));
+        let by_values: FilesByValues<'_> = group_by_key(values_and_paths).into_iter().collect();
+
         let mut rejected = HashSet::new();
-        for (path, own) in matches {
-            let fit = |one: &Match| one.fit(path, block, &by_values);
-            let best = own.iter().map(fit).max();
-            let (winners, losers): (Vec<_>, Vec<_>) = own.iter().partition(|one| Some(fit(one)) == best);
+        for (path, readings) in matches {
+            let fit = |reading: &Match| reading.fit(path, block, &by_values);
+            let best = readings.iter().map(fit).max();
+            let (winners, losers): (Vec<_>, Vec<_>) =
+                readings.iter().partition(|reading| Some(fit(reading)) == best);
             let [winner] = winners[..] else {
                 let reason =
                     "matches two patterns equally well; write out more of one, or list the `environments`";
                 return Err(Ambiguity { path: path.clone(), reason });
             };
             self.files.insert(winner.clone(), path.clone());
+
             // If no pattern wrote out more of the path, the file may just as well be a client of its own.
             let is_as_likely = |loser: &&Match| {
                 loser.environment().is_none() && fit(loser).written_out == fit(winner).written_out
@@ -128,9 +137,10 @@ impl MatchedFiles {
     /// `mail-prod.properties` cannot be `mail` in `prod`, and also the base of `mail-prod-eu.properties`. `rejected` has the
     /// values that each file did not get, with the pattern that it got instead.
     fn check_bases(&self, rejected: &HashSet<Match>) -> Result<(), Ambiguity> {
-        let contradictory = self.files.iter().filter(|(one, _)| {
-            one.environment().is_some()
-                && rejected.contains(&Match { pattern: one.pattern, values: one.without_environment() })
+        let contradictory = self.files.iter().filter(|(reading, _)| {
+            reading.environment().is_some()
+                && rejected
+                    .contains(&Match { pattern: reading.pattern, values: reading.without_environment() })
         });
         let Some(path) = contradictory.map(|(_, path)| path).min() else { return Ok(()) };
         let reason =
@@ -170,7 +180,7 @@ fn stage_in_client_name(
     block: &DeclaredBlock,
     path: &Path,
     values: &Captures,
-    known: &HashSet<Captures>,
+    clients: &HashSet<Captures>,
 ) -> Option<String> {
     let shorter = [SERVICE, NAME].into_iter().flat_map(|placeholder| {
         let text = values[placeholder].as_deref().unwrap_or_default();
@@ -183,10 +193,11 @@ fn stage_in_client_name(
             other
         })
     });
+
     let environment =
         |other| block.patterns.iter().find_map(|pattern| pattern.captures_with(path, &other)?[ENV].take());
     shorter
-        .filter(|other| known.contains(other))
+        .filter(|other| clients.contains(other))
         .filter_map(environment)
         .find(|name| !block.environments.contains(name))
 }

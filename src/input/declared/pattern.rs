@@ -58,8 +58,8 @@ impl Pattern {
     }
 
     /// Matches a path, with fixed values for some placeholders.
-    pub(super) fn captures_with(&self, path: &Path, known: &Captures) -> Option<Captures> {
-        capture(&self.rest, &slash_path(path.strip_prefix(&self.base).ok()?), known)
+    pub(super) fn captures_with(&self, path: &Path, fixed: &Captures) -> Option<Captures> {
+        capture(&self.rest, &slash_path(path.strip_prefix(&self.base).ok()?), fixed)
     }
 
     /// Returns the path for these values, with `*` for a missing one.
@@ -81,16 +81,16 @@ impl Pattern {
 
     /// Returns the files whose names each match. It lists only the directories that can hold one.
     pub(super) fn find(&self, files: &dyn FileSystem) -> Vec<PathBuf> {
-        let mut found = vec![self.base.clone()];
+        let mut paths = vec![self.base.clone()];
         for name in self.rest.split('/') {
-            let entries = found.iter().flat_map(|directory| files.list(directory).unwrap_or_default());
-            found = entries
+            let entries = paths.iter().flat_map(|directory| files.list(directory).unwrap_or_default());
+            paths = entries
                 .filter(|entry| capture(name, entry.name(), &Captures::default()).is_some())
                 .map(|entry| entry.path)
                 .collect();
         }
-        found.retain(|path| files.kind(path) == Some(FileKind::File));
-        found
+        paths.retain(|path| files.kind(path) == Some(FileKind::File));
+        paths
     }
 }
 
@@ -99,19 +99,19 @@ fn literal_text(pattern: &str) -> String {
 }
 
 /// Matches a whole text. An earlier placeholder takes the longer match, and a repeated one must have the same value.
-fn capture(pattern: &str, text: &str, known: &Captures) -> Option<Captures> {
-    let Some(start) = pattern.find('{') else { return (pattern == text).then(|| known.clone()) };
+fn capture(pattern: &str, text: &str, fixed: &Captures) -> Option<Captures> {
+    let Some(start) = pattern.find('{') else { return (pattern == text).then(|| fixed.clone()) };
     let text = text.strip_prefix(&pattern[..start])?;
     let (index, rest) = (0_usize..)
         .zip(PLACEHOLDERS)
         .find_map(|(index, name)| Some((index, pattern[start..].strip_prefix(name)?)))?;
+
     let splits =
         (1..=text.find('/').unwrap_or(text.len())).rev().filter_map(|end| text.split_at_checked(end));
-    splits.filter(|(value, _)| known[index].as_ref().is_none_or(|own: &String| own == value)).find_map(
-        |(value, text)| {
-            let mut known = known.clone();
-            known[index] = Some(value.into());
-            capture(rest, text, &known)
-        },
-    )
+    let is_allowed = |value: &str| fixed[index].as_deref().is_none_or(|required| required == value);
+    splits.filter(|(value, _)| is_allowed(value)).find_map(|(value, text)| {
+        let mut values = fixed.clone();
+        values[index] = Some(value.into());
+        capture(rest, text, &values)
+    })
 }

@@ -24,18 +24,24 @@ pub(crate) fn read_by_line(source: &Source) -> Document {
     for (line, span) in (1..=source.line_count()).filter_map(|line| Some((line, source.line_span(line)?))) {
         let Some(text) = source.borrowed_text(span).filter(|text| !text.trim().is_empty()) else { continue };
         let indent = text.len() - text.trim_start().len();
+
         let comment = if text[indent..].starts_with('#') { Some(indent) } else { trailing_comment(text) };
         if let Some(start) = comment {
             draft.comment(Comment { span: Span::new(span.start + start, span.end), line });
         }
+
         let code = text[..comment.unwrap_or(text.len())].trim_end();
         if code.is_empty() {
             continue;
         }
         let entry = split_line(code, span.start);
-        joined.extend(
-            code.ends_with('\\').then(|| source.line_span(line + 1)).flatten().map(|next| span.cover(next)),
-        );
+
+        // Record the lines that continue a value, because no comment can be inserted between them.
+        if code.ends_with('\\')
+            && let Some(next) = source.line_span(line + 1)
+        {
+            joined.push(span.cover(next));
+        }
         if let Some((start, _)) = open_value.filter(|(_, column)| indent > *column) {
             joined.push(Span::new(start, span.end));
         } else if code[indent..].starts_with("- |") || code[indent..].starts_with("- >") {
@@ -45,6 +51,7 @@ pub(crate) fn read_by_line(source: &Source) -> Document {
             open_value =
                 may_continue(&entry, rest).then_some((span.start, entry.key_span.start - span.start));
         }
+
         entries.push(entry);
         if let [.., name, value] = &mut entries[..]
             && (&*name.key, &*value.key) == ("name", "value")
@@ -54,6 +61,7 @@ pub(crate) fn read_by_line(source: &Source) -> Document {
             entries.pop();
         }
     }
+
     for entry in entries {
         draft.entry(source, entry.with_lines(source));
     }
@@ -103,12 +111,17 @@ impl Grammar for Lines {
         let line = self.0.run_start(target.map_or(1, |entry| entry.line));
         let extension = source.file_name().rsplit('.').next()?;
         let span = source.line_span(line)?;
+
         // A template action can remove the line break before or after the comment.
         let is_safe = ["yaml", "yml", "properties", "env", "Kustomization"].contains(&extension)
             && !source.text(span).trim_start().starts_with(['{', '\u{feff}'])
             && !source.text(Span::new(0, span.start)).trim_end().ends_with("-}}")
             && !text.contains("{{");
-        self.0.insert_above(source, line, &format!("# {text}")).filter(|_| is_safe)
+        if !is_safe {
+            return None;
+        }
+
+        self.0.insert_above(source, line, &format!("# {text}"))
     }
 
     fn first_joined_line(&self, _: &Source, line: usize) -> usize {

@@ -91,6 +91,7 @@ impl Draft {
         if has_decoded {
             self.decoded.push((saturating_u32(self.records.len()), decoded));
         }
+
         self.malformed = self.malformed.or(parsed.malformed);
         self.records.push(Record {
             key: CompactSpan::of(parsed.key_span),

@@ -22,6 +22,7 @@ pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>, appl
         let key_span = text.outside(entry.key_span);
         let value_span = text.outside(entry.value_span);
         let raw_key = (entry.raw_key() != entry.key).then(|| entry.raw_key().into());
+
         draft.entry(
             source,
             ParsedEntry {
@@ -38,6 +39,7 @@ pub fn embed(source: &Source, inner: Document, text: Arc<dyn EmbeddedText>, appl
             },
         );
     }
+
     let metadata = inner.metadata.clone().map(|metadata| ClientMetadata { application, ..metadata });
     let map_gap = |gap: Gap| Gap { span: gap.span.map(|span| text.outside(span)), ..gap };
     let gaps = inner.gaps.iter().cloned().map(map_gap).collect();
@@ -67,12 +69,14 @@ impl<'a> EmbeddedDocument<'a> {
     pub fn locate(&self, span: Span, part: Range<usize>) -> Option<Span> {
         let inside = self.text.inside(span);
         let entry = self.document.entry_at(inside.start)?;
-        let found = match inside {
-            _ if entry.key_span == inside => entry.key_part(part),
-            _ if entry.value_span == inside => entry.value_part(part),
-            _ => return None,
+        let part_span = if entry.key_span == inside {
+            entry.key_part(part)
+        } else if entry.value_span == inside {
+            entry.value_part(part)
+        } else {
+            return None;
         };
-        Some(self.text.outside(found))
+        Some(self.text.outside(part_span))
     }
 
     /// Returns the syntax problems of the embedded text, with spans in the outer file.

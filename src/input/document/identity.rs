@@ -46,20 +46,25 @@ impl NamedEnvironment {
     pub(crate) fn is_selected_by(&self, name: &str) -> Option<bool> {
         let is_early = Stage::of_exact_name(&self.name).is_early();
         let rules_out_production = is_production(name) && means_production(&self.name) == Some(false);
+
         let is_name = |word: &str| {
             let stem = word.trim_end_matches(|c: char| c.is_ascii_digit()).to_ascii_lowercase();
-            word == name || stem == name || is_production(name) && means_production(word) == Some(true)
+            word == name || stem == name || (is_production(name) && means_production(word) == Some(true))
         };
-        let words = self.name.split(['-', '_', '.']).chain([&*self.name]);
+        let mut words = self.name.split(['-', '_', '.']).chain([&*self.name]);
         // `prod/dev` is not production.
-        let directories = self.path.split('/').filter(|_| !(is_early && is_production(name)));
-        if !rules_out_production && words.chain(directories).any(is_name) {
+        let ignores_path = is_early && is_production(name);
+        let is_in_path = || !ignores_path && self.path.split('/').any(is_name);
+        if !rules_out_production && (words.any(is_name) || is_in_path()) {
             return Some(true);
         }
-        let is_other = self.alternatives.iter().any(|other| other == name) && !self.may_be_any_stage
+
+        let selects_alternative =
+            self.alternatives.iter().any(|other| other == name) && !self.may_be_any_stage;
+        let is_ruled_out = selects_alternative
             || rules_out_production
-            || is_early && !Stage::of_exact_name(name).is_early();
-        is_other.then_some(false)
+            || (is_early && !Stage::of_exact_name(name).is_early());
+        is_ruled_out.then_some(false)
     }
 }
 
@@ -145,7 +150,8 @@ impl ClientIdentity {
         }
         let name = self.full_name(inner).map(|name| format!("/{name}")).unwrap_or_default();
         let id = format!("{}/{}{name}", self.service, role.map_or("unread", Role::name));
-        match self.numbers.iter().find(|(own, _)| Some(*own) == role).or(self.numbers.first()) {
+        let for_role = self.numbers.iter().find(|(numbered_role, _)| Some(*numbered_role) == role);
+        match for_role.or(self.numbers.first()) {
             Some((_, number @ 2..)) => format!("{id}#{number}"),
             _ => id,
         }
@@ -160,10 +166,15 @@ impl ClientIdentity {
     /// Puts the service before a client's label, as in `service orders, profile prod`. A service that is only
     /// a path is left out, because the output shows the client's file.
     pub(crate) fn qualify(&self, label: Option<String>) -> Option<String> {
-        let service = format!("service {}", self.service);
         let first = label.as_deref().and_then(|label| label.split(", ").next());
         let is_repeated = first == Some(&format!("service {}", self.service_name().short));
-        let service = Some(service).filter(|_| self.is_service_named && !is_repeated);
-        service.into_iter().chain(label).reduce(|service, label| format!("{service}, {label}"))
+        if !self.is_service_named || is_repeated {
+            return label;
+        }
+
+        Some(match label {
+            Some(label) => format!("service {}, {label}", self.service),
+            None => format!("service {}", self.service),
+        })
     }
 }

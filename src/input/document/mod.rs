@@ -3,6 +3,7 @@
 //!
 //! A reader builds a [`Document`] with a [`Draft`] and supplies a [`Grammar`] for the syntax-specific
 //! operations. Later stages can therefore work with a document without knowing its syntax.
+//! Read `types.rs` first, then `draft.rs`.
 //!
 //! A reader can:
 //!

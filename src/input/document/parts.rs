@@ -61,7 +61,8 @@ impl Document {
     #[must_use]
     pub fn profile(&self, span: Option<Span>) -> Option<&str> {
         match span.and_then(|span| self.part_entry_at(span.start)) {
-            Some(indexed) => self.parts[indexed.part].profile(None).filter(|_| indexed.has_one_profile),
+            Some(indexed) if indexed.has_one_profile => self.parts[indexed.part].profile(None),
+            Some(_) => None,
             None => self.metadata.as_ref()?.profile.as_deref(),
         }
     }
@@ -94,13 +95,14 @@ impl Document {
     /// kind that all clients in the file share.
     #[must_use]
     pub fn source_kind(&self, span: Option<Span>) -> Option<&'static str> {
-        let file_kind = self.metadata.as_ref().and_then(|metadata| metadata.holder);
         if let Some(span) = span {
             return self.part_at(span.start).unwrap_or(self).source_kind(None);
         }
+
+        let file_kind = self.metadata.as_ref().and_then(|metadata| metadata.holder);
         let mut kinds = self.parts.iter().map(|part| part.source_kind(None));
-        let first = kinds.next().unwrap_or(file_kind);
-        first.filter(|_| kinds.all(|other| other == first))
+        let first = kinds.next().unwrap_or(file_kind)?;
+        kinds.all(|other| other == Some(first)).then_some(first)
     }
 
     /// Returns the first part with an entry at `offset`.
@@ -125,6 +127,8 @@ impl Document {
         });
         let mut indexed: Vec<PartEntry> = indexed.collect();
         indexed.sort_by_key(|indexed| indexed.span);
+
+        // An entry that several parts share is listed once, under the first of them.
         let profile = |indexed: &PartEntry| self.parts[indexed.part].profile(None);
         indexed.dedup_by(|next, first| {
             let is_same = next.span == first.span;

@@ -249,6 +249,7 @@ impl Document {
         let key_span = record.key.span();
         let value_span = record.value.span();
         let value = self.decoded_text(index).and_then(|decoded| decoded.value.as_deref());
+
         Entry {
             index,
             key: self.key(index),

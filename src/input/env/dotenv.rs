@@ -11,10 +11,10 @@ pub(super) fn parse(text: &str, is_raw: bool) -> (Vec<EnvVar>, Vec<Span>) {
     let mut rest = text.trim_start_matches('\u{feff}').trim_start();
     while !rest.is_empty() {
         let start = text.len() - rest.len();
-        let found = parse_variable(text, start, is_raw);
-        let end = found.as_ref().map_or(start, |variable| variable.value_span.end);
+        let parsed = parse_variable(text, start, is_raw);
+        let end = parsed.as_ref().map_or(start, |variable| variable.value_span.end);
         let tail = first_line(&text[end..]);
-        match found {
+        match parsed {
             Some(variable) => variables.push(variable),
             None => comments.push(Span::new(start, start + tail.trim_end().len())),
         }
@@ -26,6 +26,7 @@ pub(super) fn parse(text: &str, is_raw: bool) -> (Vec<EnvVar>, Vec<Span>) {
 fn parse_variable(text: &str, start: usize, is_raw: bool) -> Option<EnvVar> {
     let line = first_line(&text[start..]).trim_end_matches('\r');
     let offset = |suffix: &str| start + line.len() - suffix.len();
+
     let statement = line.strip_prefix("export ").map_or(line, str::trim_start);
     let (name, value) = statement.split_once(['=', ':']).unzip();
     let name = name.unwrap_or(statement).trim_end();
@@ -33,6 +34,7 @@ fn parse_variable(text: &str, start: usize, is_raw: bool) -> Option<EnvVar> {
         return None;
     }
     let name_span = Span::new(offset(statement), offset(statement) + name.len());
+
     let Some(value) = value else { return Some(EnvVar::new(name, name_span, None, Span::at(name_span.end))) };
     let at = offset(value.trim_start());
     let (template, at, length) = if is_raw {
@@ -43,6 +45,7 @@ fn parse_variable(text: &str, start: usize, is_raw: bool) -> Option<EnvVar> {
         let plain = value.trim_start().split(" #").next().unwrap_or_default().trim_end();
         (plain.to_owned(), at, plain.len())
     };
+
     // Compose takes the following lines as part of the value, and they may be secret.
     let value = (!has_bare_carriage_return(&text[at..at + length])).then_some(template.as_str());
     Some(EnvVar::new(name, name_span, value, Span::new(at, at + length)))
@@ -52,6 +55,7 @@ fn parse_variable(text: &str, start: usize, is_raw: bool) -> Option<EnvVar> {
 fn decode_quoted(text: &str) -> Option<(String, usize)> {
     let mut characters = text.char_indices();
     let (_, quote) = characters.next().filter(|(_, first)| matches!(first, '"' | '\''))?;
+
     let mut value = String::new();
     loop {
         match characters.next()? {

@@ -40,11 +40,13 @@ impl Grammar for EnvFileGrammar {
         };
         let name = self.context.name(new.key).filter(is_name)?;
         let neighbour = after.or_else(|| self.context.last(document))?;
+
         let source = document.source();
         let line = source.line_span(neighbour.line)?;
         let before = source.text(Span::new(line.start, neighbour.key_span.start));
         let before = before.trim_end_matches(['"', '\'']);
         let starts_line = matches!(before.trim(), "" | "export" | "Environment=");
+
         let next = source.line_span(neighbour.last_line + 1);
         let text = format!("{}{before}{name}={}", new.comment(""), new.value);
         let (end, text) = next.map_or_else(

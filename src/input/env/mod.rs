@@ -1,7 +1,8 @@
 //! Reads `.env` files as Docker Compose does, and the variables of systemd units.
 //!
 //! A `.env` file has comments and `KEY=value` lines with optional `export` and quotes. A Connect worker that
-//! the variables configure becomes a part of the document.
+//! the variables configure becomes a part of the document. Start with [`read`] below, which turns a file into that
+//! document. `dotenv.rs` and `unit.rs` parse the two syntaxes, and `grammar.rs` edits them.
 
 mod dotenv;
 mod grammar;
@@ -40,27 +41,25 @@ pub fn read(source: &Source, container_image: Option<&str>) -> Document {
     if memchr::memchr_iter(b'\n', text.as_bytes()).count() > LINES.max {
         return unparsed_document(source, Syntax::Data).with_gaps([LINES.exceeded()]);
     }
+
     let is_unit = unit::is_unit_file_name(source.file_name());
     let (raw, comments) = if is_unit { unit::parse(&text) } else { dotenv::parse(&text, false) };
     let resolved = if is_unit { raw } else { interpolate_variables(raw) };
-    let found = resolved.iter().map(|variable| Variable {
+    let assignments = resolved.iter().map(|variable| Variable {
         name: &variable.name,
         name_span: variable.name_span,
         value: variable.text().into(),
         value_span: variable.value_span,
     });
-    let found: Vec<Variable<'_>> = found.collect();
-    let image = text
-        .lines()
-        .rev()
-        .find_map(unit::parse_image)
-        .filter(|_| is_unit)
-        .or(container_image)
-        .unwrap_or_default();
-    let (mut parts, whole) = variables(image, &found);
+    let assignments: Vec<Variable<'_>> = assignments.collect();
+
+    let unit_image = if is_unit { text.lines().rev().find_map(unit::parse_image) } else { None };
+    let image = unit_image.or(container_image).unwrap_or_default();
+    let (mut parts, whole) = variables(image, &assignments);
     if container_image.is_some() {
         parts = parts.into_iter().map(Part::with_external_settings).collect();
     }
+
     let contents = Contents { parts, whole, comments };
     contents.document(source, grammar_for).with_gaps(line_ending_gap(&text))
 }

@@ -15,7 +15,7 @@ pub(super) fn parse_image(line: &str) -> Option<&str> {
 
 /// Returns the variables of a unit, and the spans of its other lines.
 pub(super) fn parse(text: &str) -> (Vec<EnvVar>, Vec<Span>) {
-    let mut found = Vec::new();
+    let mut variables = Vec::new();
     let mut others = Vec::new();
     let mut start = 0;
     for line in text.split_inclusive('\n') {
@@ -24,10 +24,10 @@ pub(super) fn parse(text: &str) -> (Vec<EnvVar>, Vec<Span>) {
             others
                 .push(Span::new(start + line.len() - line.trim_start().len(), start + line.trim_end().len()));
         }
-        found.extend(on_line);
+        variables.extend(on_line);
         start += line.len();
     }
-    (found, others)
+    (variables, others)
 }
 
 /// Parses the variables of an `Environment=` line at offset `start`. An assignment that contains spaces is
@@ -35,25 +35,24 @@ pub(super) fn parse(text: &str) -> (Vec<EnvVar>, Vec<Span>) {
 fn parse_variables(line: &str, start: usize) -> Vec<EnvVar> {
     let bare = line.trim_start();
     let Some(mut rest) = bare.strip_prefix("Environment=") else { return Vec::new() };
-    let mut found = Vec::new();
+
+    let mut variables = Vec::new();
     while !rest.trim_start().is_empty() {
         rest = rest.trim_start();
         let at = start + line.len() - rest.len();
         let quote = rest.chars().next().filter(|first| matches!(first, '"' | '\''));
         let closed = quote.and_then(|quote| find_closing_quote(&rest[1..], quote));
         let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
-        let (item, at, length) =
+        let (assignment, at, length) =
             closed.map_or((&rest[..end], at, end), |closed| (&rest[1..=closed], at + 1, closed + 2));
-        if let Some((name, value)) = item.split_once('=') {
+
+        if let Some((name, value)) = assignment.split_once('=') {
+            let name_span = Span::new(at, at + name.len());
             let value_start = at + name.len() + 1;
-            found.push(EnvVar::new(
-                name,
-                Span::new(at, at + name.len()),
-                Some(value),
-                Span::new(value_start, value_start + value.len()),
-            ));
+            let value_span = Span::new(value_start, value_start + value.len());
+            variables.push(EnvVar::new(name, name_span, Some(value), value_span));
         }
         rest = &rest[length..];
     }
-    found
+    variables
 }

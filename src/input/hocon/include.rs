@@ -23,8 +23,9 @@ const APPLICATION: &str = "application.conf";
 const REFERENCE: &str = "reference.conf";
 
 pub(crate) fn has_hocon_extension(path: &Path) -> bool {
-    path.extension()
-        .is_some_and(|extension| ["conf", "hocon"].iter().any(|known| extension.eq_ignore_ascii_case(known)))
+    path.extension().is_some_and(|extension| {
+        ["conf", "hocon"].iter().any(|expected| extension.eq_ignore_ascii_case(expected))
+    })
 }
 
 /// Whether a file may have a HOCON `include`, as a quick test before parsing. Other `.conf` formats do not
@@ -40,20 +41,19 @@ pub(super) fn may_have_includes(source: &Source) -> bool {
 /// Finds the files that directly include `path`. Searches the resources of its build, or else its directory
 /// and the parent directory. `application.conf` counts as including the `reference.conf` next to it.
 pub(crate) fn find_includers(path: &Path, files: &Files) -> Vec<PathBuf> {
-    let near = || files.ancestors(path.parent().unwrap_or(path)).take(2).collect();
-    let modules = resources_root(path).map(|root| (root, ModuleResources::for_enclosing_build(root, files)));
-    let directories = modules.as_ref().map_or_else(near, |(root, modules)| {
-        modules
-            .0
-            .iter()
-            .map(PathBuf::as_path)
-            .filter(|other| other != root)
-            .chain([*root])
-            .collect::<Vec<_>>()
-    });
+    let modules;
+    let directories: Vec<&Path> = if let Some(root) = resources_root(path) {
+        modules = ModuleResources::for_enclosing_build(root, files);
+        let other_roots = modules.0.iter().map(PathBuf::as_path).filter(|other| *other != root);
+        other_roots.chain([root]).collect()
+    } else {
+        files.ancestors(path.parent().unwrap_or(path)).take(2).collect()
+    };
+
     let indexes =
         directories.into_iter().map(|directory| files.cached(directory, || Includers::of(directory, files)));
     let explicit = indexes.filter_map(|index| index.0.get(path).cloned()).flatten();
+
     let application = path.ends_with(REFERENCE).then(|| path.with_file_name(APPLICATION));
     let is_valid = |path: &PathBuf| files.scan(path).is_ok_and(|source| parse_file(&source).is_ok());
     explicit.chain(application.filter(is_valid)).collect()
@@ -109,24 +109,33 @@ fn resolve_include(target: &str, includer: &Path, files: &Files) -> Option<PathB
     fn call_argument<'a>(text: &'a str, function: &str) -> Option<&'a str> {
         text.strip_prefix(function)?.strip_prefix('(')?.strip_suffix(')')
     }
+
     let target = call_argument(target, "required").unwrap_or(target);
     let resource = call_argument(target, "classpath").or_else(|| target.strip_prefix('/'));
     let name = resource.unwrap_or(target).trim_start_matches('/');
     let name = if has_hocon_extension(name.as_ref()) { name.to_owned() } else { format!("{name}.conf") };
+
     let root = resources_root(includer);
-    let path = normalize_path(if resource.is_some() { root? } else { includer.parent()? }.join(name));
-    // The main resources follow those of tests on the class path.
-    let inherited = root.and_then(|root| {
-        Some(normalize_path(root.join("../../main/resources").join(path.strip_prefix(root).ok()?)))
-    });
+    let directory = if resource.is_some() { root } else { includer.parent() };
+    let path = normalize_path(directory?.join(name));
     let exists = |path: &PathBuf| files.file_system().is_file(path);
-    [path.clone()].into_iter().chain(inherited).find(exists).or_else(|| {
-        let name = path.strip_prefix(root?).ok()?;
-        let modules = ModuleResources::for_enclosing_build(root?, files);
-        // The order of the class path is not known, so only one module may have the file.
-        let mut found = modules.0.iter().map(|resources| resources.join(name)).filter(exists);
-        found.next().filter(|_| found.next().is_none())
-    })
+    if exists(&path) {
+        return Some(path);
+    }
+
+    // The main resources follow those of tests on the class path.
+    let root = root?;
+    let resource_name = path.strip_prefix(root).ok()?;
+    let inherited = normalize_path(root.join("../../main/resources").join(resource_name));
+    if exists(&inherited) {
+        return Some(inherited);
+    }
+
+    // The order of the class path is not known, so only one module may have the file.
+    let modules = ModuleResources::for_enclosing_build(root, files);
+    let mut candidates = modules.0.iter().map(|resources| resources.join(resource_name)).filter(exists);
+    let first = candidates.next()?;
+    candidates.next().is_none().then_some(first)
 }
 
 /// The main resource directories of all modules in a build.
@@ -165,13 +174,18 @@ impl ExpandedHocon {
         let Some(reference) = paths.find_map(|path| find_reference_conf(&path, files)) else {
             return expanded;
         };
+
         // The defaults have the lowest priority, wherever `application.conf` is included.
         let mut stacked = Self::default();
         if let Err(gap) = stacked.include(Some(reference), files) {
             let unread = Gap::unresolved_import(REFERENCE, "cannot be read");
             stacked.gaps.push(if gap.kind == Gap::LIMIT { gap } else { unread });
         }
-        stacked.gaps.iter_mut().for_each(|gap| gap.span = None);
+        // No statement in the root file leads to the gaps of `reference.conf`.
+        for gap in &mut stacked.gaps {
+            gap.span = None;
+        }
+
         stacked.add(assignments, path, files);
         stacked
     }
@@ -179,12 +193,13 @@ impl ExpandedHocon {
     fn add(&mut self, assignments: Vec<Assignment>, path: &Path, files: &Files) {
         self.stack.push(path.into());
         for assignment in assignments {
-            let position = self.assignments.len();
-            let first_gap = self.gaps.len();
             let Some(target) = assignment.include_target() else {
                 self.assignments.push(assignment);
                 continue;
             };
+
+            let position = self.assignments.len();
+            let first_gap = self.gaps.len();
             match self.include(resolve_include(target, path, files), files) {
                 Ok(()) => nest_under_prefix(&mut self.assignments[position..], &assignment.path),
                 Err(gap) => {
@@ -192,7 +207,9 @@ impl ExpandedHocon {
                     self.overridable_count = position;
                 }
             }
-            self.gaps[first_gap..].iter_mut().for_each(|gap| gap.span = Some(assignment.key_span));
+            for gap in &mut self.gaps[first_gap..] {
+                gap.span = Some(assignment.key_span);
+            }
         }
         self.stack.pop();
     }
@@ -209,6 +226,7 @@ impl ExpandedHocon {
                 return Err(limit.exceeded());
             }
         }
+
         let source = files.source(&path).map_err(|_| unresolved("names an unreadable file"))?;
         self.included.push(source.clone());
         let mut file = parse_file(&source).map_err(|_| unresolved("names a file that cannot be parsed"))?;

@@ -1,5 +1,8 @@
 //! Reads the Kafka clients in a HOCON file: the `kafka-clients` objects of Alpakka and Pekko, and other
 //! objects that hold client keys.
+//!
+//! A file goes in, and a [`Deployment`] with one client for each such object comes out. Start at [`read`]: `parse.rs`
+//! turns the text into assignments, `include.rs` adds those of included files, and `resolve.rs` finds their values.
 
 mod include;
 mod parse;
@@ -37,21 +40,24 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     let path = files.path(source);
     let (stem, extension) = name.rsplit_once('.')?;
     let mentions = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
+
     let is_included = !find_includers(&path, files).is_empty();
     let has_other_files =
         is_included || may_have_includes(source) || find_reference_conf(&path, files).is_some();
     if !(has_other_files || ["afka", "bootstrap"].into_iter().any(mentions)) {
         return None;
     }
+
     let is_alpakka = mentions("kafka-clients") && ["akka", "pekko"].into_iter().any(mentions);
     let has_hocon_name = extension == "hocon" || matches!(stem, "application" | "reference");
     let file = match parse_file(source) {
         Ok(file) => file,
         Err(gap) => {
-            let is_reported = is_alpakka || has_hocon_name && gap.kind == Gap::LIMIT;
+            let is_reported = is_alpakka || (has_hocon_name && gap.kind == Gap::LIMIT);
             return is_reported.then(|| Deployment::unchecked(source, gap));
         }
     };
+
     // Outside a JVM project, a flat `.conf` is more often read by kcat or a Kafka tool, which keep the quotes.
     let is_quoted_resource = path.ancestors().any(|directory| directory.ends_with("resources"))
         && file
@@ -61,16 +67,20 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     if !(file.is_unambiguous || is_alpakka || has_hocon_name || is_included || is_quoted_resource) {
         return None;
     }
+
     let expanded = ExpandedHocon::new(file.assignments, &path, files);
     let config = HoconConfig::new(&expanded.assignments);
     let mut parts: Vec<Part<'_>> =
         client_prefixes(&config).map(|prefix| read_client(&config, prefix, &expanded)).collect();
+
     let has_custom_map = parts.iter().any(|part| part.inference.is_some());
-    if stem.contains("default") || has_custom_map && !has_hocon_name && has_overlay(&path, &config, files) {
+    let is_overlaid = || has_custom_map && !has_hocon_name && has_overlay(&path, &config, files);
+    if stem.contains("default") || is_overlaid() {
         for part in parts.iter_mut().filter(|part| part.inference.is_some()) {
             part.inference = Some(Inference::DefaultsFile);
         }
     }
+
     let mut gaps: Vec<Gap> = expanded.gaps.iter().cloned().chain(config.exceeded_limit()).collect();
     let mut whole = Part::default();
     // An application loads `application.conf` by default, even if `prod.conf` includes it.
@@ -92,6 +102,7 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
     } else if parts.is_empty() {
         return None;
     }
+
     let mut deployment =
         Contents { parts, whole, comments: file.comments }.assemble_read_only(source, Syntax::Json);
     add_unresolved_include_layer(&mut deployment.clients, &expanded, source);
@@ -105,8 +116,9 @@ pub(crate) fn read(source: &Source, files: &Files) -> Option<Deployment> {
 fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
     let replaces = |name: &str| {
         DeliveryUse::Decisive.keys().any(|key| name.ends_with(key))
-            && config.children("").any(|(own, _)| own == name)
+            && config.children("").any(|(assigned, _)| assigned == name)
     };
+
     files.list(path.parent().unwrap_or(path)).iter().any(|entry| {
         let is_candidate = has_hocon_extension(&entry.path)
             && entry.path != path
@@ -114,7 +126,11 @@ fn has_overlay(path: &Path, config: &HoconConfig<'_>, files: &Files) -> bool {
                 .name()
                 .split(['.', '-', '_'])
                 .any(|word| is_stage(word) || word == "reference" || word.starts_with("default"));
-        let source = is_candidate.then(|| files.scan(&entry.path).ok()).flatten();
+        if !is_candidate {
+            return false;
+        }
+
+        let source = files.scan(&entry.path).ok();
         let file =
             source.filter(|source| !may_have_includes(source)).and_then(|source| parse_file(&source).ok());
         file.is_some_and(|file| {
@@ -192,9 +208,8 @@ fn resolve_key(prefix: &str, name: &str) -> Option<KeyId> {
 fn is_client(prefix: &str, keys: &[&str]) -> bool {
     let is_specific = |key: &&str| key.contains(['.', '-']) && !key.starts_with("ssl");
     let is_named = ["afka", "producer", "consumer"].iter().any(|word| prefix.contains(word));
-    prefix.ends_with(CLIENTS)
-        || keys.contains(&"bootstrap.servers")
-        || is_named && keys.len() > 1 && keys.iter().any(is_specific)
+    let has_client_keys = || keys.len() > 1 && keys.iter().any(is_specific);
+    prefix.ends_with(CLIENTS) || keys.contains(&"bootstrap.servers") || (is_named && has_client_keys())
 }
 
 fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHocon) -> Part<'a> {
@@ -202,22 +217,25 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
     let is_setting = |key: &str| is_passed_whole || resolve_key(prefix, key).is_some();
     let client_key = |name| resolve_key(prefix, name).map_or(name, |key| key.name());
     let ancestors = config.ancestors(prefix);
+
     let mut names = [prefix].into_iter().chain(ancestors.iter().copied());
-    let reader = names.find_map(role_in_path).filter(|_| is_passed_whole);
+    let reader = if is_passed_whole { names.find_map(role_in_path) } else { None };
     let reader = reader.or(job_role(prefix).map(|side| role_in_path(prefix).unwrap_or(side)));
     let reader = reader.unwrap_or_else(|| {
         let keys: Vec<&str> = config.children(prefix).map(|(key, _)| client_key(key)).collect();
         infer_role(prefix, &keys)
     });
+
     // A job may have two sinks of one name, which HOCON itself would merge.
     let is_repeated = job_role(prefix)
         .and(prefix.split_inclusive('.').next())
-        .is_some_and(|side| config.children(side).any(|(_, all)| all.len() > 1));
+        .is_some_and(|side| config.children(side).any(|(_, assignments)| assignments.len() > 1));
+
     let mut settings = Vec::new();
-    for (key, all) in
+    for (key, assignments) in
         config.children(prefix).filter(|(key, _)| reader == ClientKind::Streams || is_setting(key))
     {
-        let Some((assignment, value)) = config.value(all) else { continue };
+        let Some((assignment, value)) = config.value(assignments) else { continue };
         let value = value.filter(|value| !is_repeated && (is_passed_whole || !has_unit(value)));
         let raw_key = if assignment.key.ends_with(key) { &assignment.key } else { key };
         settings.push(EnvVar {
@@ -226,6 +244,7 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
             ..EnvVar::new(raw_key, assignment.key_span, value.as_deref(), assignment.value_span)
         });
     }
+
     let mut part = Part::new("hocon", Some(reader))
         .with_external_settings()
         .with_name(prefix.trim_end_matches('.'))
@@ -239,6 +258,7 @@ fn read_client<'a>(config: &HoconConfig<'_>, prefix: &str, expanded: &ExpandedHo
             VersionSet::ALL,
         ));
     }
+
     let is_external = |path: &&str| {
         !path.starts_with("akka.kafka.")
             && !path.starts_with("pekko.kafka.")

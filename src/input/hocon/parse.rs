@@ -98,6 +98,7 @@ impl<'a> Parser<'a> {
             self.take_spaces();
         }
         let key_span = self.without_quotes(Span::new(start, end));
+
         if is_include && !key.is_empty() {
             self.file.is_unambiguous |= self.text[start..end].contains('"');
             self.file.assignments.push(Assignment::new(
@@ -109,10 +110,13 @@ impl<'a> Parser<'a> {
             ));
             return Ok(());
         }
+
         let path = format!("{prefix}{key}");
         if path.len() > PATH_LENGTH.max {
             return Err(PATH_LENGTH.exceeded().at(key_span));
         }
+
+        // `a += b` is read as `a = ${?a},b`.
         self.skip_separators();
         let mut value = Vec::new();
         if self.eat("+=") {
@@ -120,6 +124,7 @@ impl<'a> Parser<'a> {
         } else if start == end || !(self.eat("=") || self.eat(":") || self.rest().starts_with('{')) {
             return Err(self.syntax_error("a key followed by `=`, `:` or `{`"));
         }
+
         self.skip_separators();
         let first = self.file.assignments.len();
         let start = self.at;
@@ -138,12 +143,14 @@ impl<'a> Parser<'a> {
         if depth >= DEPTH.max {
             return Err(DEPTH.exceeded().at(Span::at(self.at)));
         }
+
         let start = self.at;
         loop {
             self.tokens += 1;
             if self.tokens > TOKENS.max {
                 return Err(TOKENS.exceeded().at(Span::at(self.at)));
             }
+
             let end = self.at;
             let spaces = self.take_spaces();
             if self.eat("{") {
@@ -153,7 +160,9 @@ impl<'a> Parser<'a> {
                 pieces.push(if end == start { Piece::Text(String::new()) } else { comma() });
                 self.parse_items(path, depth + 1, pieces)?;
             } else if let Some(piece) = self.parse_piece()? {
-                pieces.extend((!spaces.is_empty()).then(|| Piece::Text(spaces.to_owned())));
+                if !spaces.is_empty() {
+                    pieces.push(Piece::Text(spaces.to_owned()));
+                }
                 pieces.push(piece);
             } else {
                 return if end == start { Err(self.syntax_error("a value")) } else { Ok(end) };
@@ -168,7 +177,9 @@ impl<'a> Parser<'a> {
             if self.eat("]") {
                 return Ok(());
             }
-            pieces.extend((!is_first).then(comma));
+            if !is_first {
+                pieces.push(comma());
+            }
             self.parse_value(&format!("{path}[{}]", self.at), depth, pieces)?;
             is_first = false;
         }
@@ -199,6 +210,7 @@ impl<'a> Parser<'a> {
             self.take_while(|next| next == '"');
             return Ok(Some(self.text[start..self.at - TRIPLE.len()].to_owned()));
         }
+
         if self.rest().starts_with('"') {
             let mut strings = serde_json::Deserializer::from_str(self.rest()).into_iter::<String>();
             let text =
@@ -206,6 +218,7 @@ impl<'a> Parser<'a> {
             self.at += strings.byte_offset();
             return Ok(Some(text));
         }
+
         let start = self.at;
         let word = self.take_while(|next| !next.is_whitespace() && !"$\"{}[]:=,+#`^?!@*&\\".contains(next));
         let word = word.split("//").next().unwrap_or(word);

@@ -42,6 +42,7 @@ impl<'a> HoconConfig<'a> {
                 }
                 paths.entry(assignment.path.clone()).or_default().push(assignment);
             }
+
             let size = |paths: &BTreeMap<String, Vec<_>>| paths.values().map(Vec::len).sum::<usize>();
             let is_stable = size(&paths) == size(&config.paths);
             config.paths = paths;
@@ -58,7 +59,8 @@ impl<'a> HoconConfig<'a> {
         prefix: &str,
     ) -> impl Iterator<Item = (&'s str, &'s [&'a Assignment])> {
         let following = self.paths.range(prefix.to_owned()..);
-        following.map_while(move |(path, all)| Some((path.strip_prefix(prefix)?, all.as_slice())))
+        following
+            .map_while(move |(path, assignments)| Some((path.strip_prefix(prefix)?, assignments.as_slice())))
     }
 
     /// Returns the paths of all objects that `path` or its enclosing objects inherit from, directly or
@@ -75,8 +77,8 @@ impl<'a> HoconConfig<'a> {
     /// `null`.
     ///
     /// An earlier value stays in effect under `${?VARIABLE}`, unless it is an empty placeholder.
-    pub(super) fn value(&self, all: &[&'a Assignment]) -> Option<(&'a Assignment, Option<String>)> {
-        self.value_at_depth(all, 0)
+    pub(super) fn value(&self, assignments: &[&'a Assignment]) -> Option<(&'a Assignment, Option<String>)> {
+        self.value_at_depth(assignments, 0)
     }
 
     /// Returns a gap if resolving substitutions exceeded the work limit.
@@ -86,13 +88,14 @@ impl<'a> HoconConfig<'a> {
 
     fn value_at_depth(
         &self,
-        all: &[&'a Assignment],
+        assignments: &[&'a Assignment],
         depth: usize,
     ) -> Option<(&'a Assignment, Option<String>)> {
-        let (&last, earlier) = all.split_last()?;
+        let (&last, earlier) = assignments.split_last()?;
         if depth == MAX_CHAIN || !self.consume_budget(last.value.len()) {
             return Some((last, None));
         }
+
         match last.value.as_slice() {
             [Piece::Null] => None,
             [Piece::Substitution { path, is_optional: true }] if !self.paths.contains_key(path) => {

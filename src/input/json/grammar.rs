@@ -33,6 +33,7 @@ impl Grammar for Json {
                 start.get_or_insert(at);
             }
         }
+
         let start = start.unwrap_or(end);
         Span::new(span.start + start, span.start + end.max(start))
     }
@@ -132,6 +133,7 @@ fn character_offsets(raw: &str) -> impl Iterator<Item = (usize, usize)> {
     std::iter::from_fn(move || {
         let rest = &raw[at..];
         let first = rest.chars().next()?;
+
         let unit =
             |at: usize| rest.get(at + 2..at + 6).and_then(|digits| u16::from_str_radix(digits, 16).ok());
         let (raw_length, length) = match (first, rest.as_bytes().get(1)) {
@@ -143,6 +145,7 @@ fn character_offsets(raw: &str) -> impl Iterator<Item = (usize, usize)> {
             ('\\', Some(byte)) if byte.is_ascii() => (2, 1),
             _ => (first.len_utf8(), first.len_utf8()),
         };
+
         let start = at;
         at = (at + raw_length..raw.len()).find(|at| raw.is_char_boundary(*at)).unwrap_or(raw.len());
         Some((start, length))

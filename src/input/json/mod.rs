@@ -1,6 +1,9 @@
 //! Parses JSON into a document the way Jackson does in Connect's REST API: the syntax is strict, numbers and
 //! booleans are read as strings, and the last of two duplicate keys wins. Parsing continues after an error,
 //! so the rest of the file is still read.
+//!
+//! The document has one part for each connector in the file. Start at [`read`]: `scan.rs` splits the text into
+//! tokens, and `parse.rs` builds a tree from them. `grammar.rs` makes the edits for fixes.
 
 mod grammar;
 mod parse;
@@ -56,17 +59,19 @@ pub fn read(source: &Source) -> Document {
     if !source.contains_any(&KAFKA_MARKERS) && !may_override {
         return unparsed_document(source, Syntax::Json);
     }
+
     let (text, encoding_error) = source.as_utf8(MAX_OFFSET);
     if is_shell_template(&text) {
         return unparsed_document(source, Syntax::Template);
     }
-    let Some(ParsedJson { root, first_error: broken, comments }) = parse(&text) else {
+    let Some(ParsedJson { root, first_error, comments }) = parse(&text) else {
         return unparsed_document(source, Syntax::Data)
             .with_gaps(text.contains("\"connector.class\":").then(|| SIZE_LIMIT.exceeded()));
     };
+
     let parts = root.as_ref().and_then(connectors).unwrap_or_default();
     let mut contents = Contents::of(root.as_slice(), parts, comments);
-    if let Some((span, because)) = encoding_error.or(broken) {
+    if let Some((span, because)) = encoding_error.or(first_error) {
         contents.whole.problem(SyntaxProblem { kind: SyntaxKind::Broken { because }, span, entry: None });
     }
     contents.document(source, |about| Box::new(Json { about }))
@@ -86,9 +91,10 @@ pub(crate) fn parse_embedded(text: &str) -> Result<Node<'_>, (Span, String)> {
 fn is_shell_template(text: &str) -> bool {
     let mut has_variable = false;
     let mut has_escaped_dollar = false;
+
     let mut at = 0;
-    while let Some(found) = memchr2(b'$', b'\\', &text.as_bytes()[at..]) {
-        at += found;
+    while let Some(distance) = memchr2(b'$', b'\\', &text.as_bytes()[at..]) {
+        at += distance;
         let next = text.as_bytes().get(at + 1);
         if text.as_bytes()[at] == b'\\' {
             has_escaped_dollar |= next == Some(&b'$');
@@ -99,6 +105,7 @@ fn is_shell_template(text: &str) -> bool {
         }
         at = (at + 1).min(text.len());
     }
+
     has_variable && has_escaped_dollar
 }
 

@@ -39,6 +39,7 @@ pub(super) fn parse(text: &str) -> Option<ParsedJson<'_>> {
         is_template: false,
         is_data: false,
     };
+
     let root = parser.parse_value(0);
     if parser.is_template {
         parser.first_error = None;
@@ -72,11 +73,13 @@ impl<'a> JsonParser<'a> {
             self.record_error(span, "missing value");
             return Some(Node::new(Span::at(span.start), Content::Null));
         }
+
         self.advance();
         if depth == MAX_DEPTH {
             self.abort_parsing();
             return None;
         }
+
         Some(match token {
             Token::Punctuation(b'{') => self.parse_map(span, depth),
             Token::Punctuation(_) => self.parse_list(span, depth),
@@ -114,6 +117,7 @@ impl<'a> JsonParser<'a> {
                 }
                 _ => self.parse_string(token, span),
             };
+
             if !matches!(self.peek(), Some((Token::Punctuation(b':'), _))) {
                 self.record_error(span, "missing colon after the key");
                 // Keep a value whose key is missing, because it may be a secret.
@@ -122,6 +126,7 @@ impl<'a> JsonParser<'a> {
                 continue;
             }
             self.advance();
+
             let Some(value) = self.parse_value(depth + 1) else {
                 self.record_error(self.last_character_span(), "the file ends where a value is expected");
                 break;
@@ -161,6 +166,7 @@ impl<'a> JsonParser<'a> {
                 });
                 return None;
             };
+
             match token {
                 Token::Punctuation(b',') => {
                     if comma.is_some() || !needs_comma {
@@ -274,6 +280,7 @@ fn find_invalid_character(text: &str) -> Option<(usize, usize, &'static str)> {
         if character != '\\' {
             continue;
         }
+
         let escaped = characters.next().map_or('\\', |(_, escaped)| escaped);
         let has_digits = || {
             text.get(at + 2..at + 6).is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()))

@@ -33,12 +33,15 @@ impl<'a> Tokens<'a> {
     }
 
     fn scan_until(&self, from: usize, ends: impl Fn(u8) -> bool) -> usize {
-        self.text[from..].iter().position(|byte| ends(*byte)).map_or(self.text.len(), |found| from + found)
+        self.text[from..]
+            .iter()
+            .position(|byte| ends(*byte))
+            .map_or(self.text.len(), |distance| from + distance)
     }
 
     fn scan_past(&self, from: usize, end: &[u8]) -> usize {
         memchr::memmem::find(&self.text[from..], end)
-            .map_or(self.text.len(), |found| from + found + end.len())
+            .map_or(self.text.len(), |distance| from + distance + end.len())
     }
 
     fn scan_string(&self, start: usize) -> (Token, usize) {
@@ -62,6 +65,8 @@ impl Iterator for Tokens<'_> {
     fn next(&mut self) -> Option<(Token, Span)> {
         let start = self.scan_until(self.at, |byte| !is_whitespace(byte));
         let rest = &self.text[start..];
+        let ends_word = |byte| is_whitespace(byte) || is_punctuation(byte) || matches!(byte, b'"' | b'\'');
+
         let (token, end) = match *rest.first()? {
             b'{' if rest.starts_with(b"{{") => (Token::Template, self.scan_past(start, b"}}")),
             b'{' if rest.starts_with(b"{%") => (Token::Template, self.scan_past(start, b"%}")),
@@ -71,12 +76,7 @@ impl Iterator for Tokens<'_> {
             b'/' if rest.starts_with(b"/*") => (Token::Comment, self.scan_past(start, b"*/")),
             b'/' if rest.starts_with(b"//") => (Token::Comment, self.scan_until(start, is_line_end)),
             b'#' => (Token::Comment, self.scan_until(start, is_line_end)),
-            _ => (
-                Token::Word,
-                self.scan_until(start + 1, |byte| {
-                    is_whitespace(byte) || is_punctuation(byte) || matches!(byte, b'"' | b'\'')
-                }),
-            ),
+            _ => (Token::Word, self.scan_until(start + 1, ends_word)),
         };
         self.at = end;
         Some((token, Span::new(start, end)))

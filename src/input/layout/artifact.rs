@@ -26,6 +26,7 @@ pub(crate) fn artifact_name(module: &Path, files: &Files) -> Option<String> {
         let project = table.get("project").or_else(|| table.get("tool")?.get("poetry"))?;
         Some(project.get("name")?.as_str()?.to_owned())
     };
+
     maven().or_else(|| GRADLE_SETTINGS.into_iter().find_map(gradle)).or_else(go).or_else(python)
 }
 

@@ -44,17 +44,18 @@ impl Catalog {
             let (group, artifact) = coordinates(entry.get_ref())?;
             Some(CatalogLibrary { accessor: Self::accessor(key), group, artifact, entry })
         });
-        let mut found: Vec<_> = libraries.collect();
+        let mut libraries: Vec<_> = libraries.collect();
+
         for (bundle, keys) in &self.bundles {
             let names = keys.iter().map(|key| Self::accessor(key)).collect::<Vec<_>>();
             let accessor = format!("bundles.{}", Self::accessor(bundle));
-            let members = found.iter().filter(|library| names.contains(&library.accessor));
+            let members = libraries.iter().filter(|library| names.contains(&library.accessor));
             let members: Vec<_> = members
                 .map(|library| CatalogLibrary { accessor: accessor.clone(), ..library.clone() })
                 .collect();
-            found.extend(members);
+            libraries.extend(members);
         }
-        found
+        libraries
     }
 }
 

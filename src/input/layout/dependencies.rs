@@ -69,23 +69,24 @@ impl Dependencies {
     pub(crate) fn transitive(module: &Path, files: &Files) -> Arc<Self> {
         files.cached(module, || {
             let has_outside_parent = Self::direct(module, files).has_outside_parent;
-            let mut all = Self { has_outside_parent, ..Self::default() };
+            let mut reached = Self { has_outside_parent, ..Self::default() };
+
             let mut pending = vec![module.to_owned()];
             while let Some(user) = pending.pop() {
                 for dependency in &Self::direct(&user, files).libraries {
                     let providers = providers(dependency, &user, files);
                     if providers.is_empty() {
-                        all.libraries.push(dependency.clone());
+                        reached.libraries.push(dependency.clone());
                     }
                     for provider in providers {
-                        if provider != module && !all.modules.contains(&provider) {
-                            all.modules.push(provider.clone());
+                        if provider != module && !reached.modules.contains(&provider) {
+                            reached.modules.push(provider.clone());
                             pending.push(provider);
                         }
                     }
                 }
             }
-            all
+            reached
         })
     }
 
@@ -122,7 +123,7 @@ fn providers(dependency: &Dependency, user: &Path, files: &Files) -> Vec<PathBuf
         // Settings often add a prefix to the name of each directory, as in `acme-events`.
         Dependency::Project(name) => iter::successors(Some(&**name), |name| Some(name.split_once('-')?.1))
             .map(|name| modules_named(name, user, files))
-            .find(|found| !found.is_empty())
+            .find(|modules| !modules.is_empty())
             .unwrap_or_default(),
         Dependency::Library { group, artifact } if !dependency.is_well_known() => {
             modules_with(group, artifact, user, files)
@@ -138,20 +139,22 @@ fn declared_in_pom(module: &Path, files: &Files) -> (Vec<Dependency>, bool) {
             BuildFiles::of(module, files).has_invalid_pom.then(|| Dependency::Unresolved(POM.into()));
         return (Vec::from_iter(invalid), false);
     };
+
     let parts = project.chain.iter().flat_map(|pom| iter::once(&**pom).chain(&pom.profiles));
-    let libraries = parts.flat_map(|part| &part.dependencies).filter(|one| !one.is_test).map(|one| {
-        let in_profile = || project.with_each_profile().find_map(|variant| variant.expand(&one.artifact));
-        match project.expand(&one.artifact).or_else(in_profile) {
-            Some(artifact) => Dependency::Library { group: one.group.clone(), artifact },
-            None => Dependency::Unresolved(one.artifact.clone()),
+    let declared = parts.flat_map(|part| &part.dependencies).filter(|dependency| !dependency.is_test);
+    let libraries = declared.map(|dependency| {
+        let in_profile =
+            || project.with_each_profile().find_map(|variant| variant.expand(&dependency.artifact));
+        match project.expand(&dependency.artifact).or_else(in_profile) {
+            Some(artifact) => Dependency::Library { group: dependency.group.clone(), artifact },
+            None => Dependency::Unresolved(dependency.artifact.clone()),
         }
     });
-    (
-        libraries.collect(),
-        project
-            .external_parent()
-            .is_some_and(|(_, parent)| !parent.group.starts_with("org.springframework.")),
-    )
+
+    let has_outside_parent = project
+        .external_parent()
+        .is_some_and(|(_, parent)| !parent.group.starts_with("org.springframework."));
+    (libraries.collect(), has_outside_parent)
 }
 
 /// Returns the modules of the project that run the code of `library`: those that are packaged as an application,
@@ -162,6 +165,7 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     let is_packaged = |module: &Path| BuildFiles::of(module, files).has_plugin(&PACKAGERS);
     let has_code =
         |module: &Path| is_packaged(module) || files.file_system().is_directory(&module.join(MAIN_SOURCES));
+
     let root = search_root(library, files);
     if root == library {
         return Vec::new();
@@ -185,10 +189,11 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
         }
         UsersByLibrary(users)
     });
+
     let Some(users) = index.0.get(library) else { return Vec::new() };
-    let all = users.iter().cloned().chain([library.to_owned()]);
+    let candidates = users.iter().cloned().chain([library.to_owned()]);
     let is_included = |module: &PathBuf| index.0.get(module).into_iter().flatten().any(|user| has_code(user));
-    all.filter(|module| is_packaged(module) || !is_included(module)).collect()
+    candidates.filter(|module| is_packaged(module) || !is_included(module)).collect()
 }
 
 /// Whether a JVM module may run without the modules that include it: it is packaged, published or has a main function.
@@ -216,5 +221,8 @@ pub(crate) fn runtime_modules(module: &Path, files: &Files) -> Vec<PathBuf> {
     let is_limited =
         files.ancestors(module).any(|above| BuildFiles::of(above, files).gradle.has_compile_only_project);
     let direct = Dependencies::direct(module, files);
-    direct.libraries.iter().filter(|_| !is_limited).flat_map(|one| providers(one, module, files)).collect()
+    if is_limited {
+        return Vec::new();
+    }
+    direct.libraries.iter().flat_map(|dependency| providers(dependency, module, files)).collect()
 }

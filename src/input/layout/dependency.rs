@@ -100,5 +100,5 @@ impl Dependency {
 }
 
 pub(crate) fn is_well_known_group(group: &str) -> bool {
-    WELL_KNOWN.iter().any(|known| group.starts_with(known))
+    WELL_KNOWN.iter().any(|prefix| group.starts_with(prefix))
 }

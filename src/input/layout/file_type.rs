@@ -60,14 +60,20 @@ impl FileType {
     pub(crate) fn of(name: &str) -> Self {
         let name = name.to_ascii_lowercase();
         let (extension, is_template) = extension(&name);
-        match extension {
-            _ if PROPERTIES.contains(&extension) => Self::Properties,
-            _ if PROSE.contains(&extension) || is_rotated_log(&name) => Self::Prose,
-            _ if SOURCE_CODE.contains(&extension) => Self::SourceCode,
-            _ if SCRIPTS.contains(&extension) => Self::Script,
-            _ if OTHER_CONFIGURATION.contains(&extension) => Self::OtherConfiguration,
-            _ if is_template => Self::Template,
-            _ => Self::Unknown,
+        if PROPERTIES.contains(&extension) {
+            Self::Properties
+        } else if PROSE.contains(&extension) || is_rotated_log(&name) {
+            Self::Prose
+        } else if SOURCE_CODE.contains(&extension) {
+            Self::SourceCode
+        } else if SCRIPTS.contains(&extension) {
+            Self::Script
+        } else if OTHER_CONFIGURATION.contains(&extension) {
+            Self::OtherConfiguration
+        } else if is_template {
+            Self::Template
+        } else {
+            Self::Unknown
         }
     }
 }
@@ -82,10 +88,9 @@ fn is_rotated_log(name: &str) -> bool {
 pub(crate) fn is_candidate(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let (extension, _) = extension(&name);
-    PROPERTIES.contains(&extension)
-        || SUPPORTED.contains(&extension) && name != PNPM_LOCK_FILE
-        || name.starts_with(".env.")
-        || extension.is_empty() && name.split('.').nth(1) == Some("template")
+    let is_supported = SUPPORTED.contains(&extension) && name != PNPM_LOCK_FILE;
+    let is_bare_template = extension.is_empty() && name.split('.').nth(1) == Some("template");
+    PROPERTIES.contains(&extension) || is_supported || name.starts_with(".env.") || is_bare_template
 }
 
 /// Whether a file of this name can configure a client, even if there is no reader for it.

@@ -77,6 +77,7 @@ impl<'a> GradleProject<'a> {
         if !self.visited.insert((applied.path.clone(), applied.is_own)) {
             return;
         }
+
         let plugins = script.plugins.iter().filter_map(|(projects, id)| {
             let path = files
                 .ancestors(module)
@@ -94,10 +95,13 @@ impl<'a> GradleProject<'a> {
                 .map(|above| normalize_path(above.join(below.trim_start_matches('/'))));
             (projects, path, candidates.find(|candidate| files.file_system().is_file(candidate)))
         });
+
         for (projects, name, path) in plugins.chain(scripts) {
             let is_own = projects.include(module, applied.is_own);
             let Some(path) = path else {
-                self.missing.extend(is_own.then(|| Dependency::Unresolved(name.clone())));
+                if is_own {
+                    self.missing.push(Dependency::Unresolved(name.clone()));
+                }
                 continue;
             };
             let is_conditional = applied.is_conditional || script.conditional.contains(name);
@@ -119,6 +123,7 @@ impl<'a> GradleProject<'a> {
                 .ancestors(self.module)
                 .find_map(|above| Aliases::of(above, self.files).0.get(alias).cloned())
         });
+
         in_catalog.unwrap_or_else(|| {
             let named = self
                 .scripts

@@ -101,41 +101,55 @@ impl GradleScript {
         let script = Script::new(text, Comments::Slashes);
         let statements = Statements::new(script.masked_text());
         let literals = script.literals();
-        let mut found = Self::default();
+
+        let mut parsed = Self::default();
         for statement in statements.iter() {
             let call = Call::new(statement, &literals);
             let scope = call.scope(script.text());
-            found.scopes.push(scope.clone());
-            let scope = scope.filter(|_| !statement.is_inside(&["dependencyManagement", "constraints"]));
-            let Some(StatementScope { projects, is_conditional, is_for_tests, .. }) = scope else { continue };
-            if is_conditional && statement.has_word(&["apply"]) {
-                found.conditional.extend(call.literals.iter().map(|literal| literal.text.to_owned()));
-            }
-            found.has_compile_only_project |=
-                statement.has_word(&["compileOnly"]) && statement.has_word(&["project", "projects"]);
-            found.expands_files |= statement.has_word(&["expand"]);
-            if !statement.has_word(&["false"]) {
-                let plugin = ["id", "plugin", "apply"].into_iter().find_map(|word| call.argument(word));
-                found.plugins.extend(plugin.map(|id| (projects.clone(), id.to_owned())));
-            }
-            if statement.has_word(&["apply"]) && statement.has_word(&["from"]) {
-                let path = call.literals.last().map_or("", |literal| literal.text);
-                found.applied_scripts.push((projects.clone(), path.to_owned()));
-            }
-            if statement.has_word(&TEST_TASK_WORDS) {
-                let names = statement.identifiers().chain(call.literals.iter().map(|literal| literal.text));
-                found.test_source_sets.extend(names.map(|name| (projects.clone(), name.to_owned())));
-            }
-            if call.declares_dependencies() {
-                let declared = call.dependencies().into_iter().filter(|_| !is_for_tests);
-                found.dependencies.extend(declared.map(|one| (projects.clone(), one)));
-            } else {
-                found.variables.extend(call.literals.iter().filter_map(|literal| {
-                    Some((call.word_before(literal)?.to_owned(), Dependency::from_coordinates(literal.text)?))
-                }));
+            parsed.scopes.push(scope.clone());
+            if let Some(scope) = scope
+                && !statement.is_inside(&["dependencyManagement", "constraints"])
+            {
+                parsed.add_declarations(call, &scope);
             }
         }
-        Self { text: script.into(), statements, ..found }
+        Self { text: script.into(), statements, ..parsed }
+    }
+
+    /// Records the plugins, scripts, test source sets, dependencies and variables that one statement declares.
+    fn add_declarations(&mut self, call: Call<'_>, scope: &StatementScope) {
+        let statement = call.statement;
+        let projects = &scope.projects;
+
+        if scope.is_conditional && statement.has_word(&["apply"]) {
+            self.conditional.extend(call.literals.iter().map(|literal| literal.text.to_owned()));
+        }
+        // `apply false` declares a plugin without applying it.
+        if !statement.has_word(&["false"]) {
+            let plugin = ["id", "plugin", "apply"].into_iter().find_map(|word| call.argument(word));
+            self.plugins.extend(plugin.map(|id| (projects.clone(), id.to_owned())));
+        }
+        if statement.has_word(&["apply"]) && statement.has_word(&["from"]) {
+            let path = call.literals.last().map_or("", |literal| literal.text);
+            self.applied_scripts.push((projects.clone(), path.to_owned()));
+        }
+
+        self.has_compile_only_project |=
+            statement.has_word(&["compileOnly"]) && statement.has_word(&["project", "projects"]);
+        self.expands_files |= statement.has_word(&["expand"]);
+        if statement.has_word(&TEST_TASK_WORDS) {
+            let names = statement.identifiers().chain(call.literals.iter().map(|literal| literal.text));
+            self.test_source_sets.extend(names.map(|name| (projects.clone(), name.to_owned())));
+        }
+
+        if !call.declares_dependencies() {
+            self.variables.extend(call.literals.iter().filter_map(|literal| {
+                Some((call.word_before(literal)?.to_owned(), Dependency::from_coordinates(literal.text)?))
+            }));
+        } else if !scope.is_for_tests {
+            let declared = call.dependencies().into_iter();
+            self.dependencies.extend(declared.map(|dependency| (projects.clone(), dependency)));
+        }
     }
 }
 
@@ -154,8 +168,11 @@ fn configured_projects(statement: GradleStatement<'_>, text: &str) -> Option<(Pr
     let mut is_conditional = false;
     for block in statement.ancestors() {
         // In a resolution rule, the condition only selects the dependency.
-        is_conditional |= matches!(first_word(block), "else" | "when" | "switch")
-            || first_word(block) == "if" && !block.is_inside(&["eachDependency"]);
+        is_conditional |= match first_word(block) {
+            "if" => !block.is_inside(&["eachDependency"]),
+            word => matches!(word, "else" | "when" | "switch"),
+        };
+
         let projects = match (first_word(block), text[block.head_span()].split(['"', '\'']).nth(1)) {
             ("buildscript" | "pluginManagement", _) => return None,
             ("subprojects", _) => Projects::Subprojects,
@@ -184,17 +201,19 @@ pub(crate) fn project_path(path: &str) -> String {
 fn accessor_path(accessor: &str) -> String {
     let mut path = String::new();
     for char in accessor.chars() {
-        path.extend(char.is_uppercase().then_some('-'));
+        if char.is_uppercase() {
+            path.push('-');
+        }
         path.push(if char == '.' { '/' } else { char.to_ascii_lowercase() });
     }
     path
 }
 
 impl<'a> Call<'a> {
-    fn new(statement: GradleStatement<'a>, all: &'a [ScriptLiteral<'a>]) -> Self {
+    fn new(statement: GradleStatement<'a>, script_literals: &'a [ScriptLiteral<'a>]) -> Self {
         let span = statement.head_span();
-        let position = |at| all.partition_point(|literal| literal.start < at);
-        Self { statement, literals: &all[position(span.start)..position(span.end)] }
+        let position = |at| script_literals.partition_point(|literal| literal.start < at);
+        Self { statement, literals: &script_literals[position(span.start)..position(span.end)] }
     }
 
     /// Returns the last identifier before a literal, such as `group` in `group: 'org.apache.kafka'`.
@@ -221,31 +240,37 @@ impl<'a> Call<'a> {
         let Self { statement, literals } = self;
         // A configuration may be named by a string, as in `"testImplementation"(…)` and `add("testImplementation", …)`.
         let is_quoted = statement.head().starts_with('"') || statement.has_word(&["add"]);
-        let own =
-            literals.first().filter(|_| is_quoted).map(|name| name.text).or(statement.dotted_names().next());
+        let quoted_name = if is_quoted { literals.first().map(|literal| literal.text) } else { None };
+        let configuration = quoted_name.or(statement.dotted_names().next()).unwrap_or_default();
+
         let blocks = statement
             .ancestors()
             .filter(|block| !is_control_flow(*block) && first_word(*block) != "configure");
-        let mut names =
-            own.unwrap_or_default().split('.').take(2).chain(blocks.flat_map(GradleStatement::identifiers));
+        let mut names = configuration.split('.').take(2).chain(blocks.flat_map(GradleStatement::identifiers));
         names.any(|name| name.starts_with("test") || name.contains("Test"))
     }
 
     fn project_paths(self) -> Vec<String> {
-        let inline =
-            self.literals.iter().filter(|one| matches!(self.word_before(one), Some("project" | "path")));
+        let inline = self
+            .literals
+            .iter()
+            .filter(|literal| matches!(self.word_before(literal), Some("project" | "path")));
         let accessors = self.statement.dotted_names().filter_map(|name| name.strip_prefix("projects."));
-        inline.map(|one| project_path(one.text)).chain(accessors.map(accessor_path)).collect()
+        inline.map(|literal| project_path(literal.text)).chain(accessors.map(accessor_path)).collect()
     }
 
     /// Whether the statement is directly in a `dependencies` block, is a call such as `dependencies.add(…)`, or
     /// substitutes a project for a library.
     fn declares_dependencies(self) -> bool {
-        let block = self.statement.ancestors().find(|block| !is_control_flow(*block));
-        self.statement.head().contains("dependencies.") && self.statement.head_span() == self.statement.span()
-            || self.statement.has_word(&["substitute"]) && self.statement.head().contains("project(")
-            || block.is_some_and(|block| block.has_word(&["dependencies"]))
-                && !matches!(first_word(self.statement), "def" | "val" | "var" | "String")
+        let statement = self.statement;
+        let is_call = statement.head().contains("dependencies.") && statement.head_span() == statement.span();
+        let is_substitution = || statement.has_word(&["substitute"]) && statement.head().contains("project(");
+        let is_entry_of_block = || {
+            let block = statement.ancestors().find(|block| !is_control_flow(*block));
+            block.is_some_and(|block| block.has_word(&["dependencies"]))
+                && !matches!(first_word(statement), "def" | "val" | "var" | "String")
+        };
+        is_call || is_substitution() || is_entry_of_block()
     }
 
     /// Returns the dependencies that the statement adds. A platform only manages versions, unless
@@ -257,21 +282,26 @@ impl<'a> Call<'a> {
         {
             return Vec::new();
         }
-        let mut found: Vec<_> = literals.iter().filter_map(|literal| self.dependency_in(literal)).collect();
-        let names: Vec<_> =
-            statement.dotted_names().skip(usize::from(!statement.head().starts_with('"'))).collect();
+
+        let mut declared: Vec<_> =
+            literals.iter().filter_map(|literal| self.dependency_in(literal)).collect();
         let projects = self.project_paths();
-        found.extend(
+        declared.extend(
             projects.iter().filter_map(|path| Some(Dependency::Project(path.rsplit('/').next()?.into()))),
         );
+
+        // The first name is that of the configuration, unless a string names it.
+        let names: Vec<_> =
+            statement.dotted_names().skip(usize::from(!statement.head().starts_with('"'))).collect();
         let aliases =
             names.iter().filter(|name| name.starts_with("libs.") && !name.starts_with("libs.versions."));
-        found.extend(aliases.map(|name| Dependency::Unresolved((*name).into())));
-        if found.is_empty() && !is_control_flow(statement) {
+        declared.extend(aliases.map(|name| Dependency::Unresolved((*name).into())));
+
+        if declared.is_empty() && !is_control_flow(statement) {
             let words = names.into_iter().chain(literals.iter().map(|literal| literal.text));
-            found.extend(words.map(|word| Dependency::Unresolved(word.into())));
+            declared.extend(words.map(|word| Dependency::Unresolved(word.into())));
         }
-        found
+        declared
     }
 
     fn dependency_in(self, literal: &ScriptLiteral<'_>) -> Option<Dependency> {

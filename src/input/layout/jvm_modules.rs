@@ -23,11 +23,13 @@ impl JvmModules {
     pub(crate) fn below(root: &Path, files: &Files) -> Arc<Self> {
         let is_module = |directory: &PathBuf| {
             let entries = files.list(directory);
+            if has_jvm_build_file(&entries) {
+                return true;
+            }
             let sources = directory.join("src");
-            has_jvm_build_file(&entries)
-                || entries.iter().any(|entry| entry.name() == "src")
-                    && (is_source_tree(&sources, files)
-                        || files.file_system().is_directory(&sources.join("main")))
+            entries.iter().any(|entry| entry.name() == "src")
+                && (is_source_tree(&sources, files)
+                    || files.file_system().is_directory(&sources.join("main")))
         };
         files.cached(root, || {
             Self(sorted_unique(directories(root, files, |below| !is_hidden(below)).filter(is_module)))
@@ -44,8 +46,9 @@ pub(super) fn modules_named(name: &str, from: &Path, files: &Files) -> Vec<PathB
         /// The modules whose artifact id has a property, each with the text before it.
         by_prefix: Vec<(String, PathBuf)>,
     }
+
     let root = search_root(from, files);
-    let all = files.cached(root, || {
+    let index = files.cached(root, || {
         let mut names = Names::default();
         for module in &JvmModules::below(root, files).0 {
             let build = BuildFiles::of(module, files);
@@ -61,15 +64,12 @@ pub(super) fn modules_named(name: &str, from: &Path, files: &Files) -> Vec<PathB
         }
         names
     });
+
+    let by_name = index.literal.get(&normalized(name)).into_iter().flatten();
     let by_prefix =
-        all.by_prefix.iter().filter(|(prefix, _)| name.starts_with(prefix)).map(|(_, module)| module);
-    let named = all
-        .literal
-        .get(&normalized(name))
-        .into_iter()
-        .flatten()
-        .chain(by_prefix)
-        .filter(|other| *other != from);
+        index.by_prefix.iter().filter(|(prefix, _)| name.starts_with(prefix)).map(|(_, module)| module);
+    let named = by_name.chain(by_prefix).filter(|other| *other != from);
+
     let nearest = from.ancestors().find(|above| named.clone().any(|other| other.starts_with(above)));
     named.filter(|other| nearest.is_some_and(|above| other.starts_with(above))).cloned().collect()
 }

@@ -58,7 +58,7 @@ impl MavenProject {
         let directory = files
             .ancestors(pom.parent()?)
             .map(|above| above.join(".mvn"))
-            .find(|own| files.file_system().is_directory(own))?;
+            .find(|candidate| files.file_system().is_directory(candidate))?;
         let path = directory.join("maven.config");
         let text = read_text(&directory, "maven.config", files)?;
         let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim_start().starts_with('#'));
@@ -78,17 +78,17 @@ impl MavenProject {
         let PomDependency { group, artifact, .. } = dependency;
         let module = Self::read(&find_pom(group, artifact, &self.chain[0], files)?.path, files)?
             .with_default_profiles();
+
         let managed = || {
-            self.managed_dependencies()
-                .find(|(_, item)| item.is_artifact(group, artifact))?
-                .1
-                .version
-                .as_ref()
+            let (_, entry) =
+                self.managed_dependencies().find(|(_, entry)| entry.is_artifact(group, artifact))?;
+            entry.version.as_ref()
         };
         let requested =
             dependency.version.as_ref().or_else(managed).and_then(|version| self.expand(&version.text));
-        let is_other_version =
-            requested.zip(module.expand("${project.version}")).is_some_and(|(a, b)| a != b);
+        let is_other_version = requested
+            .zip(module.expand("${project.version}"))
+            .is_some_and(|(requested, actual)| requested != actual);
         (!is_other_version).then_some(module)
     }
 
@@ -96,16 +96,18 @@ impl MavenProject {
     /// generates imports `${quarkus.platform.artifact-id}`.
     fn with_interpolated_names(&self, pom: &Arc<Pom>) -> Arc<Pom> {
         let parts = pom.profiles.iter().chain([&**pom]);
-        let mut all = parts.flat_map(|part| part.dependencies.iter().chain(&part.managed));
-        if !all.any(|item| item.group.contains('$') || item.artifact.contains('$')) {
+        let mut declared = parts.flat_map(|part| part.dependencies.iter().chain(&part.managed));
+        if !declared.any(|dependency| dependency.group.contains('$') || dependency.artifact.contains('$')) {
             return Arc::clone(pom);
         }
+
         let mut expanded = Pom::clone(pom);
         let Pom { dependencies, managed, profiles, .. } = &mut expanded;
-        let profile_dependencies =
-            profiles.iter_mut().flat_map(|item| item.dependencies.iter_mut().chain(&mut item.managed));
-        for item in dependencies.iter_mut().chain(managed).chain(profile_dependencies) {
-            for name in [&mut item.group, &mut item.artifact] {
+        let profile_dependencies = profiles
+            .iter_mut()
+            .flat_map(|profile| profile.dependencies.iter_mut().chain(&mut profile.managed));
+        for dependency in dependencies.iter_mut().chain(managed).chain(profile_dependencies) {
+            for name in [&mut dependency.group, &mut dependency.artifact] {
                 if let Some(text) = self.expand(name) {
                     *name = text;
                 }
@@ -128,8 +130,10 @@ impl MavenProject {
     /// Returns a variant of the project for each profile that can affect a version.
     pub(crate) fn with_each_profile(&self) -> impl Iterator<Item = Self> {
         self.chain.iter().enumerate().flat_map(move |(index, pom)| {
-            let affects_versions = |item: &&Pom| {
-                !(item.properties.is_empty() && item.dependencies.is_empty() && item.managed.is_empty())
+            let affects_versions = |profile: &&Pom| {
+                !(profile.properties.is_empty()
+                    && profile.dependencies.is_empty()
+                    && profile.managed.is_empty())
             };
             pom.profiles.iter().filter(affects_versions).map(move |profile| {
                 let mut project = self.with_default_profiles();
@@ -140,11 +144,11 @@ impl MavenProject {
     }
 
     pub(crate) fn dependencies(&self) -> impl Iterator<Item = (&Pom, &PomDependency)> {
-        self.chain.iter().flat_map(|pom| pom.dependencies.iter().map(move |item| (&**pom, item)))
+        self.chain.iter().flat_map(|pom| pom.dependencies.iter().map(move |dependency| (&**pom, dependency)))
     }
 
     pub(crate) fn managed_dependencies(&self) -> impl Iterator<Item = (&Pom, &PomDependency)> {
-        self.chain.iter().flat_map(|pom| pom.managed.iter().map(move |item| (&**pom, item)))
+        self.chain.iter().flat_map(|pom| pom.managed.iter().map(move |dependency| (&**pom, dependency)))
     }
 
     /// Finds the nearest parent outside the repository. Returns the child POM and its `<parent>` element.
@@ -181,6 +185,7 @@ impl MavenProject {
                 result.text.replace_range(start..=end, self.chain[0].effective_group()?);
                 continue;
             }
+
             let (owner, value) = self.property(&name).or_else(|| self.builtin_version_property(&name))?;
             result.text.replace_range(start..=end, &value.text);
             result.path = &owner.path;
@@ -204,26 +209,27 @@ impl MavenProject {
 }
 
 fn property_of<'a>(pom: &'a Pom, name: &str) -> Option<(&'a Pom, &'a ElementText)> {
-    pom.properties.iter().rfind(|(known, _)| known == name).map(|(_, text)| (pom, text))
+    pom.properties.iter().rfind(|(property, _)| property == name).map(|(_, text)| (pom, text))
 }
 
 /// Finds a POM's parent at its relative path, or among the project's modules. Maven downloads any other version.
 fn find_parent(pom: &Pom, files: &Files) -> Option<Arc<Pom>> {
     let parent = pom.parent.as_ref()?;
     // Maven 4 infers the names that are left out, and a property or a range may match any.
-    let agrees = |wanted: &str, own: Option<&str>| {
-        own.is_none_or(|own| {
+    let agrees = |wanted: &str, actual: Option<&str>| {
+        actual.is_none_or(|actual| {
             wanted.is_empty()
-                || wanted == own
-                || [wanted, own].iter().any(|text| text.contains(['$', '[', '(']))
+                || wanted == actual
+                || [wanted, actual].iter().any(|text| text.contains(['$', '[', '(']))
         })
     };
-    let is_parent = |found: &Arc<Pom>| {
-        let version = found.version.as_ref().or(found.parent.as_ref().map(|above| &above.version));
-        agrees(&parent.artifact, found.artifact.as_deref().or(Some("")))
-            && agrees(&parent.group, found.effective_group())
-            && agrees(&parent.version.text, version.map(|own| &*own.text))
+    let is_parent = |candidate: &Arc<Pom>| {
+        let version = candidate.version.as_ref().or(candidate.parent.as_ref().map(|above| &above.version));
+        agrees(&parent.artifact, candidate.artifact.as_deref().or(Some("")))
+            && agrees(&parent.group, candidate.effective_group())
+            && agrees(&parent.version.text, version.map(|version| &*version.text))
     };
+
     let relative =
         parent.relative_path.as_ref().and_then(|path| read_pom(&pom.path.parent()?.join(path), files));
     relative
@@ -234,8 +240,11 @@ fn find_parent(pom: &Pom, files: &Files) -> Option<Arc<Pom>> {
 /// Finds the only POM of the project that has these coordinates and is nearest to `from`.
 fn find_pom(group: &str, artifact: &str, from: &Pom, files: &Files) -> Option<Arc<Pom>> {
     let library = Dependency::Library { group: group.into(), artifact: artifact.into() };
-    let directory =
-        from.path.parent().filter(|_| !library.is_well_known() || from.effective_group() == Some(group))?;
+    if library.is_well_known() && from.effective_group() != Some(group) {
+        return None;
+    }
+
+    let directory = from.path.parent()?;
     let [module] = &modules_with(group, artifact, directory, files)[..] else { return None };
     read_pom(module, files).filter(|pom| pom.artifact.as_deref() == Some(artifact))
 }
@@ -252,7 +261,8 @@ pub(super) fn modules_with(group: &str, artifact: &str, user: &Path, files: &Fil
         let Some(pom) = &BuildFiles::of(module, files).pom else {
             return has_gradle_group(module, group, files);
         };
-        group.contains("${") || pom.effective_group().is_some_and(|own| own == group || own.contains("${"))
+        group.contains("${")
+            || pom.effective_group().is_some_and(|actual| actual == group || actual.contains("${"))
     };
     let named: Vec<_> = modules_named(artifact, user, files).into_iter().filter(is_in_group).collect();
     // Without a repository or a parent build, only the neighbouring directories can be found.

@@ -1,5 +1,8 @@
 //! Answers the questions about the checked repository's layout, so that all readers agree.
 //!
+//! Each question takes a path, usually with the project's `Files`, and returns a fact about it. Start with
+//! `modules.rs`, which explains the directories that the others refer to.
+//!
 //! | Question | Answer |
 //! |---|---|
 //! | Which directories are searched? | `skipped`, `walk` |

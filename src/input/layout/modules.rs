@@ -58,8 +58,8 @@ pub(crate) fn is_runnable(directory: &Path, files: &Files) -> bool {
             return has("src");
         }
         let is_code = |name: &str| name.rsplit_once('.').is_some_and(|(_, end)| SOURCE_CODE.contains(&end));
-        has("Dockerfile") && entries.iter().any(|entry| is_code(entry.name()))
-            || is_module_root(directory, files)
+        let is_containerised = has("Dockerfile") && entries.iter().any(|entry| is_code(entry.name()));
+        is_containerised || is_module_root(directory, files)
     };
     files.cached(directory, || IsRunnable(probe())).0
 }
@@ -87,11 +87,12 @@ pub(crate) fn is_source_tree(directory: &Path, files: &Files) -> bool {
     const CODE: [&str; 6] =
         ["main/java", "main/kotlin", "main/scala", "test/java", "test/kotlin", "test/scala"];
     const BUILD_FILES: [&str; 5] = [POM, GRADLE_SCRIPTS[0], GRADLE_SCRIPTS[1], "build.xml", ".classpath"];
-    let probe = || {
-        CODE.iter().any(|path| files.file_system().is_directory(&directory.join(path)))
-            || directory.parent().is_some_and(|module| has_any_file(module, &BUILD_FILES, files))
-                && !has_any_file(directory, &JVM_MODULE_FILES, files)
+    let has_code = || CODE.iter().any(|path| files.file_system().is_directory(&directory.join(path)));
+    let belongs_to_parent_build = || {
+        directory.parent().is_some_and(|module| has_any_file(module, &BUILD_FILES, files))
+            && !has_any_file(directory, &JVM_MODULE_FILES, files)
     };
+    let probe = || has_code() || belongs_to_parent_build();
     directory.ends_with("src") && files.cached(directory, || IsSourceTree(probe())).0
 }
 

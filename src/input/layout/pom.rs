@@ -105,6 +105,7 @@ impl Pom {
         if project.tag_name().name() != "project" {
             return None;
         }
+
         let profiles = child(project, "profiles").into_iter().flat_map(|list| children(list, "profile"));
         Some(Self {
             group: child_text(project, "groupId").map(|text| text.text),
@@ -135,6 +136,7 @@ impl Pom {
         let properties = child(profile, "properties")
             .into_iter()
             .flat_map(|list| list.children().filter(Node::is_element));
+
         Self {
             path: path.into(),
             properties: properties
@@ -233,7 +235,7 @@ fn parse_dependency(node: Node<'_, '_>) -> Option<PomDependency> {
 }
 
 fn has_text(node: Node<'_, '_>, name: &str, text: &str) -> bool {
-    child_text(node, name).is_some_and(|found| found.text == text)
+    child_text(node, name).is_some_and(|element| element.text == text)
 }
 
 fn child<'a, 'i>(node: Node<'a, 'i>, name: &str) -> Option<Node<'a, 'i>> {
@@ -255,6 +257,6 @@ fn element_text(node: Node<'_, '_>) -> ElementText {
 }
 
 fn line_of(node: Node<'_, '_>) -> usize {
-    let concat = node.document().input_text().as_bytes().get(..node.range().start).unwrap_or_default();
-    1 + memchr::memchr_iter(b'\n', concat).count()
+    let before = node.document().input_text().as_bytes().get(..node.range().start).unwrap_or_default();
+    1 + memchr::memchr_iter(b'\n', before).count()
 }

@@ -49,6 +49,7 @@ impl Script {
         for at in memchr::memchr_iter(b'\r', text.as_bytes()).filter(|at| !text[at + 1..].starts_with('\n')) {
             bytes[at] = b'\n';
         }
+
         let mut at = 0;
         while at < bytes.len() {
             let rest = &bytes[at..];
@@ -70,9 +71,12 @@ impl Script {
                     continue;
                 }
             };
-            bytes[at..at + length].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+            for byte in bytes[at..at + length].iter_mut().filter(|byte| **byte != b'\n') {
+                *byte = b' ';
+            }
             at += length;
         }
+
         Self {
             text: String::from_utf8_lossy(&bytes).into_owned(),
             literals: OnceLock::new(),
@@ -106,29 +110,28 @@ impl Script {
 
     /// Returns the string literals that start at or after `offset`, in source order.
     pub(crate) fn literals_from(&self, offset: usize) -> impl Iterator<Item = ScriptLiteral<'_>> {
-        let all = self.literals.get_or_init(|| self.find_literals());
-        all[all.partition_point(|(span, _)| span.start < offset)..].iter().map(|(span, quotes)| {
-            ScriptLiteral {
-                text: self.text.get(span.start + quotes..span.end - quotes).unwrap_or_default(),
-                start: span.start,
-                end: span.end,
-            }
+        let literals = self.literals.get_or_init(|| self.find_literals());
+        let first = literals.partition_point(|(span, _)| span.start < offset);
+        literals[first..].iter().map(|(span, quotes)| ScriptLiteral {
+            text: self.text.get(span.start + quotes..span.end - quotes).unwrap_or_default(),
+            start: span.start,
+            end: span.end,
         })
     }
 
     fn find_literals(&self) -> Vec<(Range<usize>, usize)> {
         let bytes = self.text.as_bytes();
-        let mut found = Vec::new();
+        let mut literals = Vec::new();
         let mut at = 0;
         while let Some(start) = memchr::memchr2(b'"', b'\'', &bytes[at..]).map(|next| at + next) {
             let length = literal_length(&bytes[start..], bytes[start]);
             at = start + length;
             let quotes = if bytes[start..at].starts_with(&[bytes[start]; 3]) && length >= 6 { 3 } else { 1 };
             if length > quotes * 2 || length == 2 {
-                found.push((start..at, quotes));
+                literals.push((start..at, quotes));
             }
         }
-        found
+        literals
     }
 
     /// Returns the literals assigned to a variable, in any of these forms: `name = "…"`, `name: '…'`,

@@ -91,12 +91,14 @@ pub(crate) fn skip_reason(directory: &Path, file_system: &dyn FileSystem) -> Opt
     };
     // A Gradle subproject needs no script of its own.
     let is_gradle_project = |module: &Path| {
-        has(module, &GRADLE_SCRIPTS)
-            || has(module, &GRADLE_SETTINGS)
-            || file_system.is_directory(&module.join("src/main"))
+        let is_subproject = || {
+            file_system.is_directory(&module.join("src/main"))
                 && module.ancestors().any(|above| has(above, &GRADLE_SETTINGS))
+        };
+        has(module, &GRADLE_SCRIPTS) || has(module, &GRADLE_SETTINGS) || is_subproject()
     };
     let is_built = || OUTPUT_ENTRIES.iter().any(|name| file_system.kind(&directory.join(name)).is_some());
+
     let reason = match file_name(directory) {
         "target" if has(parent, &[POM, SBT_BUILD, "Cargo.toml"]) && is_built() => SkipReason::BuildOutput,
         "build" if is_gradle_project(parent) && is_built() => SkipReason::BuildOutput,
@@ -110,6 +112,7 @@ pub(crate) fn skip_reason(directory: &Path, file_system: &dyn FileSystem) -> Opt
         name if TOOL_DIRECTORIES.contains(&name) => SkipReason::Tool,
         _ => return None,
     };
+
     let is_module = has(directory, &JVM_MODULE_FILES)
         || has(directory, &[GO_MODULE])
         || file_system.is_directory(&directory.join("src/main"));

@@ -79,8 +79,10 @@ impl<'p> SourceSet<'p> {
                     set == name && projects.include(self.module, directory == self.module)
                 })
         };
+
         let mut directories = std::iter::successors(Some(self.module), |directory| {
-            directory.parent().filter(|_| !file_system.is_repository(directory))
+            let parent = directory.parent()?;
+            if file_system.is_repository(directory) { None } else { Some(parent) }
         });
         name != "main" && directories.any(runs)
     }

@@ -36,13 +36,18 @@ impl Statements {
         let mut current = None;
         let mut brackets = 0_usize;
         let mut last = b' ';
+
         for (at, byte) in code.bytes().enumerate() {
-            if byte == b';' || byte == b'\n' && brackets == 0 && !b",+=".contains(&last) {
+            // A statement continues on the next line inside brackets, and after `,`, `+` or `=`.
+            let ends_at_line_break = byte == b'\n' && brackets == 0 && !b",+=".contains(&last);
+            if byte == b';' || ends_at_line_break {
                 current = None;
             }
             if byte == b';' || byte.is_ascii_whitespace() {
                 continue;
             }
+
+            // A closing brace resumes the statement that opened the block.
             if byte == b'}'
                 && let Some((statement, open)) = outer.pop()
             {
@@ -59,6 +64,7 @@ impl Statements {
             });
             nodes[index].span.end = at + 1;
             last = byte;
+
             match byte {
                 b'(' | b'[' => brackets += 1,
                 b')' | b']' => brackets = brackets.saturating_sub(1),

@@ -56,13 +56,16 @@ pub(crate) fn is_test_code(path: &Path, root: &Path, files: &Files) -> bool {
             name => top.is_some() && has_test_word(name),
         },
     };
+
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
     let has_test_name = stem.starts_with("test_")
         || ["_test", ".test", "_spec", ".spec"].iter().any(|suffix| stem.ends_with(suffix))
         || split_words(&stem)
             .last()
             .is_some_and(|word| TEST_SUFFIXES.contains(&word) && stem.ends_with(word));
-    is_in_tests || has_test_name && !top.unwrap_or(root).ends_with("main")
+
+    let is_in_main = top.unwrap_or(root).ends_with("main");
+    is_in_tests || (has_test_name && !is_in_main)
 }
 
 #[cfg(test)]

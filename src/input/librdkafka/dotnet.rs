@@ -24,8 +24,12 @@ pub(crate) fn client(section: &Section<'_>) -> Option<LayeredClient> {
     let last = path.rsplit('.').next().unwrap_or_default();
     let is_client = section.keys().any(|key| key.eq_ignore_ascii_case("BootstrapServers"))
         || matches!(last, "producerconfig" | "consumerconfig" | "kafka")
-        || path.contains("kafka") && role_in_name(last).is_some();
-    let entries = section.entries.iter().filter(|(_, entry)| is_client && !entry.value.is_empty());
+        || (path.contains("kafka") && role_in_name(last).is_some());
+    if !is_client {
+        return None;
+    }
+
+    let entries = section.entries.iter().filter(|(_, entry)| !entry.value.is_empty());
     let layer = ClientLayer::new(entries.filter_map(|(name, entry)| {
         let key = KeyId::all_in(Family::Librdkafka).find(|key| names_match(dotnet_key_name(*key), name))?;
         Some(
@@ -33,11 +37,13 @@ pub(crate) fn client(section: &Section<'_>) -> Option<LayeredClient> {
                 .with_key_as_display_name(),
         )
     }));
-    (!layer.settings.is_empty()).then(|| {
-        let mut client = section.client(ClientLibrary::ConfluentDotnet, vec![layer]);
-        client.metadata.is_completed = true;
-        LayeredClient { insertion: Some(Arc::new(PropertyNames)), ..client }
-    })
+    if layer.settings.is_empty() {
+        return None;
+    }
+
+    let mut client = section.client(ClientLibrary::ConfluentDotnet, vec![layer]);
+    client.metadata.is_completed = true;
+    Some(LayeredClient { insertion: Some(Arc::new(PropertyNames)), ..client })
 }
 
 /// Returns the name or alias that Confluent.Kafka uses for a librdkafka property.
@@ -52,10 +58,10 @@ fn dotnet_key_name(key: KeyId) -> &'static str {
 }
 
 /// Compares two names, ignoring case and separators, so that `SaslSsl` equals `sasl_ssl`.
-fn names_match(one: &str, other: &str) -> bool {
-    let [one, other] = [one, other]
+fn names_match(left: &str, right: &str) -> bool {
+    let [left, right] = [left, right]
         .map(|text| text.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase()));
-    one.eq(other)
+    left.eq(right)
 }
 
 /// Converts a configured value to the value that librdkafka receives. Returns `None` if the setting must be

@@ -23,10 +23,11 @@ pub(crate) struct DotnetEnvironments;
 impl Assembler for DotnetEnvironments {
     fn roots(&self, path: &Path, files: &Files) -> Vec<PathBuf> {
         let name = file_name(path);
-        let Some(directory) = path.parent().filter(|_| name == BASE || environment_name(name).is_some())
-        else {
+        if name != BASE && environment_name(name).is_none() {
             return Vec::new();
-        };
+        }
+        let Some(directory) = path.parent() else { return Vec::new() };
+
         let listing = files.list(directory);
         let overlays = listing.iter().filter(|entry| {
             environment_name(entry.name()).is_some() && (name == BASE || entry.name() == name)
@@ -41,6 +42,7 @@ impl Assembler for DotnetEnvironments {
         else {
             return Assembly::default();
         };
+
         let clients = merged_clients(&base, &overlay);
         if clients.is_empty() {
             return Assembly::default();
@@ -72,14 +74,19 @@ fn merged_clients(base: &Document, overlay: &Document) -> Vec<LayeredClient> {
     {
         return Vec::new();
     }
+
     let merge = |section: Section<'_>| {
         let mut same = lower.iter().filter(|other| other.name.eq_ignore_ascii_case(section.name));
         // The items of a list share a name.
-        let inherited = same.next().filter(|_| same.next().is_none()).map_or(&[][..], |one| &one.entries);
+        let inherited = match (same.next(), same.next()) {
+            (Some(base_section), None) => base_section.entries.as_slice(),
+            _ => &[],
+        };
         let is_kept =
             |(key, _): &&(&str, _)| !section.keys().any(|overlay| overlay.eq_ignore_ascii_case(key));
         let entries = inherited.iter().filter(is_kept).chain(&section.entries).copied().collect();
         let client = dotnet::client(&Section { entries, inherited: Vec::new(), ..section })?;
+
         let is_changed = client
             .settings()
             .filter_map(LayerSetting::location)

@@ -19,6 +19,7 @@ pub(crate) fn client(document: &Document) -> LayeredClient {
     let (readable, malformed): (Vec<_>, Vec<_>) = document.entries().partition(is_readable);
     let layer =
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(readable.into_iter().flat_map(settings)) };
+
     let is_template = |entry: &Entry<'_>| entry.key.starts_with(['{', '<', '$']);
     let problems = malformed.into_iter().filter(|entry| !is_template(entry)).map(|entry| {
         Problem::new(rule_id::BINDING_REJECTS_SETTING, entry.key)
@@ -26,6 +27,7 @@ pub(crate) fn client(document: &Document) -> LayeredClient {
             .variant("line")
             .with_exception("")
     });
+
     LayeredClient {
         problems: problems.collect(),
         ..Section::from_whole_file(document).client(ClientLibrary::Kcat, vec![layer])

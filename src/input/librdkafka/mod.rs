@@ -2,6 +2,9 @@
 //! JSON and YAML maps, and .NET's `appsettings.json`.
 //!
 //! librdkafka reads no file itself. Except for kcat's, the code that loads a file is not known.
+//!
+//! Read `section.rs` first: it splits a document into [`Section`]s. `plain.rs`, `dotnet.rs` and `kcat.rs` each turn a
+//! section into a client, according to how its keys are spelt and loaded.
 
 pub(crate) mod dotnet;
 mod environments;

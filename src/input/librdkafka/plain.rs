@@ -20,9 +20,10 @@ pub(crate) fn verbatim_client(section: &Section<'_>, library: ClientLibrary) -> 
 /// Builds a client from a section that application code loads. Application-defined keys are left out.
 pub(crate) fn loaded_client(section: &Section<'_>, library: ClientLibrary) -> LayeredClient {
     let is_passed = |key: &str, entry: Entry<'_>| is_client_setting(library.family(), key, entry.value);
-    let client = build_client(section, library, |key, entry| {
-        is_passed(key, entry).then(|| loaded_value(entry)).flatten()
-    });
+    let passed_value =
+        |key: &str, entry: Entry<'_>| if is_passed(key, entry) { loaded_value(entry) } else { None };
+    let client = build_client(section, library, passed_value);
+
     // The library rejects unknown keys, so if the map contains any, the application must be filtering it.
     let is_mixed = section.document.syntax() != Syntax::Properties
         && section.entries.iter().any(|(key, entry)| !is_passed(key, *entry));
@@ -40,6 +41,7 @@ fn build_client(
         });
         ClientLayer { reports_duplicates: true, ..ClientLayer::new(settings) }
     });
+
     let mut client = section.client(library, layers.into());
     if section.document.syntax() == Syntax::Properties {
         client.insertion = Some(Arc::new(PrefixedInsertion {
@@ -68,7 +70,7 @@ fn is_client_setting(family: Family, key: &str, value: &str) -> bool {
         _ => {
             KeyId::named_in(family, key).is_some()
                 || KeyId::named(key).is_some()
-                || key.contains('.') && closest_name(family, key).is_some()
+                || (key.contains('.') && closest_name(family, key).is_some())
         }
     }
 }
@@ -79,15 +81,23 @@ fn loaded_value(entry: Entry<'_>) -> Option<LayerValue> {
     let uncommented =
         [" #", " ;"].iter().fold(entry.value, |text, mark| text.split(mark).next().unwrap_or(text));
     let text = uncommented.trim().trim_matches(['"', '\'']);
-    let is_yaml = entry.document().syntax() == Syntax::Yaml;
+    if text.is_empty() {
+        return None;
+    }
+    if text.contains("%(") || text.contains("env(") {
+        return Some(LayerValue::Unknown);
+    }
+    if entry.document().syntax() != Syntax::Yaml {
+        return Some(text.into());
+    }
+
+    // YAML 1.1 allows underscores in numbers, and has more words for booleans.
+    if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_') {
+        return Some(LayerValue::Known(text.replace('_', "")));
+    }
     Some(match text.to_ascii_lowercase().as_str() {
-        "" => return None,
-        _ if text.contains("%(") || text.contains("env(") => LayerValue::Unknown,
-        "yes" | "on" if is_yaml => "true".into(),
-        "no" | "off" if is_yaml => "false".into(),
-        _ if is_yaml && text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'_') => {
-            LayerValue::Known(text.replace('_', ""))
-        }
+        "yes" | "on" => "true".into(),
+        "no" | "off" => "false".into(),
         _ => text.into(),
     })
 }

@@ -85,11 +85,13 @@ impl<'a> Section<'a> {
     pub(super) fn client(&self, library: ClientLibrary, layers: Vec<ClientLayer>) -> LayeredClient {
         let document = self.document;
         let mut client = LayeredClient::new(document.source(), layers).with_library(library);
+
         let by_name = role_in_name(self.name).or_else(|| role_in_name(document.file_name()));
         client.role = match infer_role_from_keys(&client) {
             Some(Role::Shared) => by_name.or(Some(Role::Shared)),
             by_keys => by_keys.or(by_name),
         };
+
         client.name = (!self.name.is_empty()).then(|| format!("section {}", self.name));
         client.is_unclaimed_section =
             client.name.is_some() && matches!(library, ClientLibrary::Java | ClientLibrary::LibrdkafkaOrJava);
@@ -105,10 +107,10 @@ impl<'a> Section<'a> {
 fn infer_role_from_keys(client: &LayeredClient) -> Option<Role> {
     let is_used =
         |key: KeyId, role| key.definitions(role).last().is_some_and(|newest| newest.is_used_by(role));
-    let has_key_only_of = |own, other| {
+    let has_key_only_of = |role, other_role| {
         let mut keys =
             client.settings().filter_map(|setting| KeyId::named_in(client.library.family(), &setting.key));
-        keys.any(|key| is_used(key, own) && !is_used(key, other))
+        keys.any(|key| is_used(key, role) && !is_used(key, other_role))
     };
     let producer = kafka::Client::Producer;
     let consumer = kafka::Client::Consumer;

@@ -46,17 +46,24 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
         || release.iter().flat_map(|named| named.releases.iter()).any(|version| {
             layout(dump, version).is_some_and(|layout| contains_all_layout_keys(&keys, layout))
         });
+
     // Without a version line, --client may select any release.
     let has_started = dump.version.is_some();
-    let releases = release.as_ref().filter(|_| has_started).map_or(VersionSet::ALL, |named| named.releases);
+    let releases = match &release {
+        Some(named) if has_started => named.releases,
+        _ => VersionSet::ALL,
+    };
+
     let mut layer =
         ClientLayer::new(entries.iter().flat_map(|entry| settings_for_entry(dump, *entry, releases)));
     layer.open = (!is_whole).then(|| format!("the dump at line {} is incomplete", dump.line).into());
     let missing = if is_whole { ClientLayer::default() } else { missing_settings(dump, &keys, releases) };
+
     let reader = (dump.kind == DumpKind::Kafka).then_some(ClientKind::Broker);
     let gap = is_unknown_release.then(|| {
         Gap::new("log", "logs", format!("the client at line {} logs an unknown release", dump.line))
     });
+
     let mut client = LayeredClient {
         role: Some(role(dump)),
         name: Some(format!("logged at line {}", dump.line)),
@@ -73,8 +80,11 @@ pub(super) fn build(dump: &Dump, entries: &[Entry<'_>], log: &Digest, source: &S
         gaps: gap.into_iter().collect(),
         ..LayeredClient::new(source, vec![missing, layer])
     };
-    let idempotence = entries.iter().find(|entry| (entry.key, entry.value) == (IDEMPOTENCE, "true"));
-    if let Some(entry) = idempotence.filter(|_| !has_started && !dump.is_idempotent) {
+
+    if !has_started
+        && !dump.is_idempotent
+        && let Some(entry) = entries.iter().find(|entry| (entry.key, entry.value) == (IDEMPOTENCE, "true"))
+    {
         mark_unproven_idempotence(&mut client, *entry, &keys);
     }
     client
@@ -88,7 +98,7 @@ fn missing_settings(dump: &Dump, keys: &[KeyId], releases: VersionSet) -> Client
         releases.newest().and_then(|version| layout(dump, version)).into_iter().flat_map(Layout::iter);
     let missing = definitions.filter(|definition| {
         let has_value = definition.default.value() != kafka::Value::Null
-            || dump.is_transactional && definition.key == kafka::key::TRANSACTIONAL_ID;
+            || (dump.is_transactional && definition.key == kafka::key::TRANSACTIONAL_ID);
         has_value && !keys.contains(&definition.key)
     });
     ClientLayer::new(missing.map(|definition| {
@@ -120,15 +130,16 @@ fn logged_release(dump: &Dump, log: &Digest) -> Option<DeclaredReleases> {
     let versioned = log.dumps.iter().filter(|other| other.stream == dump.stream && other.version.is_some());
     let text = versioned.min_by_key(|other| other.line.abs_diff(dump.line))?.version.as_deref()?;
     let number = text.split(|character: char| !character.is_ascii_digit() && character != '.').next()?;
+
     let prefix = |parts: usize| number.split('.').take(parts).collect::<Vec<_>>().join(".");
     let releases = if text.ends_with("-ccs") || text.ends_with("-ce") {
         releases_beginning_with(apache_release_for_platform(number)?)
     } else {
         // Vendors append their own build number.
-        let known = [4, 3]
+        let exact_release = [4, 3]
             .into_iter()
             .find_map(|parts| Version::parse(&prefix(parts)).filter(|version| version.index().is_some()));
-        VersionSet::one(known.or_else(|| releases_beginning_with(&prefix(2)).newest())?)
+        VersionSet::one(exact_release.or_else(|| releases_beginning_with(&prefix(2)).newest())?)
     };
     (!releases.is_empty())
         .then(|| DeclaredReleases { releases, because: format!("the log reports Kafka version {number}") })
@@ -210,9 +221,11 @@ fn class_name(text: &str) -> &str {
 
 /// Whether the client logs this value when the key is not set.
 fn is_default(dump: &Dump, entry: Entry<'_>, version: Version) -> bool {
-    let Some((key, client)) = KeyId::named(entry.key).zip(role(dump).client()) else { return false };
+    let Some(key) = KeyId::named(entry.key) else { return false };
+    let Some(client) = role(dump).client() else { return false };
     // A vendor's build may have keys of a later release.
     let Some(definition) = key.definition(client, version) else { return true };
+
     let default = definition.default.value();
     match (entry.key, entry.value) {
         (IDEMPOTENCE, "false") if dump.was_downgraded => true,
@@ -223,7 +236,8 @@ fn is_default(dump: &Dump, entry: Entry<'_>, version: Version) -> bool {
         | ("ssl.enabled.protocols", "[TLSv1.2]")
         | ("ssl.keymanager.algorithm", "IbmX509" | "PKIX") => true,
         _ => {
-            matches!(parse_value(entry), LayerValue::Known(text) if kafka::Value::parse(definition.kind, &text).is_ok_and(|value| value == default))
+            let LayerValue::Known(text) = parse_value(entry) else { return false };
+            kafka::Value::parse(definition.kind, &text).is_ok_and(|value| value == default)
         }
     }
 }

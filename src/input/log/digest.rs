@@ -96,9 +96,9 @@ impl Dump {
             if ["client.id", "transactional.id", "group.instance.id"].contains(&key.as_str()) {
                 let words = value.iter().flat_map(|value| value.split(['-', '_', '.']));
                 let is_counter = |word: &str| word.chars().all(|character| character.is_ascii_hexdigit());
-                words
-                    .filter(|word| !is_counter(word))
-                    .for_each(|word| word.trim_end_matches(char::is_numeric).hash(&mut hasher));
+                for word in words.filter(|word| !is_counter(word)) {
+                    word.trim_end_matches(char::is_numeric).hash(&mut hasher);
+                }
             } else {
                 (key, value).hash(&mut hasher);
             }
@@ -108,7 +108,7 @@ impl Dump {
 
     /// Returns the approximate size of the dump's lines in bytes.
     pub(super) fn size(&self) -> usize {
-        let lines = self.settings.chunk_by(|one, next| one.line == next.line);
+        let lines = self.settings.chunk_by(|setting, next| setting.line == next.line);
         let indents = lines.filter_map(|line| line.iter().map(|setting| setting.column).max());
         let texts = self
             .settings

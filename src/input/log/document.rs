@@ -18,12 +18,16 @@ use crate::{
 /// Parses the output of [`condense`](super::condense) into a document. Returns `None` for any other input.
 pub(crate) fn read(source: &Source) -> Option<Document> {
     let digest = Digest::decode(source.bytes())?;
+
+    // Lines of several dumps may interleave, and the document needs its entries in file order.
     let dumps = digest.dumps.iter().enumerate();
     let mut settings: Vec<_> = dumps
         .flat_map(|(index, dump)| clients::relevant_settings(dump).map(move |setting| (index, setting)))
         .collect();
     settings.sort_by_key(|(_, setting)| (setting.line, setting.column));
     let document = build_document(source.name(), settings.iter().map(|(_, setting)| *setting));
+
+    // Build one client from the entries of each dump.
     let mut entries = vec![Vec::new(); digest.dumps.len()];
     for ((dump, _), entry) in settings.iter().zip(document.entries()) {
         entries[*dump].push(entry);
@@ -34,6 +38,7 @@ pub(crate) fn read(source: &Source) -> Option<Document> {
         .zip(&entries)
         .map(|(dump, entries)| clients::build(dump, entries, &digest, document.source()))
         .collect();
+
     let gap = digest.exceeded.map(|limit| match limit {
         Exceeded::Dumps => DUMPS.exceeded(),
         Exceeded::DumpBytes => DUMP_BYTES.exceeded(),
@@ -49,10 +54,13 @@ fn build_document<'a>(name: &str, settings: impl Iterator<Item = &'a LoggedSetti
     let mut width = 0;
     for LoggedSetting { key, value, line, column } in settings {
         if lines.last() != Some(line) {
-            text.extend(lines.last().map(|_| '\n'));
+            if !lines.is_empty() {
+                text.push('\n');
+            }
             lines.push(*line);
             width = 0;
         }
+
         let start = text.len();
         let mut append = |piece: &str| {
             text.push_str(&piece.replace(['\r', '\n'], " "));
@@ -63,12 +71,14 @@ fn build_document<'a>(name: &str, settings: impl Iterator<Item = &'a LoggedSetti
         append(if value.is_some() { " = " } else { "" });
         let value_span = append(value.as_deref().unwrap_or_default());
         width += text[start..].chars().count();
+
         entries.push(ParsedEntry {
             line: *line,
             last_line: *line,
             ..ParsedEntry::new(key, key_span, value.as_deref().unwrap_or(clients::HIDDEN), value_span)
         });
     }
+
     let source = Source::excerpt(name, text, lines);
     let mut draft = Draft::with_capacity(entries.len());
     for entry in entries {

@@ -24,19 +24,7 @@ const MESSAGE_FIELDS: [&str; 10] = [
 /// Converts a log line to plain text. A JSON event may expand to several lines, each with the original
 /// prefix.
 pub(super) fn plain_text(line: &str) -> Cow<'_, str> {
-    let event = line.find('{').filter(|_| line.ends_with('}')).and_then(|start| {
-        let message = event_message(&serde_json::from_str(&line[start..]).ok()?)?;
-        let prefix = prefix_words(&line[..start]).collect::<Vec<_>>().join(" ");
-        Some(
-            message
-                .lines()
-                .filter(|line| !line.is_empty())
-                .take(1000)
-                .flat_map(|line| [&prefix, " ", line, "\n"])
-                .collect::<String>(),
-        )
-    });
-    let mut text = event.map_or(Cow::Borrowed(line), Cow::Owned);
+    let mut text = expand_json_event(line).map_or(Cow::Borrowed(line), Cow::Owned);
     if text.contains('\u{1b}') {
         text = without_colors(&text).into();
     }
@@ -50,11 +38,25 @@ pub(super) fn plain_text(line: &str) -> Cow<'_, str> {
             text = text.replace(escape, "\t").into();
         }
     }
+
     let is_joined = |line: &str| line.split_once(HEADER).is_some_and(|(_, rest)| !rest.trim().is_empty());
     if !text.contains('\n') && is_joined(&text) {
         text = split_events(&text).into();
     }
     text
+}
+
+/// Returns the message of a JSON event with the event's prefix on each line, or `None` if `line` has no such event.
+fn expand_json_event(line: &str) -> Option<String> {
+    if !line.ends_with('}') {
+        return None;
+    }
+    let start = line.find('{')?;
+    let message = event_message(&serde_json::from_str(&line[start..]).ok()?)?;
+
+    let prefix = prefix_words(&line[..start]).collect::<Vec<_>>().join(" ");
+    let lines = message.lines().filter(|line| !line.is_empty()).take(1000);
+    Some(lines.flat_map(|line| [&prefix, " ", line, "\n"]).collect())
 }
 
 /// Restores the line breaks between log events that were joined with spaces.
@@ -65,6 +67,7 @@ fn split_events(text: &str) -> String {
     let mut starts = None;
     let mut previous = "";
     let mut in_brackets = false;
+
     for word in text.split_inclusive(' ') {
         let bare = word.trim();
         let is_value = previous == "=";
@@ -78,6 +81,7 @@ fn split_events(text: &str) -> String {
         } else if !bare.is_empty() {
             starts = None;
         }
+
         previous = if bare.is_empty() { previous } else { bare };
         lines.push_str(word);
     }
@@ -131,6 +135,7 @@ pub(super) fn pairs(text: &str) -> Vec<Pair<'_>> {
         let is_separate = text[equals + 1..].chars().next().is_none_or(char::is_whitespace);
         (is_separate && before[start..].starts_with(char::is_lowercase)).then_some((start, equals))
     });
+
     let mut keys = keys.peekable();
     let mut pairs = Vec::new();
     while let Some((start, equals)) = keys.next() {

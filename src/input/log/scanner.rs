@@ -101,21 +101,27 @@ impl Scanner {
 
     fn start_dump(&mut self, text: &str, cursor: &mut ColumnCursor<'_>) {
         let mut pieces = text.split(HEADER);
-        let (before, after) = (pieces.next().unwrap_or_default(), pieces.next().unwrap_or_default());
+        let before = pieces.next().unwrap_or_default();
+        let after = pieces.next().unwrap_or_default();
+
+        // A header ends the settings of the earlier dumps in its stream.
         for pending in self.pending.iter_mut().filter(|pending| pending.accepts_settings) {
             let is_same_stream = pending.count_shared_words(text) >= pending.prefix.unwrap_or(1);
             pending.accepts_settings = !is_same_stream;
         }
+
         let Ok(kind) = before[before.trim_end_matches(char::is_alphanumeric).len()..].parse() else { return };
         // Oracle's OKafka prints the same header, and configuration files quote it in comments.
         if before.contains("okafka") || before.trim_start().starts_with("# ") {
             return;
         }
+
         let downgrade = self
             .downgrades
             .iter()
             .position(|origin| kind == DumpKind::Producer && origin.as_deref() == stream_label(text));
         let was_downgraded = downgrade.and_then(|index| self.downgrades.remove(index)).is_some();
+
         let dump = Dump {
             kind,
             line: cursor.line,
@@ -128,6 +134,8 @@ impl Scanner {
         };
         let header = prefix_words(before).map(str::to_owned).collect();
         let mut pending = PendingDump { dump, header, prefix: None, accepts_settings: true, text_length: 0 };
+
+        // A dump with settings on its header line takes none from later lines.
         for Pair { key, value, .. } in line::pairs(after) {
             pending.push(key, Some(value), cursor);
             pending.accepts_settings = false;
@@ -142,16 +150,18 @@ impl Scanner {
         let Some(first) = pairs.first() else { return false };
         let prefix = &text[..first.start];
         let length = prefix_words(prefix).count();
+
         let continues = |pending: &&mut PendingDump| {
             // Keys are sorted, except on the oldest releases.
             let follows =
                 |last: &LoggedSetting| cursor.line <= last.line + 1 || last.key.as_str() < first.key;
             pending.accepts_settings
-                && pending.prefix.is_none_or(|known| known == length)
+                && pending.prefix.is_none_or(|expected| expected == length)
                 && pending.count_shared_words(prefix) == length
                 && pending.dump.settings.last().is_none_or(follows)
         };
         let Some(pending) = self.pending.iter_mut().rfind(continues) else { return false };
+
         if pending.prefix.replace(length).is_none() {
             prefix_words(prefix).next().unwrap_or_default().clone_into(&mut pending.dump.stream);
         }
@@ -193,7 +203,9 @@ impl Scanner {
                 .or_else(|| text_between(text, "configuration '", &['\'']))
             && let Some(pending) = self.dump_for_line(text, |dump| dump.version.is_none())
         {
-            keys.split(", ").for_each(|key| pending.push(key, None, cursor));
+            for key in keys.split(", ") {
+                pending.push(key, None, cursor);
+            }
         }
     }
 
@@ -257,17 +269,17 @@ impl PendingDump {
         if self.is_full() {
             return;
         }
+
         if let Some(start) = cursor.rest.find(key) {
             cursor.column += cursor.rest[..start].chars().count();
             cursor.rest = &cursor.rest[start..];
         }
-        let line = cursor.line;
-        let column = cursor.column;
+
         self.dump.settings.push(LoggedSetting {
             key: key.to_owned(),
             value: value.map(str::to_owned),
-            line,
-            column,
+            line: cursor.line,
+            column: cursor.column,
         });
     }
 }

@@ -22,6 +22,8 @@ use crate::{
 pub(crate) fn may_override(default: &WrittenDefault, directory: &Path, files: &Files) -> bool {
     let search = ProjectSearch::around(directory, files);
     let module = deployed_module(directory, files).unwrap_or_else(|| directory.into());
+
+    // If the application's own file sets the property from placeholders, their names are searched too.
     let mut names = vec![default.name.clone()];
     let mut next = 0;
     while let Some(name) = names.get(next).cloned() {
@@ -29,16 +31,17 @@ pub(crate) fn may_override(default: &WrittenDefault, directory: &Path, files: &F
         for line in search.assignments(&name, files).iter() {
             let path = files.path(&line.at.source);
             let is_own_file = is_application_file(line.at.source.file_name())
-                && ["", "main/resources"].iter().any(|own| path.parent() == Some(&directory.join(own)));
+                && ["", "main/resources"].iter().any(|below| path.parent() == Some(&directory.join(below)));
             if default.is_property && is_own_file {
-                let new =
-                    placeholder::names(&line.value).filter(|new| names.iter().all(|known| known != new));
-                names.extend(new.map(str::to_owned).collect::<Vec<_>>());
+                let unseen =
+                    placeholder::names(&line.value).filter(|used| names.iter().all(|listed| listed != used));
+                names.extend(unseen.map(str::to_owned).collect::<Vec<_>>());
             } else if replaces(line, default, &module, &search, files) {
                 return true;
             }
         }
     }
+
     !search.is_complete
 }
 
@@ -58,9 +61,10 @@ fn replaces(
     if search.positional_patch(&line.at, files).is_some() {
         return true;
     }
-    if default.value.as_deref().and_then(literal).is_some_and(|own| literal(&line.value) == Some(own)) {
+    if default.value.as_deref().and_then(literal).is_some_and(|value| literal(&line.value) == Some(value)) {
         return false;
     }
+
     // A container that runs the module has its own clients, which get the variable.
     let is_read = |variable: &str| {
         if default.is_property {
@@ -74,6 +78,7 @@ fn replaces(
     {
         return false;
     }
+
     preset_reports_doubt(source, files)
         || source.contains_any(&SETTERS)
         || DeliveryUse::Guarantee.keys().any(|key| Weakening::of(key, &line.value).is_some())

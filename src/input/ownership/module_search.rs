@@ -31,8 +31,12 @@ pub(crate) fn search_module<T: Send + Sync + 'static, R>(
     };
     let editor = files.project().editor_texts();
     let texts = editor.map_or_else(|| files.cached(&root, read), |editor| editor.module(&root, read));
+
     let test_file = |path: &Path, source: &Source| {
-        source.contains_any(&[word]).then(|| Some((path.to_owned(), test(source)?)))?
+        if !source.contains_any(&[word]) {
+            return None;
+        }
+        Some((path.to_owned(), test(source)?))
     };
     let kept = texts.results(word, |texts| {
         texts
@@ -40,15 +44,17 @@ pub(crate) fn search_module<T: Send + Sync + 'static, R>(
             .filter_map(|(path, source)| test_file(path, &source))
             .collect()
     });
+
     // An open file may have changed since the texts were read.
     let open = editor.map_or(&[][..], |editor| &editor.open_files);
     let in_module = open.iter().filter(|path| texts.contains(path));
     let edited: Vec<_> = in_module.filter_map(|path| test_file(path, &files.scan(path).ok()?)).collect();
-    let mut found: Vec<&(PathBuf, T)> =
+
+    let mut results: Vec<&(PathBuf, T)> =
         kept.iter().filter(|(path, _)| !open.contains(path)).chain(&edited).collect();
-    found.retain(|(path, _)| {
+    results.retain(|(path, _)| {
         !files.project().is_excluded_or_test(path) && searched_path(path, files).is_some()
     });
-    found.sort_by_key(|(path, _)| path);
-    found.into_iter().filter_map(|(path, result)| select(result, files.name(path))).collect()
+    results.sort_by_key(|(path, _)| path);
+    results.into_iter().filter_map(|(path, result)| select(result, files.name(path))).collect()
 }

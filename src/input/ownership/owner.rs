@@ -91,25 +91,32 @@ impl Owner {
 /// Returns the nearest module around a directory that is more than the packaging or deployment of another.
 fn enclosing_service(directory: &Path, files: &Files) -> Option<PathBuf> {
     let module = deployed_module(directory, files)?;
-    let Some(parent) = module.parent().filter(|_| files.project().root(&module).as_ref() != Some(&module))
-    else {
+    let Some(parent) = module.parent() else { return Some(module) };
+    if files.project().root(&module).as_ref() == Some(&module) {
         return Some(module);
-    };
+    }
+
     let has_cdk = ["cdk.json", "cdktf.json", "Pulumi.yaml"]
         .iter()
         .any(|name| files.file_system().is_file(&module.join(name)));
     if !has_cdk && files.file_system().is_directory(&module.join(MAIN_SOURCES)) {
         return Some(module);
     }
+
     let name = file_name(&module);
-    let first_word = file_name(&module).split(['-', '_', '.']).next();
+    let first_word = name.split(['-', '_', '.']).next();
     if has_cdk
         || DEPLOYING.split(' ').any(|start| name.starts_with(start))
         || DEPLOYING_WORDS.split(' ').any(|word| first_word == Some(word))
     {
         return enclosing_service(parent, files);
     }
-    enclosing_service(parent, files).filter(|_| !has_build_file(&module, files)).or(Some(module))
+
+    // Without a build file of its own, the directory belongs to the service around it.
+    match enclosing_service(parent, files) {
+        Some(outer) if !has_build_file(&module, files) => Some(outer),
+        _ => Some(module),
+    }
 }
 
 /// Whether the module `user` may run the code of `library`.
@@ -151,7 +158,8 @@ fn without_peers(command: &str) -> String {
     let mut words = command.split_whitespace();
     let mut kept = Vec::new();
     while let Some(word) = words.next() {
-        if matches!(word, "-e" | "--env" | "--namespace" | "--network") || word == "-n" && has_namespace {
+        let is_namespace_option = word == "--namespace" || (has_namespace && word == "-n");
+        if is_namespace_option || matches!(word, "-e" | "--env" | "--network") {
             words.next();
         } else if word.split_once('=').is_none_or(|(name, _)| !mentions(name, PEERS)) {
             kept.push(word);

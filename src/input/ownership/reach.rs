@@ -79,11 +79,15 @@ impl OwnedLine {
         let Subject::Setting { key, spelling, weakening, .. } = &evidence.subject else {
             return Self { readers: Readers::Nobody, ..line };
         };
-        let readers = match spelling.is_of_framework() {
-            _ if source.text(evidence.span).starts_with("CONNECT_") => Readers::Nobody,
-            true => Readers::Framework,
-            false if is_source_code(source.file_name()) => Readers::Nobody,
-            false => Readers::Owner,
+
+        let readers = if source.text(evidence.span).starts_with("CONNECT_") {
+            Readers::Nobody
+        } else if spelling.is_of_framework() {
+            Readers::Framework
+        } else if is_source_code(source.file_name()) {
+            Readers::Nobody
+        } else {
+            Readers::Owner
         };
         Self {
             readers,

@@ -33,6 +33,7 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
     if !is_worth_searching(source.file_name(), source.bytes()) {
         return Arc::default();
     }
+
     let path = files.path(source);
     files.cached(&path, || {
         let Some(relative) = searched_path(&path, files) else { return Vec::new() };
@@ -42,17 +43,19 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
         } else {
             SearchScope::Whole
         };
-        let mut found = search(source, &slash_path(relative), scope, &keys);
+        let mut evidence = search(source, &slash_path(relative), scope, &keys);
+
         let inputs = files.project().inputs(&path);
-        found.retain(|one| match one.subject {
+        evidence.retain(|line| match line.subject {
             Subject::Address { is_named: false, .. } => inputs.contains(InputKind::AddressesByPort),
             Subject::Address { .. } if !inputs.contains(InputKind::AddressesOfRoles) => {
-                word_before_address(&source.text(one.span)).is_none()
+                word_before_address(&source.text(line.span)).is_none()
             }
             _ => true,
         });
-        find_overrides(source, &mut found, files);
-        found
+
+        find_overrides(source, &mut evidence, files);
+        evidence
     })
 }
 
@@ -64,8 +67,9 @@ pub(super) fn searched_path<'p>(path: &'p Path, files: &Files) -> Option<&'p Pat
     let is_test = is_source_code(name) && is_test_code(path, source_root(directory, files), files);
     let is_copy = path.extension().is_some_and(|extension| extension == "py")
         && directory.ancestors().any(|above| kafka_python_version_file(above, files).is_some());
-    Some(relative.unwrap_or(Path::new(name)))
-        .filter(|relative| !is_test && !is_copy && !is_documentation(relative))
+
+    let relative = relative.unwrap_or(Path::new(name));
+    if is_test || is_copy || is_documentation(relative) { None } else { Some(relative) }
 }
 
 /// The files of a project that are searched.
@@ -87,10 +91,10 @@ impl ProjectSearch {
             let mut walk = Walk::new(root, files, |_| true);
             let mut paths = Vec::new();
             for entries in walk.by_ref().map(|directory| files.list(&directory)) {
-                let own = entries
+                let searched = entries
                     .iter()
                     .filter(|entry| entry.kind != FileKind::Directory && is_searched(entry.name()));
-                paths.extend(own.map(|entry| entry.path.clone()));
+                paths.extend(searched.map(|entry| entry.path.clone()));
             }
             Self {
                 root: root.into(),
@@ -137,7 +141,10 @@ impl ProjectSearch {
     pub(crate) fn positional_patch(&self, variable: &FileSpan, files: &Files) -> Option<FileSpan> {
         struct Patches(Vec<Source>);
         const PATH: [&str; 3] = ["/containers/", "/env/", "/value"];
-        variable.source.contains_any(&["containers:"]).then_some(())?;
+        if !variable.source.contains_any(&["containers:"]) {
+            return None;
+        }
+
         let name = squash(&variable.source.text(variable.span));
         files.cached(&self.root, || Patches(self.files_with(&PATH, files))).0.iter().find_map(|source| {
             let text = String::from_utf8_lossy(source.bytes());
@@ -151,7 +158,7 @@ impl ProjectSearch {
             }
             changes
                 .into_iter()
-                .find(|(_, names)| names.iter().any(|own| squash(own).ends_with(&name)))
+                .find(|(_, names)| names.iter().any(|touched| squash(touched).ends_with(&name)))
                 .map(|(at, _)| at)
         })
     }

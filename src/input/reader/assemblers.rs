@@ -39,9 +39,15 @@ pub(crate) fn assemble_in_memory(
     let working_dir = Path::new("/");
     let sources = || neighbours.iter().chain([&source]);
     let mut memory = Memory::default();
-    sources().for_each(|source| memory.insert(working_dir.join(source.name()), source.bytes()));
+    for source in sources() {
+        memory.insert(working_dir.join(source.name()), source.bytes());
+    }
     let files = Files::new(Arc::new(memory), working_dir, Arc::new(NoProject), parse);
-    sources().rev().for_each(|source| files.cache_source(source));
+    // The first text that is cached for a path stays, so `source` goes before its neighbours.
+    for source in sources().rev() {
+        files.cache_source(source);
+    }
+
     let path = files.path(&source);
     let assemblies = ASSEMBLERS.iter().flat_map(|assembler| {
         let roots = assembler.roots(&path, &files);

@@ -1,5 +1,8 @@
 //! Detects a file's syntax and parses it into a document. This is the only module that refers to every
 //! reader.
+//!
+//! The input is a `Source`, and the output is a `Document` with the file's clients as its parts. Start at
+//! `parse_with_neighbours` below, which chooses the parser. `assemblers.rs` lists the readers whose clients span files.
 
 mod assemblers;
 mod bare_keys;
@@ -77,9 +80,11 @@ pub(crate) fn parse_with_neighbours(
     let extension = source.file_name().rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
     let is = |name: &str| extension.as_deref() == Some(name);
     let source = source.decode_utf16();
-    if is("json") || !is("ipynb") && json::looks_like_json(source.bytes()) {
+
+    if is("json") || (!is("ipynb") && json::looks_like_json(source.bytes())) {
         return json::read(&source);
     }
+
     if is("yaml") || is("yml") || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
         let deployment = if has_application_file_name(source.file_name()) {
             yaml::read_custom_maps(&source)
@@ -89,7 +94,8 @@ pub(crate) fn parse_with_neighbours(
         let (document, clients) = bind_applications(&deployment, &[]);
         return attach(document, clients);
     }
-    if env::is_env_file_name(source.file_name()) || source.name() == STDIN && has_only_variables(&source) {
+
+    if env::is_env_file_name(source.file_name()) || (source.name() == STDIN && has_only_variables(&source)) {
         return bind_env_file(env::read(&source, image));
     }
     if let Some(document) = unsupported::read(&source) {

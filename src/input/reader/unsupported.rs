@@ -54,6 +54,7 @@ fn looks_like_properties(source: &Source) -> bool {
     if text.starts_with("#!/") {
         return false;
     }
+
     let mut settings = 0_usize;
     let mut others = 0_usize;
     let mut is_continued = false;
@@ -62,12 +63,14 @@ fn looks_like_properties(source: &Source) -> bool {
         if was_continued || line.is_empty() || line.starts_with(['#', '!']) {
             continue;
         }
+
         if line.ends_with("Config values:")
             || line.starts_with("apiVersion:")
             || matches!(line, "{" | "}" | "}," | "EOF" | "fi" | "done" | "```")
         {
             return false;
         }
+
         let key = line.split(['=', ':']).next().unwrap_or(line);
         if key.split_whitespace().count() <= 2 && !key.starts_with(|first: char| first.is_ascii_digit()) {
             settings += 1;

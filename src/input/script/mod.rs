@@ -2,6 +2,9 @@
 //!
 //! The script itself is not parsed. A body is recognised by how it starts, so it is also found inside
 //! functions, loops and command substitutions.
+//!
+//! Start with `read` below, which turns a script into a read-only `Deployment` with one client for each connector.
+//! `word.rs` removes the shell's quoting from a body.
 
 mod word;
 
@@ -24,6 +27,7 @@ pub(crate) fn read(source: &Source) -> Option<Deployment> {
     if source.bytes().len() > SIZE_LIMIT.max << 20 {
         return Some(Deployment::unchecked(source, SIZE_LIMIT.exceeded()));
     }
+
     let (script, _) = source.as_utf8(MAX_OFFSET);
     let (bodies, comments) = scan(&script);
     let mut roots = Vec::new();
@@ -38,22 +42,24 @@ pub(crate) fn read(source: &Source) -> Option<Deployment> {
             }
         }
     }
+
     let mut parts = Vec::new();
     for (root, body) in &roots {
-        let found = connectors(root).into_iter().flatten();
-        let found = found
-            .map(|part| part.with_source_kind("script").mask_templated_values(&script, &body.expansions));
-        parts.extend(found.map(|part| {
+        for connector in connectors(root).into_iter().flatten() {
+            let mut part =
+                connector.with_source_kind("script").mask_templated_values(&script, &body.expansions);
             if body.may_add_json_members() {
-                part.with_unseen_settings("a shell variable adds settings")
-            } else {
-                part
+                part = part.with_unseen_settings("a shell variable adds settings");
             }
-        }));
+            parts.push(part);
+        }
     }
-    let is_empty = parts.is_empty() && gaps.is_empty();
+    if parts.is_empty() && gaps.is_empty() {
+        return None;
+    }
+
     let contents = Contents { parts, whole: Part::default(), comments };
-    (!is_empty).then(|| contents.assemble_read_only(source, Syntax::Json).with_gaps(gaps))
+    Some(contents.assemble_read_only(source, Syntax::Json).with_gaps(gaps))
 }
 
 /// Finds the quoted words and here-documents that start like a JSON object, and the comment lines.
@@ -70,11 +76,14 @@ fn scan(script: &str) -> (Vec<ShellText>, Vec<Span>) {
             comments.push(Span::new(end - line.trim_start().len(), start + line.trim_end().len()));
             continue;
         }
+
         for quote in memchr::memchr2_iter(b'\'', b'"', line.as_bytes()).map(|at| start + at) {
             if is_new(&bodies, quote) && starts_object(&script[quote + 1..]) {
                 bodies.push(ShellText::word(script, quote));
             }
         }
+
+        // A here-document starts after the last line of its command, which a backslash may continue.
         delimiter = heredoc_delimiter(line).or(delimiter);
         if !line.trim_end().ends_with('\\')
             && let Some((name, is_quoted)) = delimiter.take()

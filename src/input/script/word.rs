@@ -85,6 +85,7 @@ impl ShellText {
             self.end = span.end;
             return;
         }
+
         match (next, rest.chars().nth(1)) {
             ('\\', Some('\n')) => self.end += 2,
             ('\\', Some(escaped)) if can_escape(escaped) => {

@@ -33,9 +33,9 @@ impl<'a> UsedAnchors<'a> {
     pub(crate) fn affected_anchor_line(&self, span: Span, text: &str) -> Option<usize> {
         let next = self.nodes.partition_point(|node| node.end <= span.start);
         let node = self.nodes[next.saturating_sub(1)..].iter().take(2).find(|node| {
-            **node == span
-                || node.start < span.end && span.start < node.end
-                || span.is_empty() && self.insertion_extends_block(**node, span.start, text)
+            let overlaps = node.start < span.end && span.start < node.end;
+            let extends = || span.is_empty() && self.insertion_extends_block(**node, span.start, text);
+            **node == span || overlaps || extends()
         })?;
         (!self.edits_only_comments(span, text)).then(|| self.source.line_at(node.start))
     }

@@ -29,12 +29,15 @@ fn are_same(name: &str, old: &[Node<'_>], new: &[Node<'_>], depth: usize) -> boo
 
 /// Compares two values of the key `name`.
 fn is_same(name: &str, old: &Node<'_>, new: &Node<'_>, depth: usize) -> bool {
+    // An alias is compared at its anchor.
+    if old.is_alias && new.is_alias {
+        return true;
+    }
+
     let is_same_member = |(old, new): (&Member<'_>, &Member<'_>)| {
         old.name == new.name && is_same(&old.name, &old.value, &new.value, depth)
     };
     match (&*old.content, &*new.content) {
-        // An alias is compared at its anchor.
-        _ if old.is_alias && new.is_alias => true,
         (Content::Null, Content::Null) => true,
         (Content::List(old), Content::List(new)) => are_same(name, old, new, depth),
         (Content::Map(old), Content::Map(new)) => {

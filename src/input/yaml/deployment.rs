@@ -82,17 +82,20 @@ fn find_parts<'a>(
     inputs: InputKinds,
 ) -> Vec<Part<'a>> {
     let mut parts = find_clients_with_neighbours(&parsed.documents, &parsed.tags, neighbours);
-    let flat = parsed
-        .documents
-        .iter()
-        .filter(|_| inputs.contains(InputKind::FlatYaml))
-        .filter_map(read_top_level_keys);
-    let flat: Vec<Part<'_>> = flat.collect();
+    let flat: Vec<Part<'_>> = if inputs.contains(InputKind::FlatYaml) {
+        parsed.documents.iter().filter_map(read_top_level_keys).collect()
+    } else {
+        Vec::new()
+    };
+
     let is_about_kafka = !flat.is_empty()
         || parts.iter().any(|part| part.is_container() || !part.gaps.is_empty())
-        || !parts.is_empty() && source.contains_any(&KAFKA_MARKERS);
-    parts.retain(|_| is_about_kafka);
+        || (!parts.is_empty() && source.contains_any(&KAFKA_MARKERS));
+    if !is_about_kafka {
+        parts.clear();
+    }
     parts.extend(flat);
+
     if parsed.first_error.is_some() && !parts.iter().any(Part::is_known_client) && is_kafka_deployment(text) {
         // The syntax error may hide every client, so add one to report the error on.
         parts.insert(0, Part::new("yaml", Some(ClientKind::Clients)).with_external_settings());
@@ -142,6 +145,7 @@ fn read_template(source: &Source, neighbours: &dyn Neighbours) -> Option<Deploym
     let template = &source.as_utf8(MAX_OFFSET).0;
     let masked = MaskedTemplate::new(template)?;
     let parsed = parse(&masked.text, &masked.text, &[]).ok().filter(|parsed| parsed.first_error.is_none())?;
+
     let parts =
         find_clients_with_neighbours(&parsed.documents, &MergeTags::new(), &TemplateNeighbours(neighbours));
     let parts = parts.into_iter().map(|part| {
@@ -157,6 +161,7 @@ fn read_template(source: &Source, neighbours: &dyn Neighbours) -> Option<Deploym
     if parts.is_empty() {
         return None;
     }
+
     let is_helm = source.contains_any(&[".Values", ".Release", ".Chart", "include \""]);
     let condition = if is_helm { " without --render" } else { "" };
     let gap = Gap::partly_read_template(condition);

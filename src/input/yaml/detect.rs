@@ -11,10 +11,12 @@ pub(crate) fn is_unnamed_yaml(source: &Source) -> bool {
     if has_format_extension(source.file_name()) {
         return false;
     }
+
     let bytes = to_utf8(source.bytes());
     let text = String::from_utf8_lossy(&bytes);
     let lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']);
     let lines = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
+
     let mut has_structure = false;
     let mut opens_block = false;
     for line in lines.filter(|line| !line.is_empty()) {
@@ -26,7 +28,7 @@ pub(crate) fn is_unnamed_yaml(source: &Source) -> bool {
         if !is_nested && key.contains('=') {
             return false;
         }
-        has_structure |= line == "---" || opens_block && is_nested;
+        has_structure |= line == "---" || (opens_block && is_nested);
         opens_block = !key.contains(' ') && (value.is_empty() || value.starts_with(" &"));
     }
     has_structure

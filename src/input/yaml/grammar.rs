@@ -158,10 +158,10 @@ impl Grammar for Yaml {
 
     /// Returns the index of the entry on the comment's line, falling back to the entry below the comment.
     fn entry_of(&self, document: &Document, comment: usize) -> Option<usize> {
-        let found = document.comment(comment);
+        let location = document.comment(comment);
         let same_line = document
-            .entry_on(found.line)
-            .filter(|entry| entry.line == found.line && self.embedded_at(found.span).is_none());
+            .entry_on(location.line)
+            .filter(|entry| entry.line == location.line && self.embedded_at(location.span).is_none());
         same_line.map(|entry| entry.index).or_else(|| document.entry_below(comment))
     }
 }

@@ -37,13 +37,16 @@ impl Neighbour {
         if name != entry.raw_key() && name != entry.key {
             return None;
         }
-        let text = |start, end| source.text(Span::new(start, end)).into_owned();
+
         let next = source.line_span(entry.last_line + 1);
         let (end, has_newline) = next.map_or((source.bytes().len(), false), |next| (next.start, true));
+
+        let text = |start, end| source.text(Span::new(start, end)).into_owned();
         let line = source.line_span(entry.line)?;
         let before = text(line.start, entry.key_span.start);
         let between = text(entry.key_span.end, entry.value_span.start.max(entry.key_span.end));
         let indent = before[..before.len() - before.trim_start().len()].to_owned();
+
         let form = match before.trim_start() {
             "- " if between == "=" => EntryStyle::Assignment { quote: "" },
             "- \"" if between == "=" => EntryStyle::Assignment { quote: "\"" },
@@ -53,13 +56,8 @@ impl Neighbour {
             }
             _ => {
                 let (_, indent) = exclusive_lines(entry)?;
-                let has_plain_numbers = has_plain_numbers(entry);
-                return Some(Self {
-                    end,
-                    has_newline,
-                    indent,
-                    form: EntryStyle::Member { has_plain_numbers },
-                });
+                let form = EntryStyle::Member { has_plain_numbers: has_plain_numbers(entry) };
+                return Some(Self { end, has_newline, indent, form });
             }
         };
         Some(Self { end, has_newline, indent, form })
@@ -81,6 +79,7 @@ impl Neighbour {
             }
             EntryStyle::Pair => format!("- name: {name}\n{indent}  value: \"{}\"", escape_string(new.value)),
         };
+
         let text = format!("{}{indent}{line}", new.comment(indent));
         let text = if *has_newline { text + "\n" } else { format!("\n{text}") };
         Some(Change { span: Span::at(*end), text })

@@ -25,11 +25,13 @@ pub(crate) fn insert_nested<'a>(
     path: &[String],
     new: NewEntry<'_>,
 ) -> Option<Change> {
-    let shared = |entry: &Entry<'_>| {
+    let shared_length = |entry: &Entry<'_>| {
         let dotted = path.join(".");
-        dotted.bytes().zip(entry.raw_key().bytes()).take_while(|(one, other)| one == other).count()
+        dotted.bytes().zip(entry.raw_key().bytes()).take_while(|(wanted, actual)| wanted == actual).count()
     };
-    let levels = key_path(source, entries.max_by_key(shared)?)?;
+    let levels = key_path(source, entries.max_by_key(shared_length)?)?;
+
+    // Find the innermost of the enclosing maps that is on the path.
     let (map, matched) = (1..levels.len()).rev().find_map(|depth| {
         let dotted = join_keys(levels[..depth].iter().map(|level| level.name.as_str()));
         let matched = (1..path.len())
@@ -42,6 +44,8 @@ pub(crate) fn insert_nested<'a>(
     if contains_key(source, map, child.indent, &rest[0])? {
         return None;
     }
+
+    // The missing maps are indented by the same step as the existing one.
     let step = child.indent - map.indent;
     let lines = rest.iter().enumerate().map(|(depth, name)| {
         let indent = " ".repeat(child.indent + depth * step);

@@ -64,6 +64,7 @@ pub(super) fn parse<'a>(
         aliased: Vec::new(),
         tags: MergeTags::new(),
     };
+
     let mut builder = YamlTreeBuilder {
         text,
         placeholders,
@@ -75,6 +76,7 @@ pub(super) fn parse<'a>(
         end: 0,
         skipped_from: None,
     };
+
     for range in non_schema_ranges(masked) {
         builder.read(range.start, &masked[range])?;
     }
@@ -170,13 +172,11 @@ impl<'a> YamlTreeBuilder<'a> {
                 }
                 Err(error) if matches!(error.kind(), ErrorKind::RecursionLimitExceeded) => return Err(DEPTH),
                 Err(error) => {
-                    let is_joined = matches!(error.kind(), ErrorKind::CommentNotSeparated);
-                    let at = error.marker().byte_offset().filter(|_| is_joined);
-                    self.parsed.joined_comments.extend(at.map(|at| offset + at));
-                    self.abort_document(
-                        error.marker().byte_offset().map_or(self.end, |at| offset + at),
-                        &errors::error_message(error.kind()),
-                    );
+                    let at = error.marker().byte_offset().map(|at| offset + at);
+                    if matches!(error.kind(), ErrorKind::CommentNotSeparated) {
+                        self.parsed.joined_comments.extend(at);
+                    }
+                    self.abort_document(at.unwrap_or(self.end), &errors::error_message(error.kind()));
                     // The rest of this document is lost, but not the next.
                     if !matches!(parser.proceed_next_document(), Ok(true)) {
                         break;
@@ -192,9 +192,11 @@ impl<'a> YamlTreeBuilder<'a> {
         if let Some(from) = self.skipped_from.take() {
             self.record_skipped_lines(from, span.start);
         }
+
         let tag = merge_tag(&event);
         self.parsed.tags.extend(tag.map(|tag| (span.start, tag)));
-        let custom_tag = has_custom_tag(&event).then(|| self.tag_before(span.start)).flatten();
+        let custom_tag = if has_custom_tag(&event) { self.tag_before(span.start) } else { None };
+
         match event {
             Event::Scalar { value, style, anchor_id, .. } => {
                 let first = self.placeholders.partition_point(|at| *at < span.start);
@@ -202,15 +204,22 @@ impl<'a> YamlTreeBuilder<'a> {
                 let value = restore_placeholders(self.text, value, &self.placeholders[first..first + within]);
                 let node = self.scalar_node(value, style, span, indent);
                 self.parsed.tags.extend(tag.map(|tag| (node.span.start, tag)));
+
                 let end = self.text[..span.end].trim_end().len();
-                let custom_tag = custom_tag.filter(|_| self.is_plain_value(&node));
-                let node = custom_tag.map_or(node, |start| computed_node(Span::new(start, end.max(start))));
+                let node = match custom_tag {
+                    Some(start) if self.is_plain_value(&node) => {
+                        computed_node(Span::new(start, end.max(start)))
+                    }
+                    _ => node,
+                };
                 self.add_node(node, anchor_id, 0);
             }
             Event::SequenceStart { anchor_id: anchor, .. } => {
+                let is_computed_setting =
+                    custom_tag.is_some() && self.pending_name().and_then(KeyId::named).is_some();
                 self.open.push(OpenCollection {
                     start: span.start,
-                    tag: custom_tag.filter(|_| self.pending_name().and_then(KeyId::named).is_some()),
+                    tag: if is_computed_setting { custom_tag } else { None },
                     anchor,
                     depth: 1,
                     items: Vec::new(),
@@ -294,7 +303,7 @@ impl<'a> YamlTreeBuilder<'a> {
             ScalarStyle::SingleQuoted { .. } | ScalarStyle::DoubleQuoted { .. } => {
                 let within = Span::new(span.start + 1, span.end - 1);
                 let is_double = matches!(style, ScalarStyle::DoubleQuoted { .. });
-                let text = is_double.then(|| self.embedded_file(&value, within, false)).flatten();
+                let text = if is_double { self.embedded_file(&value, within, false) } else { None };
                 let text = text.or_else(|| self.embedded_file(&value, within, true));
                 return Node::new(within, text.map_or(Content::Text(value), |text| self.add_embedded(text)));
             }
@@ -310,6 +319,7 @@ impl<'a> YamlTreeBuilder<'a> {
             }
             _ => Content::Text(value),
         };
+
         let length = self.text[span.start..span.end].trim_end().len();
         Node::new(Span::new(span.start, span.start + length), content)
     }
@@ -327,10 +337,14 @@ impl<'a> YamlTreeBuilder<'a> {
     fn embedded_file(&self, text: &str, span: Span, is_folded: bool) -> Option<Embedded> {
         let (name, _) = self.open.last().and_then(|open| open.members.as_ref()?.1.as_ref())?;
         let is_yaml = !is_folded && [".yml", ".yaml"].iter().any(|extension| name.ends_with(extension));
-        let is_file =
-            is_yaml && text.contains('\n') || name.contains('.') && is_properties(name) && text.contains('=');
+        let is_yaml_file = is_yaml && text.contains('\n');
+        let is_properties_file = || name.contains('.') && is_properties(name) && text.contains('=');
+        if !is_yaml_file && !is_properties_file() {
+            return None;
+        }
+
         let read = if is_folded { Embedded::folded } else { Embedded::quoted };
-        is_file.then(|| read(self.text, span, text.to_owned())).flatten()
+        read(self.text, span, text.to_owned())
     }
 
     /// Adds a node to the innermost open collection, or as a new document if there is none.
@@ -373,16 +387,18 @@ impl<'a> YamlTreeBuilder<'a> {
         if !members.iter().any(|member| member.name == "<<") {
             return members;
         }
+
         let (merges, mut members): (Vec<_>, Vec<_>) =
             members.into_iter().partition(|member| member.name == "<<");
-        let mut known: HashSet<Cow<'a, str>> = members.iter().map(|member| member.name.clone()).collect();
+        let mut names: HashSet<Cow<'a, str>> = members.iter().map(|member| member.name.clone()).collect();
+
         for map in merges.iter().flat_map(|merge| [&merge.value].into_iter().chain(merge.value.items())) {
             for member in map.members() {
                 self.merged += 1;
                 if self.merged > MERGED.max {
                     return members;
                 }
-                if known.insert(member.name.clone()) {
+                if names.insert(member.name.clone()) {
                     let is_alias = map.is_alias || member.value.is_alias;
                     members
                         .push(Member { value: Node { is_alias, ..member.value.clone() }, ..member.clone() });

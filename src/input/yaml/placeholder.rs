@@ -49,7 +49,8 @@ fn placeholder_length(text: &str) -> usize {
 /// Whether a value starts at `at`: after a colon or dash followed by whitespace, or in a flow list.
 fn starts_value(text: &str, at: usize) -> bool {
     let before = text[..at].trim_end_matches([' ', '\t']);
-    before.ends_with(['[', ',']) || before.len() < at && before.ends_with([':', '-'])
+    let follows_space = before.len() < at;
+    before.ends_with(['[', ',']) || (follows_space && before.ends_with([':', '-']))
 }
 
 #[cfg(test)]

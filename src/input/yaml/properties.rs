@@ -42,30 +42,34 @@ pub(crate) fn read_properties(source: &Source) -> (Document, Vec<Leaf>) {
 pub(crate) fn read_expanded_properties(source: &Source) -> (Document, Vec<Leaf>) {
     // `$${` is valid in every YAML scalar, and keeps the offsets.
     let mut masked = source.bytes().to_vec();
-    memchr::memmem::find_iter(source.bytes(), "\\${").for_each(|at| masked[at] = b'$');
+    for at in memchr::memmem::find_iter(source.bytes(), "\\${") {
+        masked[at] = b'$';
+    }
     with_tree(&Source::new(source.name(), masked), |_, parsed| flatten(source, parsed, true))
         .unwrap_or_else(|_| read_properties(source))
 }
 
 fn flatten(source: &Source, parsed: &ParsedYaml<'_>, is_masked: bool) -> (Document, Vec<Leaf>) {
-    let mut walk = PropertyFlattener { source, section: 0, path: Vec::new(), found: Vec::new(), size: 0 };
+    let mut walk = PropertyFlattener { source, section: 0, path: Vec::new(), entries: Vec::new(), size: 0 };
     for root in &parsed.documents {
         walk.visit_children(root);
         walk.section += 1;
     }
-    walk.found.sort_by_key(|(read, _)| read.key_span);
-    let mut draft = Draft::with_capacity(walk.found.len());
+    walk.entries.sort_by_key(|(entry, _)| entry.key_span);
+
+    let mut draft = Draft::with_capacity(walk.entries.len());
     for &span in &parsed.comments {
         draft.comment(Comment { span, line: source.line_at(span.start) });
     }
-    let mut leaves = Vec::with_capacity(walk.found.len());
-    for (mut read, leaf) in walk.found {
+    let mut leaves = Vec::with_capacity(walk.entries.len());
+    for (mut entry, leaf) in walk.entries {
         if is_masked {
-            read.value = read.value.replace("$${", "${").into();
+            entry.value = entry.value.replace("$${", "${").into();
         }
-        draft.entry(source, read);
+        draft.entry(source, entry);
         leaves.push(leaf);
     }
+
     let about =
         GrammarContext { problems: Vec::from_iter(parsed.syntax_error()), ..GrammarContext::default() };
     let grammar = Yaml { about, embedded: Arc::new([]), alias_uses: parsed.alias_uses.as_slice().into() };
@@ -77,7 +81,7 @@ struct PropertyFlattener<'a> {
     source: &'a Source,
     section: usize,
     path: Vec<String>,
-    found: Vec<(ParsedEntry<'a>, Leaf)>,
+    entries: Vec<(ParsedEntry<'a>, Leaf)>,
     size: usize,
 }
 
@@ -91,14 +95,19 @@ impl<'a> PropertyFlattener<'a> {
             self.visit_value(&member.value, Some(member.name_span));
             self.path.pop();
         }
-        node.items().iter().for_each(|item| self.visit_value(item, None));
+        for item in node.items() {
+            self.visit_value(item, None);
+        }
     }
 
     fn visit_value(&mut self, node: &'a Node<'_>, name: Option<Span>) {
         self.size += size_of::<ParsedEntry<'_>>() + self.path.iter().map(String::len).sum::<usize>();
+        if self.size > FLATTENED_SIZE.max {
+            return;
+        }
+
         let key_span = name.unwrap_or(Span::at(node.span.start));
         let (value, value_span, shape): (Cow<'a, str>, _, _) = match &*node.content {
-            _ if self.size > FLATTENED_SIZE.max => return,
             Content::Map(_) | Content::List(_) => return self.visit_children(node),
             Content::Text(text) => ((&**text).into(), node.span, Shape::Text),
             Content::Lines(text) => (text.text().into(), text.span(), Shape::Text),
@@ -106,8 +115,10 @@ impl<'a> PropertyFlattener<'a> {
             Content::Null => ("".into(), Span::at(key_span.end), Shape::Null),
         };
         self.size += value.len();
-        let read = ParsedEntry::new(self.path.join("."), key_span, value, value_span).with_lines(self.source);
+
+        let entry =
+            ParsedEntry::new(self.path.join("."), key_span, value, value_span).with_lines(self.source);
         let shape = if name.is_some() { shape } else { Shape::Item };
-        self.found.push((read, Leaf { section: self.section, path: self.path.clone(), shape }));
+        self.entries.push((entry, Leaf { section: self.section, path: self.path.clone(), shape }));
     }
 }

@@ -30,8 +30,8 @@ pub(super) fn parses_as_string(text: &str) -> bool {
 pub(super) fn format_scalar(text: &str, plain_numbers: bool) -> String {
     let is_number = text.len() < 19
         && text.bytes().all(|byte| byte.is_ascii_digit())
-        && (text == "0" || !text.starts_with('0') && !text.is_empty());
-    if is_number && plain_numbers || is_plain(text) && parses_as_string(text) {
+        && (text == "0" || (!text.starts_with('0') && !text.is_empty()));
+    if (is_number && plain_numbers) || (is_plain(text) && parses_as_string(text)) {
         text.to_owned()
     } else {
         format!("\"{}\"", escape_string(text))

@@ -39,7 +39,9 @@ pub(crate) enum TemplateAction {
 pub(super) fn is_template(text: &str) -> bool {
     memmem::find_iter(text.as_bytes(), "{{").chain(memmem::find_iter(text.as_bytes(), "{%")).any(|at| {
         let before = text[..at].trim_end_matches([' ', '\t']);
-        before.is_empty() || before.ends_with('\n') || before.len() < at && before.ends_with([':', '-'])
+        let starts_line = before.is_empty() || before.ends_with('\n');
+        let starts_value = before.len() < at && before.ends_with([':', '-']);
+        starts_line || starts_value
     })
 }
 
@@ -51,12 +53,14 @@ impl MaskedTemplate {
         for (span, _) in &actions {
             write_placeholder(&mut bytes[span.start..span.end]);
         }
+
         let mut removed = conditional_settings(template, &actions)?;
         let mut insertions: Vec<usize> = removed.iter().map(|span| span.start).collect();
         for &(span, action) in &actions {
             if let Some(line) = generated_line(&bytes, span, &template[span.start..span.end]) {
-                insertions
-                    .extend((action == TemplateAction::Output || line.end > span.end).then_some(span.start));
+                if action == TemplateAction::Output || line.end > span.end {
+                    insertions.push(span.start);
+                }
                 removed.push(line);
             }
         }
@@ -65,6 +69,7 @@ impl MaskedTemplate {
             // Empty lines are valid at any indentation. Line numbers come from the template itself.
             bytes[span.start..span.end].fill(b'\n');
         }
+
         insertions.sort_unstable();
         let starts_key = |at: &usize| bytes.get(at + 1).is_some_and(u8::is_ascii_alphabetic);
         let sections = memchr::memchr_iter(b'\n', &bytes).filter(starts_key).collect();
@@ -92,8 +97,9 @@ impl MaskedTemplate {
         let is_inside = |line: &str| {
             line.trim().is_empty()
                 || line.trim_start().starts_with('#')
-                || depth(line) >= key_depth && line.trim() != "---"
+                || (depth(line) >= key_depth && line.trim() != "---")
         };
+
         let next = self.insertions.partition_point(|at| *at < last_key);
         let following = self.insertions.get(next).copied().filter(|&at| {
             self.text
@@ -108,12 +114,16 @@ fn find_actions(template: &str) -> Option<Vec<(Span, TemplateAction)>> {
     let mut actions = Vec::new();
     let mut end = 0;
     for start in memchr::memchr_iter(b'{', template.as_bytes()) {
+        // A brace inside the previous action starts no new one.
+        if start < end {
+            continue;
+        }
         let close = match template.as_bytes().get(start + 1) {
-            _ if start < end => continue,
             Some(b'{') => "}}",
             Some(b'%') => "%}",
             _ => continue,
         };
+
         let code = template[start + 2..].trim_start_matches(['-', '+']).trim_start();
         let comment = if code.starts_with("/*") { code.find("*/")? } else { 0 };
         let length = comment + code[comment..].find(close)?;
@@ -129,8 +139,11 @@ impl TemplateAction {
             "if" | "with" | "range" | "define" | "block" | "for" => Self::Open,
             "else" | "elif" => Self::Else,
             "end" | "endif" | "endfor" | "endwith" | "endblock" => Self::End,
-            _ if code.starts_with("/*") || code.starts_with('$') && code.contains(":=") => Self::Silent,
-            _ => Self::Output,
+            _ => {
+                let is_comment = code.starts_with("/*");
+                let is_assignment = code.starts_with('$') && code.contains(":=");
+                if is_comment || is_assignment { Self::Silent } else { Self::Output }
+            }
         }
     }
 }
@@ -154,15 +167,17 @@ fn conditional_settings(template: &str, actions: &[(Span, TemplateAction)]) -> O
     let headers = HEADERS.iter().flat_map(|header| memmem::find_iter(template.as_bytes(), header));
     let mut headers: Vec<usize> = headers.collect();
     headers.sort_unstable();
+
     let mut open = Vec::<Span>::new();
     let mut branches = Vec::new();
     for &(span, action) in actions {
         if matches!(action, TemplateAction::Else | TemplateAction::End) {
             let first = open.pop()?;
-            let header = headers.get(headers.partition_point(|at| *at < first.end));
-            let start = line_start(template.as_bytes(), first.start);
-            let start = start.filter(|_| header.is_none_or(|at| *at > span.start));
-            branches.extend(start.map(|start| Span::new(start, span.end)));
+            let next_header = headers.get(headers.partition_point(|at| *at < first.end));
+            let contains_header = next_header.is_some_and(|at| *at <= span.start);
+            if !contains_header && let Some(start) = line_start(template.as_bytes(), first.start) {
+                branches.push(Span::new(start, span.end));
+            }
         }
         if matches!(action, TemplateAction::Open | TemplateAction::Else) {
             open.push(span);

@@ -27,6 +27,7 @@ pub(super) fn with_tree<T>(
     if is_template(&text) {
         return Err(unparsed_document(source, Syntax::Template).into());
     }
+
     let (mut masked, placeholders) = mask_placeholders(&text);
     let mut passes = 0;
     loop {
@@ -36,8 +37,12 @@ pub(super) fn with_tree<T>(
         if parsed.joined_comments.is_empty() || passes * text.len() > REPARSED_BYTES {
             return Ok(read(&text, &ParsedYaml { invalid_byte, ..parsed }));
         }
+
+        // The parser rejects a comment without a space before it, so add the spaces and parse again.
         let mut separated = masked.to_string();
-        parsed.joined_comments.iter().for_each(|at| separate_comment(&mut separated, *at));
+        for &at in &parsed.joined_comments {
+            separate_comment(&mut separated, at);
+        }
         drop(parsed);
         masked = separated.into();
     }
@@ -93,13 +98,13 @@ fn duplicate_key_for_spring(documents: &[Node<'_>]) -> Option<(Span, String)> {
 
 /// The first key that occurs twice in one map.
 fn duplicate_key(node: &Node<'_>) -> Option<(Span, String)> {
-    let mut known = HashSet::new();
+    let mut names = HashSet::new();
     // An alias is checked at its anchor. A key that is a collection has an empty name.
     let members = node.members().iter().filter(|member| !member.value.is_alias && !member.name.is_empty());
     let items = node.items().iter().filter(|item| !item.is_alias);
     members
         .clone()
-        .find(|member| !known.insert(&*member.name))
+        .find(|member| !names.insert(&*member.name))
         .map(|member| (member.name_span, format!("duplicate key {}", member.name.escape_debug())))
         .or_else(|| members.map(|member| &member.value).chain(items).find_map(duplicate_key))
 }
@@ -108,7 +113,7 @@ fn duplicate_key(node: &Node<'_>) -> Option<(Span, String)> {
 /// Kafka settings.
 fn oversized_document(source: &Source, text: &str, limit: Limit) -> Document {
     let is_application = source.file_name().starts_with("application") || text.contains("spring");
-    let has_settings = configures_client(text) || is_application && text.contains("kafka");
+    let has_settings = configures_client(text) || (is_application && text.contains("kafka"));
     unparsed_document(source, Syntax::Data).with_gaps(has_settings.then(|| limit.exceeded()))
 }
 

@@ -32,6 +32,7 @@ pub(super) fn count_brokers(
         if part.metadata.is_completed || !hosts.all(|host| services.contains(host) || is_localhost(host)) {
             return;
         }
+
         let cluster = match (is_standalone, part.value("zookeeper.connect")) {
             (true, _) => part.host_names.first().cloned().unwrap_or_default(),
             (false, Some(_)) if is_ensemble => String::new(),
@@ -41,6 +42,7 @@ pub(super) fn count_brokers(
         *clusters.entry(cluster.clone()).or_default() += usize::from(is_broker);
         brokers.insert(index, cluster);
     }
+
     for (index, cluster) in brokers {
         parts[index].metadata.container.nodes = clusters[&cluster];
     }

@@ -17,9 +17,13 @@ pub(super) fn base_image(dockerfile: &str, arguments: &Definitions) -> Option<St
         else {
             continue;
         };
+
         if instruction.eq_ignore_ascii_case("from") {
             let base = stages.get(operand.as_str()).cloned().unwrap_or(operand);
-            stages.extend(words.nth(1).map(|stage| (stage, base.clone())));
+            // `FROM image AS stage` names a stage, on which a later one may build.
+            if let Some(stage) = words.nth(1) {
+                stages.insert(stage, base.clone());
+            }
             image = Some(base);
         } else if instruction.eq_ignore_ascii_case("arg")
             && let Some((name, value)) = operand.split_once('=')

@@ -107,18 +107,15 @@ impl ComposeFile {
             variables <= VARIABLES.max
         });
         let services: Vec<Service> = services.collect();
+
         let by_name = services.iter().map(|service| service.name.clone()).zip(0..).collect();
+        let includes = root.get("include").into_iter().flat_map(Node::items);
         Self {
             directory: directory.to_owned(),
             is_truncated: services.len() < declared.len(),
             services,
             by_name,
-            includes: root
-                .get("include")
-                .into_iter()
-                .flat_map(Node::items)
-                .map(|item| Include::new(item, source))
-                .collect(),
+            includes: includes.map(|include| Include::new(include, source)).collect(),
         }
     }
 
@@ -140,10 +137,12 @@ impl ComposeFile {
     pub(super) fn with_directory(&self, directory: &Path) -> Self {
         let mut file = Self { directory: directory.into(), ..self.clone() };
         for service in &mut file.services {
-            let env_directories = service.env_files.iter_mut().map(|file| &mut file.directory);
-            env_directories
-                .chain(service.build.as_mut().map(|build| &mut build.directory))
-                .for_each(|base| *base = directory.into());
+            for env_file in &mut service.env_files {
+                env_file.directory = directory.into();
+            }
+            if let Some(build) = &mut service.build {
+                build.directory = directory.into();
+            }
         }
         file
     }
@@ -172,6 +171,7 @@ impl Service {
         let attribute = |name: &str| node.get(name).filter(|value| !is_reset(value));
         let is_tagged =
             |name: &&str| node.get(name).is_some_and(|value| tags.contains_key(&value.span.start));
+
         let environment = attribute("environment");
         let reset = environment.into_iter().flat_map(Node::members).filter(|member| is_reset(&member.value));
         let reset_variables: Vec<String> = reset.map(|member| member.name.to_string()).collect();
@@ -181,6 +181,7 @@ impl Service {
             let file = source.map(|source| (source.clone(), Syntax::Yaml));
             EnvLayer::new(kept.map(|variable| EnvVar { file: file.clone(), ..variable }))
         });
+
         let env_files =
             attribute("env_file").into_iter().flat_map(|files| files.items().iter().chain([files]));
         Self {
@@ -235,9 +236,12 @@ impl Service {
         if self.replaced.contains(&"env_file") {
             base.env_files.clear();
         }
-        for layer in base.environment.layers.iter_mut().filter(|_| !base.is_list) {
-            layer.variables.retain(|variable| !self.reset_variables.contains(&variable.name));
+        if !base.is_list {
+            for layer in &mut base.environment.layers {
+                layer.variables.retain(|variable| !self.reset_variables.contains(&variable.name));
+            }
         }
+
         let layers = [base.environment.layers, self.environment.layers].concat();
         Self {
             site: self.site.or(base.site),

@@ -28,7 +28,7 @@ impl Includes {
     /// Returns `file` merged over the services that it includes.
     pub(super) fn expand(&mut self, file: &ComposeFile, project: &ComposeProject<'_>) -> ComposeFile {
         let mut expanded = ComposeFile::default().with_directory(&file.directory);
-        let known_gaps = self.gaps.len();
+        let earlier_gaps = self.gaps.len();
         for include in &file.includes {
             let first_gap = self.gaps.len();
             for mut service in self.load(include, &file.directory, project) {
@@ -36,11 +36,16 @@ impl Includes {
                 service.sources.extend(include.source.clone());
                 expanded.merge(service);
             }
-            self.gaps[first_gap..].iter_mut().for_each(|gap| gap.span = include.site);
+            for gap in &mut self.gaps[first_gap..] {
+                gap.span = include.site;
+            }
         }
+
         for mut service in file.services.iter().cloned() {
             // The file that was not loaded may define the rest of this service.
-            if let Some(gap) = self.gaps.get(known_gaps).filter(|_| service.is_partial()) {
+            if service.is_partial()
+                && let Some(gap) = self.gaps.get(earlier_gaps)
+            {
                 service.environment.layers.insert(0, EnvLayer::open(gap.reason.clone()));
             }
             expanded.merge(service);
@@ -54,9 +59,11 @@ impl Includes {
         let Some(root) = include.project_directory.as_ref().map(locate).or_else(first_directory) else {
             return Vec::new();
         };
+
         let default = include.env_files.is_empty().then(|| root.join(".env"));
         let env_files: Vec<PathBuf> = include.env_files.iter().map(locate).chain(default).collect();
         let project = parent.subproject(&env_files);
+
         let missing = include.env_files.iter().find(|name| parent.neighbours.source(&locate(name)).is_none());
         let mut files = Vec::new();
         let mut problem = missing.map(|_| unresolved_include("has a missing or unreadable env_file"));
@@ -66,6 +73,7 @@ impl Includes {
                 Err(gap) => problem = Some(gap),
             }
         }
+
         let mut services: Vec<Service> = project
             .merged_services(&files)
             .into_iter()
@@ -87,11 +95,15 @@ impl Includes {
         if self.loaded > FILES.max {
             return Err(FILES.exceeded());
         }
+
         let file = project
             .neighbours
             .compose_file(&path)
             .ok_or_else(|| unresolved_include("names a file that is missing, unreadable or remote"))?;
-        self.gaps.extend(file.is_truncated.then(|| VARIABLES.exceeded()));
+        if file.is_truncated {
+            self.gaps.push(VARIABLES.exceeded());
+        }
+
         self.stack.push(path);
         let expanded = self.expand(&file.with_directory(root), project);
         self.stack.pop();

@@ -53,17 +53,17 @@ impl<'a> Interpolator<'a> {
                 return Some(UNKNOWN.to_owned());
             }
             text.push_str(before);
-            let expression;
-            (expression, rest) = match split_name(after) {
-                _ if after.starts_with('{') => split_braces(after)?,
-                ("", _) => {
-                    text.push('$');
-                    rest = after.strip_prefix('$').unwrap_or(after);
-                    continue;
-                }
-                named => named,
-            };
-            text.push_str(&self.evaluate(expression, depth, used)?);
+
+            let is_braced = after.starts_with('{');
+            let (expression, remainder) = if is_braced { split_braces(after)? } else { split_name(after) };
+            if is_braced || !expression.is_empty() {
+                text.push_str(&self.evaluate(expression, depth, used)?);
+                rest = remainder;
+            } else {
+                // `$$` is an escaped `$`, and a `$` without a name is literal.
+                text.push('$');
+                rest = after.strip_prefix('$').unwrap_or(after);
+            }
         }
         Some(text + rest)
     }

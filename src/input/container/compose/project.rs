@@ -84,8 +84,12 @@ impl<'a> ComposeProject<'a> {
 
     /// Returns the named service merged over the service that it extends.
     fn resolve_extends(&self, file: &ComposeFile, name: &str, depth: usize) -> Option<Service> {
-        let mut service = file.service(name).filter(|_| depth < MAX_EXTENDS)?.clone();
+        if depth >= MAX_EXTENDS {
+            return None;
+        }
+        let mut service = file.service(name)?.clone();
         let Some((path, parent)) = service.extends.take() else { return Some(service) };
+
         let base = match path {
             None => self.resolve_extends(file, &parent, depth + 1),
             Some(path) => {
@@ -100,7 +104,10 @@ impl<'a> ComposeProject<'a> {
             service.environment.layers.insert(0, EnvLayer::open(reason));
             return Some(service);
         };
-        base.environment.layers.iter_mut().for_each(|layer| layer.is_inherited = true);
+
+        for layer in &mut base.environment.layers {
+            layer.is_inherited = true;
+        }
         self.drop_restored_values(&mut service, &base);
         Some(service.merge_over(base))
     }
@@ -128,6 +135,7 @@ impl<'a> ComposeProject<'a> {
         let environment = service
             .environment
             .filter_map(|variable| Some(interpolate_variable(variable, &[&self.dotenv], &mut problems)));
+
         let mut container = ContainerSpec {
             workload: Some(Workload::Compose { service: service.name.clone() }),
             site: service.site,
@@ -144,6 +152,7 @@ impl<'a> ComposeProject<'a> {
             )
         };
         self.add_env_files(service, &mut container);
+
         let Some(build) = &service.build else { return container };
         container.build.push(build.context());
         if let Some((dockerfile, image)) = self.base_image(build) {
@@ -154,6 +163,8 @@ impl<'a> ComposeProject<'a> {
                 .any(|prefix| memchr::memmem::find(dockerfile.bytes(), prefix.as_bytes()).is_some());
             container.depends_on.push(dockerfile);
         }
+
+        // The Dockerfile's directory is more likely the module than the context is, if the Dockerfile names it.
         let mut directory = build.dockerfile();
         directory.pop();
         let is_named =
@@ -175,15 +186,17 @@ impl<'a> ComposeProject<'a> {
             if !seen.insert((&file.directory, &file.path)) {
                 continue;
             }
+
             let Some(variables) = self.neighbours.env_file(&path, file.is_raw) else {
                 let reason = format!("env_file {} is missing or unreadable", file.path);
                 let is_outside = !file.path.contains('$') && self.neighbours.source(&path).is_none();
-                layers.extend(
-                    file.is_required.then(|| EnvLayer::open(UnreadSource::outside_if(is_outside, reason))),
-                );
+                if file.is_required {
+                    layers.push(EnvLayer::open(UnreadSource::outside_if(is_outside, reason)));
+                }
                 container.is_partial = true;
                 continue;
             };
+
             container.depends_on.extend(self.neighbours.source(&path));
             layers.push(EnvLayer::new(variables.into_iter().map(|variable| {
                 let resolved = interpolate_variable(
@@ -195,6 +208,7 @@ impl<'a> ComposeProject<'a> {
                 resolved
             })));
         }
+
         container.environment.layers.splice(0..0, layers);
     }
 

@@ -30,6 +30,7 @@ pub(in crate::input::container) fn read_compose_services<'a>(
     if file.services.is_empty() && file.includes.is_empty() {
         return Vec::new();
     }
+
     let companion = neighbours.companion();
     let completes = |base: &ComposeFile| {
         file.services.iter().any(|service| service.is_partial() && base.service(&service.name).is_some())
@@ -40,10 +41,12 @@ pub(in crate::input::container) fn read_compose_services<'a>(
         Some(Companion::PossibleBase(base)) if completes(base) => (vec![base, &file], true),
         _ => (vec![&file], false),
     };
+
     let project = ComposeProject::new(neighbours);
     let mut includes = Includes::default();
     let services = project
         .merged_services(&files.iter().map(|file| includes.expand(file, &project)).collect::<Vec<_>>());
+
     // An include leaves out the override file, so the two are also checked as a project.
     let is_included = || {
         !includes.is_circular
@@ -51,6 +54,7 @@ pub(in crate::input::container) fn read_compose_services<'a>(
             && neighbours.is_included()
     };
     let is_included = LazyCell::new(is_included);
+
     let mut containers: Vec<ContainerSpec> =
         services.iter().map(|service| project.container(service)).collect();
     let parents = file.services.iter().filter_map(|service| service.extends.as_ref());
@@ -63,14 +67,16 @@ pub(in crate::input::container) fn read_compose_services<'a>(
         container.link(&service.name, services.len() == 1, neighbours);
         for mut part in container.parts() {
             part.host_names = host_names(service).map(str::to_owned).collect();
+            let is_only_in_base = is_overlay && service.site.is_none();
             part.is_checked_elsewhere |= matches!(companion, Some(Companion::Base(_)))
-                || is_overlay && service.site.is_none()
+                || is_only_in_base
                 || *is_included
                 || neighbours.is_extended(&service.name);
             parts.push(part);
         }
     }
     record_broker_ports(&mut parts, &services, &containers);
+
     let mut variables = containers.iter().flat_map(|container| container.environment.variables());
     let is_ensemble =
         variables.any(|variable| matches!(&*variable.name, "ZOOKEEPER_SERVERS" | "ZOO_SERVERS"));
@@ -83,13 +89,16 @@ pub(in crate::input::container) fn read_compose_services<'a>(
     {
         count_brokers(&mut parts, &hosts, &on_host, is_ensemble);
     }
+
     if let Some(first) = parts.iter_mut().find(|part| !part.is_checked_elsewhere) {
         let unreported = includes.gaps.iter().filter(|gap| {
             gap.kind == Gap::LIMIT || first.gaps.iter().all(|reported| reported.reason != gap.reason)
         });
         first.gaps.extend(unreported.cloned().collect::<Vec<_>>());
     }
-    parts.extend(file.is_truncated.then(|| Part::unchecked(VARIABLES.exceeded())));
+    if file.is_truncated {
+        parts.push(Part::unchecked(VARIABLES.exceeded()));
+    }
     parts
 }
 
@@ -112,6 +121,7 @@ fn record_broker_ports(parts: &mut [Part<'_>], services: &[Service], containers:
             }
         }
     }
+
     for broker in parts.iter_mut().filter(|part| part.metadata.reader == Some(ClientKind::Broker)) {
         let used = broker.host_names.iter().filter_map(|name| ports_by_host.get(name.as_str())).flatten();
         broker.metadata.container.ports = sorted_unique(used.copied()).into_iter().collect();

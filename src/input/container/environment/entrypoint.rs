@@ -57,7 +57,8 @@ pub(super) fn runs_start_script(command: &str) -> bool {
 /// the alias is unset.
 pub(super) fn overwritten_variables(image: Image, environment: &ContainerEnv) -> Vec<String> {
     let overwrites = |(alias, _): &(String, String)| {
-        environment.get(alias).is_some() || image.is_debezium_worker() && alias != "STATUS_STORAGE_TOPIC"
+        let is_always_assigned = image.is_debezium_worker() && alias != "STATUS_STORAGE_TOPIC";
+        environment.get(alias).is_some() || is_always_assigned
     };
     image.aliases().filter(overwrites).filter_map(|(_, key)| image.prefixed_variable(&key)).collect()
 }
@@ -71,6 +72,7 @@ pub(super) fn apply_start_script(image: Image, environment: &ContainerEnv, worke
         report_missing_variables(environment, worker);
         return;
     }
+
     for (key, value) in DEBEZIUM_DEFAULTS {
         worker.add_default(FrameworkSetting::new(
             key,
@@ -87,11 +89,14 @@ pub(super) fn apply_start_script(image: Image, environment: &ContainerEnv, worke
 fn report_missing_variables(environment: &ContainerEnv, worker: &mut Part<'_>) {
     let is_complete =
         !worker.metadata.is_completed && WORKER_KEYS.iter().all(|key| worker.value(key).is_some());
-    let Some(at) = environment.get("CONNECT_GROUP_ID").filter(|_| is_complete) else { return };
+    if !is_complete {
+        return;
+    }
+
+    let Some(group_id) = environment.get("CONNECT_GROUP_ID") else { return };
     for (name, rule) in CONFLUENT_REQUIRED.into_iter().filter(|(name, _)| environment.get(name).is_none()) {
-        worker
-            .client_problems
-            .push(Problem { keys: vec![name.into()], ..at.problem(rule).variant("missing") });
+        let problem = group_id.problem(rule).variant("missing");
+        worker.client_problems.push(Problem { keys: vec![name.into()], ..problem });
     }
 }
 
@@ -101,8 +106,10 @@ fn report_overwritten_variables(image: Image, environment: &ContainerEnv, worker
         let Some(lost) = image.prefixed_variable(&key).and_then(|name| environment.get(&name)) else {
             continue;
         };
-        let default =
-            DEBEZIUM_DEFAULTS.into_iter().chain(DEBEZIUM_UNCHANGED).find(|(known, _)| *known == key);
+        let default = DEBEZIUM_DEFAULTS
+            .into_iter()
+            .chain(DEBEZIUM_UNCHANGED)
+            .find(|(default_key, _)| *default_key == key);
         let used = worker.value(&key).or(default.map(|(_, value)| value));
         if used == Some(lost.text()) {
             continue;

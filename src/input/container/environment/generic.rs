@@ -31,16 +31,19 @@ fn collect_variables<'a>(name: &str, node: &'a Node<'_>, parts: &mut Vec<Part<'a
             parts.extend(read_overrides(if image.is_empty() { name } else { &image }, &member.value));
             continue;
         }
+
         let container = ContainerSpec::new("env", &image, read_variables(&member.value));
         // A template may add variables.
-        let found = ContainerSpec { site: Some(member.name_span), is_partial: true, ..container }.parts();
-        if found.is_empty() {
+        let configured =
+            ContainerSpec { site: Some(member.name_span), is_partial: true, ..container }.parts();
+        if configured.is_empty() {
             collect_variables(&member.name, &member.value, parts);
         }
-        parts.extend(found);
+        parts.extend(configured);
     }
-    for item in node.items().iter().filter(|item| !item.is_alias) {
-        collect_variables(name, item, parts);
+
+    for element in node.items().iter().filter(|element| !element.is_alias) {
+        collect_variables(name, element, parts);
     }
 }
 
@@ -78,6 +81,8 @@ fn image_reference<'a>(node: &'a Node<'_>) -> Cow<'a, str> {
 fn read_overrides<'a>(image: &str, node: &'a Node<'_>) -> Option<Part<'a>> {
     let image = Image::identify(image, &[])?;
     let mut part = Part::new("env", Some(image.reader)).with_external_settings();
-    node.members().iter().for_each(|member| part.add_member(member));
+    for member in node.members() {
+        part.add_member(member);
+    }
     (part.count() > 0).then_some(part)
 }

@@ -137,9 +137,10 @@ const fn broker_image(name: &'static str, prefix: &'static str, naming: Naming) 
 impl Image {
     /// Identifies an image by its name or, if that is unknown, by the names of its variables.
     pub(super) fn identify(image: &str, variables: &[&str]) -> Option<Self> {
-        if let Some(known) = IMAGES.into_iter().find(|known| known.matches_reference(image)) {
-            return Some(known);
+        if let Some(modelled) = IMAGES.into_iter().find(|modelled| modelled.matches_reference(image)) {
+            return Some(modelled);
         }
+
         let has = |variable: &str| variables.contains(&variable);
         let has_broker_marker = |prefix: &str| {
             let is_marker =
@@ -158,7 +159,7 @@ impl Image {
 
     /// Whether the start script of the named image is modelled.
     pub(in crate::input::container) fn is_known(image: &str) -> bool {
-        IMAGES.into_iter().any(|known| known.matches_reference(image))
+        IMAGES.into_iter().any(|modelled| modelled.matches_reference(image))
     }
 
     /// Whether the image builds its configuration from variables alone. Other images add them to a file that
@@ -176,7 +177,7 @@ impl Image {
     /// Returns the name of the variable that sets `key`, or `None` if no variable can.
     #[must_use]
     pub fn variable(self, key: &str) -> Option<String> {
-        let alias = self.unprefixed.iter().find(|(_, known)| *known == key);
+        let alias = self.unprefixed.iter().find(|(_, aliased_key)| *aliased_key == key);
         alias.map(|(name, _)| (*name).to_owned()).or_else(|| self.prefixed_variable(key))
     }
 
@@ -186,8 +187,8 @@ impl Image {
 
     /// Returns the variables that the image accepts without its prefix, each with its key.
     pub(super) fn aliases(self) -> impl Iterator<Item = (String, String)> {
-        let short = BITNAMI_ALIASES.iter().filter(move |_| self.prefix == BITNAMI_PREFIX);
-        let short = short.map(move |name| (format!("KAFKA_{name}"), self.naming.key(name)));
+        let short_names = if self.prefix == BITNAMI_PREFIX { BITNAMI_ALIASES } else { &[] };
+        let short = short_names.iter().map(move |name| (format!("KAFKA_{name}"), self.naming.key(name)));
         self.unprefixed.iter().map(|&(name, key)| (name.to_owned(), key.to_owned())).chain(short)
     }
 

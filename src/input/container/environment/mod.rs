@@ -1,4 +1,8 @@
 //! Derives Kafka configurations from the environment variables of a container.
+//!
+//! A Compose service, a Kubernetes container (`workload.rs`) or any other map of variables (`generic.rs`) is first
+//! reduced to a `ContainerSpec`. That yields a `Part` for the worker or broker that the image runs, and one for an
+//! application that reads the variables itself. Start with `ContainerSpec::parts` in `spec.rs`.
 
 mod entrypoint;
 mod generic;
@@ -41,7 +45,8 @@ pub fn variables<'a>(image: &str, all: &'a [Variable<'_>]) -> (Vec<Part<'a>>, Pa
     for Variable { name, name_span, value, value_span } in all {
         whole.set(*name, *name_span, &**value, *value_span);
     }
-    let variables =
-        all.iter().map(|one| EnvVar::new(one.name, one.name_span, Some(&one.value), one.value_span));
+    let variables = all.iter().map(|variable| {
+        EnvVar::new(variable.name, variable.name_span, Some(&variable.value), variable.value_span)
+    });
     (ContainerSpec::new("env", image, ContainerEnv::of(variables)).parts(), whole)
 }

@@ -92,19 +92,23 @@ impl ContainerSpec {
             is_alone,
             is_bare: false,
         });
+
         let mut link = ModuleLink::default();
         link.read_dockerfile(&self.dockerfile);
         if self.build.is_empty() {
             self.read_dockerfiles_of(&modules, &mut link, neighbours);
         }
         link.image_argument_profiles = link.argument_profiles.take();
-        let replaces_arguments =
-            !self.command.is_empty() || self.environment.variables().any(|one| one.name.contains("_OPT"));
+
+        let replaces_arguments = !self.command.is_empty()
+            || self.environment.variables().any(|variable| variable.name.contains("_OPT"));
         link.may_lack_image_profiles |= replaces_arguments && link.image_argument_profiles.is_some();
         link.read_volumes(&self.volumes, &self.mounted, &self.unread_mounts);
         for text in self.texts() {
             link.read_arguments(text);
         }
+
+        // A container that configures nothing matters only if it has several replicas.
         let has_variables = self.environment.is_open() || self.environment.variables().next().is_some();
         if !has_variables && link == ModuleLink::default() {
             let query = ModuleQuery { build: &self.build, image: &self.image, name, is_alone, is_bare: true };
@@ -112,16 +116,17 @@ impl ContainerSpec {
                 return;
             }
         }
+
         let dockerfile = self.dockerfile.to_ascii_lowercase();
         link.is_plain_build = link == ModuleLink::default()
             && !self.environment.is_open()
             && JVM_MARKERS.iter().any(|marker| dockerfile.contains(marker));
-        for options in
-            self.environment.effective_variables().into_iter().filter(|one| has_unknown_options(one))
-        {
+        let variables = self.environment.effective_variables();
+        for options in variables.into_iter().filter(|variable| has_unknown_options(variable)) {
             link.has_outside_options |= options.value.is_none();
             link.has_setting_arguments |= options.value.is_some();
         }
+
         link.modules = modules;
         // A container without an image is a patch for another one.
         link.is_certain = link.modules.len() == 1 && !(self.image.is_empty() && self.build.is_empty());
@@ -136,19 +141,23 @@ impl ContainerSpec {
         neighbours: &dyn Neighbours,
     ) {
         for module in modules {
-            let found =
-                ["Dockerfile", "Containerfile"].iter().find_map(|name| neighbours.source(&module.join(name)));
-            let Some(dockerfile) = found else { continue };
+            let read = |name: &str| neighbours.source(&module.join(name));
+            let Some(dockerfile) = read("Dockerfile").or_else(|| read("Containerfile")) else { continue };
             link.read_dockerfile(&String::from_utf8_lossy(dockerfile.bytes()));
             self.depends_on.push(dockerfile);
         }
-        // The container's own command may replace the one in the Dockerfile that selects profiles.
+
+        // An empty string means that the profiles are unknown.
         let is_ambiguous = modules.len() > 1;
-        link.argument_profiles
-            .iter_mut()
-            .filter(|_| is_ambiguous || !self.command.is_empty())
-            .for_each(String::clear);
-        link.image_profiles.iter_mut().filter(|_| is_ambiguous).for_each(String::clear);
+        if is_ambiguous && let Some(profiles) = &mut link.image_profiles {
+            profiles.clear();
+        }
+        // The container's own command may replace the one in the Dockerfile that selects profiles.
+        if (is_ambiguous || !self.command.is_empty())
+            && let Some(profiles) = &mut link.argument_profiles
+        {
+            profiles.clear();
+        }
     }
 
     /// Returns the command and the values of the variables, any of which may hold arguments.
@@ -168,21 +177,31 @@ impl ContainerSpec {
     fn image_part<'a>(&self) -> Option<Part<'a>> {
         let names: Vec<&str> = self.environment.variables().map(|variable| &*variable.name).collect();
         let image = Image::identify(&self.image, &names)?;
+
         let has_custom_command = !entrypoint::runs_start_script(&self.command);
         let replaced = if has_custom_command {
             Vec::new()
         } else {
             entrypoint::overwritten_variables(image, &self.environment)
         };
-        let overridden: BTreeSet<&str> =
-            overridden_keys(&self.command).filter(|_| image.reader == ClientKind::Broker).collect();
+        let overridden: BTreeSet<&str> = if image.reader == ClientKind::Broker {
+            overridden_keys(&self.command).collect()
+        } else {
+            BTreeSet::new()
+        };
+
         let settings = self.environment.filter_map(|variable| {
-            let key = image.key(&variable.name).filter(|_| !replaced.contains(&variable.name))?.into_owned();
+            let key = image.key(&variable.name)?.into_owned();
+            if replaced.contains(&variable.name) {
+                return None;
+            }
             let is_reassigned =
                 overridden.contains(&*key) || self.command.contains(&format!("{}=", variable.name));
-            let value = variable.value.as_deref().filter(|_| !is_reassigned).map(decode_property_value);
+            let value =
+                if is_reassigned { None } else { variable.value.as_deref().map(decode_property_value) };
             Some(EnvVar { key, value, ..variable.clone() })
         });
+
         let mut part = self.build_part(image.reader, settings);
         let override_setting =
             |key: &str| FrameworkSetting::new(key.to_owned(), UNKNOWN, "set by --override", VersionSet::ALL);
@@ -197,6 +216,7 @@ impl ContainerSpec {
             image.uses_only_variables() && !self.volumes.contains(SHARED_CONFIG);
         part.metadata.container.refuses_port =
             image.rejects_port_variables() && !self.command.contains("unset KAFKA_PORT");
+
         if !has_custom_command {
             entrypoint::apply_start_script(image, &self.environment, &mut part);
         } else if image.reader != ClientKind::Broker {
@@ -238,14 +258,16 @@ impl ContainerSpec {
         if self.mounted.is_empty() || self.is_partial {
             return None;
         }
+
         let has =
             |file: &MountedFile, words: &[&str]| words.iter().any(|word| file.text.text().contains(word));
         let is_for_framework =
             |file: &MountedFile| has(file, &["spring", "mp.", "mp:", "quarkus", "micronaut", "camel"]);
+        let is_named = |file: &MountedFile| self.texts().any(|text| text.contains(&file.path));
         let is_loaded = |file: &&MountedFile| {
-            is_application_file(&file.path)
-                || is_for_framework(file) && self.texts().any(|text| text.contains(&file.path))
+            is_application_file(&file.path) || (is_for_framework(file) && is_named(file))
         };
+
         let files: Vec<MountedFile> = self.mounted.iter().filter(is_loaded).cloned().collect();
         let arguments = self.arguments().map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         let has_client =
@@ -262,25 +284,29 @@ impl ContainerSpec {
         if !has_files && !has_client_settings {
             return None;
         }
+
         let has_channels = self.environment.variables().any(|variable| variable.name.starts_with("MP_"));
         let settings = self.environment.filter_map(|variable| {
+            let is_channel_default = has_channels && variable.name.starts_with("KAFKA_");
             // Any variable may fill a placeholder in the application's files.
-            (has_files || has_prefix(variable) || has_channels && variable.name.starts_with("KAFKA_"))
-                .then(|| variable.clone())
+            (has_files || has_prefix(variable) || is_channel_default).then(|| variable.clone())
         });
         let names =
             ["SPRING_KAFKA_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAPSERVERS", "KAFKA_BOOTSTRAP_SERVERS"];
         let address = names.iter().find_map(|name| settings.get(name)).map_or("", EnvVar::text).to_owned();
+
         // The application's own files supply the rest.
         let mut part = self.build_part(ClientKind::Application, settings).with_external_settings();
         // The module may have no client.
-        part.gaps.retain(|_| has_client_settings);
+        if !has_client_settings {
+            part.gaps.clear();
+        }
         // With files, the arguments are applied together with them.
-        if !has_files && self.arguments().any(|(name, _)| is_setting_name(name))
-            || self.module.is_none() && self.has_unknown_options()
-        {
+        let has_setting_arguments = !has_files && self.arguments().any(|(name, _)| is_setting_name(name));
+        if has_setting_arguments || (self.module.is_none() && self.has_unknown_options()) {
             part.environment.layers.push(EnvLayer::open(SETTING_ARGUMENTS));
         }
+
         Some(Part {
             address: address.into(),
             module: self.module.clone(),
@@ -303,6 +329,7 @@ impl ContainerSpec {
             ..Part::new(self.source_kind, Some(reader))
         };
         part.metadata.is_completed = self.is_partial || environment.is_open();
+
         for variable in
             environment.effective_variables().into_iter().filter(|variable| variable.file.is_none())
         {

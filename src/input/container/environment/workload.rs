@@ -32,6 +32,7 @@ pub(in crate::input::container) fn read_workload<'a>(
     let mut specs = Vec::new();
     let ordinary = pod_items(root, "containers").count();
     let name = root.metadata("name").and_then(Node::text).unwrap_or_default();
+
     for container in containers(root) {
         // A name that a template fills in is only a placeholder here.
         let own_name = container.get("name").and_then(Node::text).filter(|name| !name.contains("$("));
@@ -42,6 +43,7 @@ pub(in crate::input::container) fn read_workload<'a>(
             .filter_map(|variable| variable.via.clone().or_else(|| variable.file_span()));
         let (mounted, unread_mounts) =
             mounted_files(container, root, lookup, &|resource| neighbours.may_define(resource));
+
         let mut spec = ContainerSpec {
             depends_on: sources.map(|anchor| anchor.source).collect(),
             workload: Some(Workload::Kubernetes { name: name.into(), container: own_name.map(Into::into) }),
@@ -55,18 +57,17 @@ pub(in crate::input::container) fn read_workload<'a>(
             is_partial: image.is_empty(),
             ..ContainerSpec::new(Host::Kubernetes.name(), image, environment)
         };
+
         if specs.len() >= ordinary {
             // A workload is never named after a native sidecar.
             spec.link(own_name.unwrap_or_default(), false, neighbours);
         } else {
-            spec.link(
-                own_name.filter(|_| ordinary > 1).unwrap_or(name),
-                is_alone && ordinary == 1,
-                neighbours,
-            );
+            let link_name = if ordinary > 1 { own_name.unwrap_or(name) } else { name };
+            spec.link(link_name, is_alone && ordinary == 1, neighbours);
         }
         specs.push(spec);
     }
+
     if ordinary > 1 && specs[..ordinary].iter().all(|spec| spec.module.is_none()) {
         // Any of the containers may be the one that the workload is named after.
         for spec in &mut specs[..ordinary] {
@@ -74,6 +75,7 @@ pub(in crate::input::container) fn read_workload<'a>(
             spec.module = spec.module.take().map(|link| ModuleLink { is_certain: false, ..link });
         }
     }
+
     let mut parts: Vec<Part<'a>> = specs.iter().flat_map(ContainerSpec::parts).collect();
     for part in &mut parts {
         part.metadata.container.has_port_of_service = links != Some("false");
@@ -89,13 +91,14 @@ fn build_environment(
 ) -> ContainerEnv {
     let items = |name: &str| container.get(name).map_or(&[][..], Node::items);
     let layers =
-        items("envFrom").iter().filter_map(|item| env_from_layer(item, workload, lookup, neighbours));
+        items("envFrom").iter().filter_map(|entry| env_from_layer(entry, workload, lookup, neighbours));
     let mut environment = ContainerEnv { layers: layers.collect() };
+
     let pair = |variable: &EnvVar| (variable.name.clone(), variable.text().to_owned());
     let mut defined: HashMap<String, String> = environment.variables().map(pair).collect();
-    environment.layers.push(EnvLayer::new(items("env").iter().filter_map(|item| {
-        let mut variable = EnvVar::from_name_value_map(item)?;
-        if let Some(source) = resolve_value_from(item, workload, lookup) {
+    let variables = items("env").iter().filter_map(|entry| {
+        let mut variable = EnvVar::from_name_value_map(entry)?;
+        if let Some(source) = resolve_value_from(entry, workload, lookup) {
             variable = EnvVar { via: source.file_span(), value: source.value, is_computed: true, ..variable };
         } else if variable.text().contains('$') {
             variable =
@@ -103,7 +106,9 @@ fn build_environment(
         }
         defined.extend([pair(&variable)]);
         Some(variable)
-    })));
+    });
+
+    environment.layers.push(EnvLayer::new(variables));
     environment
 }
 
@@ -136,7 +141,7 @@ fn resolve_value_from(item: &Node<'_>, workload: &Node<'_>, lookup: ResourceLook
     let key = reference.get("key")?.text()?;
     lookup(&ResourceRef::from_reference("ConfigMap", reference, workload)?)?
         .into_iter()
-        .rfind(|found| found.name == key)
+        .rfind(|variable| variable.name == key)
 }
 
 /// Replaces `$(NAME)` by an earlier variable, and `$$` by `$`.
@@ -147,9 +152,8 @@ fn expand(template: &str, defined: &HashMap<String, String>) -> String {
         text.push_str(before);
         if let Some(reference) = after.strip_prefix('(') {
             let Some((name, after)) = reference.split_once(')') else { return text + "$" + after };
-            text.push_str(
-                defined.get(name).filter(|_| text.len() < MAX_LENGTH).map_or(UNKNOWN, String::as_str),
-            );
+            let value = if text.len() < MAX_LENGTH { defined.get(name) } else { None };
+            text.push_str(value.map_or(UNKNOWN, String::as_str));
             rest = after;
         } else {
             text.push('$');

@@ -1,4 +1,8 @@
 //! Reads the clients and brokers of Strimzi resources, and records the settings that the operator drops.
+//!
+//! One resource goes in, and a `Part` comes out for each broker cluster, worker, connector or client in its `spec`.
+//! Start with `read_strimzi_resource` below. `reserved.rs` lists the keys that the operator drops, and `worker.rs`
+//! adds the settings that it supplies.
 
 mod reserved;
 mod worker;
@@ -27,6 +31,7 @@ pub(super) fn read_strimzi_resource<'a>(
 ) -> Vec<Part<'a>> {
     let Some(spec) = root.get("spec") else { return Vec::new() };
     let is_v1 = root.get("apiVersion").and_then(Node::text).is_some_and(|api| api.ends_with("/v1"));
+
     let mut parts = match kind {
         "Kafka" => spec
             .get("kafka")
@@ -49,7 +54,7 @@ pub(super) fn read_strimzi_resource<'a>(
                 |name: &str| name.chars().all(|next| next.is_ascii_alphanumeric() || "-.".contains(next));
             // The labels are empty if a template's helper supplies them.
             let is_known = worker.map_or_else(
-                || label_map.is_none_or(|all| !all.members().is_empty()),
+                || label_map.is_none_or(|map| !map.members().is_empty()),
                 |name| name.text().is_some_and(is_literal),
             );
             vec![if is_known { part } else { part.with_unseen_settings(TEMPLATED_WORKER) }]
@@ -61,11 +66,15 @@ pub(super) fn read_strimzi_resource<'a>(
         }
         _ => Vec::new(),
     };
+
     // The version of a connector is that of its plugin.
-    let release = declared_release(spec, "spec.version").filter(|_| kind != "KafkaConnector");
-    for part in parts.iter_mut().filter(|part| part.metadata.release.is_none()) {
-        part.metadata.release.clone_from(&release);
+    if kind != "KafkaConnector" {
+        let release = declared_release(spec, "spec.version");
+        for part in parts.iter_mut().filter(|part| part.metadata.release.is_none()) {
+            part.metadata.release.clone_from(&release);
+        }
     }
+
     parts.retain(|part| part.count() > 0 || !part.problems.is_empty());
     parts
 }
@@ -105,11 +114,14 @@ fn read_config<'a>(
     let mut part = Part::new(Host::Strimzi.name(), reader);
     let text = |node: &'a Node<'_>| node.text().map(str::trim);
     for member in spec.get("config").into_iter().flat_map(Node::members) {
-        let field = fields.iter().find(|(_, key)| *key == member.name);
         // A connector takes its name from the resource.
-        let is_name = reader == Some(ClientKind::Connector) && member.name == "name";
+        if reader == Some(ClientKind::Connector) && member.name == "name" {
+            part.report_dropped(member);
+            continue;
+        }
+
+        let field = fields.iter().find(|(_, key)| *key == member.name);
         match field.and_then(|(field, _)| text(spec.get(field)?)) {
-            _ if is_name => part.report_dropped(member),
             // `KafkaConnectorConfiguration` drops it even if `tasksMax` is not set, which then means 1.
             None if reader == Some(ClientKind::Connector)
                 && member.name == "tasks.max"
@@ -164,12 +176,14 @@ fn read_bridge<'a>(root: &Node<'_>, spec: &'a Node<'_>, defines_resources: bool)
         ("consumer", ClientKind::Consumer, BRIDGE_CONSUMER_RESERVED),
         ("adminClient", ClientKind::Admin, BRIDGE_PRODUCER_RESERVED),
     ];
+
     let read_client = |(name, reader, reserved): (&str, ClientKind, ReservedKeys)| {
         let client = spec.get(name);
         let mut part = client.map_or_else(
             || Part::new(Host::Strimzi.name(), Some(reader)),
             |client| read_config(Some(reader), client, &reserved, &[]),
         );
+
         let is_enabled = client.and_then(|client| client.get("enabled")?.text()) != Some("false");
         let has_defaults = part.count() == 0 && is_enabled && reader != ClientKind::Admin;
         if has_defaults && spec.get("bootstrapServers").is_some() && defines_resources {
@@ -257,6 +271,7 @@ fn read_mirror_connector<'a>(mirror: &'a Node<'_>, name: &str, spec: &'a Node<'_
         "set by the Strimzi operator",
         VersionSet::ALL,
     ));
+
     match name {
         "sourceConnector" => {
             part.add_fields(
@@ -285,6 +300,7 @@ fn read_brokers<'a>(root: &'a Node<'_>, kafka: &'a Node<'_>, has_node_pools: boo
     let name = root.metadata("name").and_then(Node::text).unwrap_or_default();
     let mut part = read_config(Some(ClientKind::Broker), kafka, &BROKER_RESERVED, &[]);
     part.metadata.release = declared_release(kafka, "spec.kafka.version");
+
     // Node pools have their own replica counts. Kafka 4 always uses them.
     let is_kafka_4 = part
         .metadata
@@ -296,7 +312,8 @@ fn read_brokers<'a>(root: &'a Node<'_>, kafka: &'a Node<'_>, has_node_pools: boo
         || root.metadata("annotations").is_some_and(|annotations| {
             annotations.get("strimzi.io/node-pools").and_then(Node::text) == Some("enabled")
         });
-    let replicas = kafka.get("replicas").and_then(Node::text).filter(|_| !has_pools);
+    let replicas = if has_pools { None } else { kafka.get("replicas").and_then(Node::text) };
     part.metadata.container.nodes = replicas.and_then(|replicas| replicas.parse().ok()).unwrap_or_default();
+
     part.with_host_name(&format!("{name}-kafka-bootstrap")).with_host_name(&format!("{name}-kafka-brokers"))
 }

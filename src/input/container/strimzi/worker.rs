@@ -39,6 +39,7 @@ pub(super) fn apply_security(part: &mut Part<'_>, spec: &Node<'_>, prefixes: &[&
         (false, true) => "SSL",
         (false, false) => "PLAINTEXT",
     };
+
     let sasl = mechanism.map(|mechanism| [("sasl.mechanism", mechanism), ("sasl.jaas.config", UNKNOWN)]);
     for (key, value) in [("security.protocol", protocol)].into_iter().chain(sasl.into_iter().flatten()) {
         for prefix in prefixes {
@@ -60,17 +61,18 @@ fn override_setting(part: &mut Part<'_>, key: String, value: &'static str) {
 
 /// Adds the defaults of a `KafkaConnect`, or reports the fields that its API requires.
 pub(super) fn apply_operator_defaults(worker: &mut Part<'_>, spec: &Node<'_>, is_v1: bool) {
-    let converters =
-        ["key.converter", "value.converter"].map(|key| (key, "org.apache.kafka.connect.json.JsonConverter"));
-    let identity = IDENTITY_FIELDS.into_iter().filter(|_| !is_v1).map(|(_, key, value)| (key, value));
-    for (key, value) in identity.chain(converters) {
-        worker.add_default(FrameworkSetting::new(
-            key,
-            value,
-            FrameworkDefault::Strimzi.reason(),
-            VersionSet::ALL,
-        ));
+    let default = |key: &'static str, value: &'static str| {
+        FrameworkSetting::new(key, value, FrameworkDefault::Strimzi.reason(), VersionSet::ALL)
+    };
+    if !is_v1 {
+        for (_, key, value) in IDENTITY_FIELDS {
+            worker.add_default(default(key, value));
+        }
     }
+    for key in ["key.converter", "value.converter"] {
+        worker.add_default(default(key, "org.apache.kafka.connect.json.JsonConverter"));
+    }
+
     let missing = IDENTITY_FIELDS.into_iter().filter(|(field, ..)| is_v1 && spec.get(field).is_none());
     let (fields, keys): (Vec<String>, Vec<&str>) =
         missing.map(|(field, key, _)| (format!("spec.{field}"), key)).unzip();

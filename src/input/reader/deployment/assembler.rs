@@ -64,21 +64,25 @@ impl Assembler for Deployments {
         if !is_yaml(root) && files.file_system().is_directory(root) {
             return assemble_module(root, files);
         }
+
         let deployment = deployment(root, files);
         let Some(deployment) = &*deployment else { return Assembly::default() };
         let workloads = mounting_workloads(root, deployment.document.source(), files);
-        let (document, mut clients) =
-            bind_applications(deployment, &workloads.iter().flat_map(|one| &**one).collect::<Vec<_>>());
+        let neighbours: Vec<_> = workloads.iter().flat_map(|workload| &**workload).collect();
+        let (document, mut clients) = bind_applications(deployment, &neighbours);
+
         for client in clients.iter_mut().filter(|client| lacks_class(client) && !is_patch(root, files)) {
             client.assumes_no_other_settings |= !client.is_open();
             client
                 .layers
                 .insert(0, ClientLayer::open("the connector has no class, so another file completes it"));
         }
+
         clients.extend(unaccounted_clients(deployment, root, files));
         if file_name(root).contains("compose") && is_yaml(root) {
             report_shared_ids(&mut clients);
         }
+
         Assembly {
             clients,
             borrowed: if hocon::has_hocon_extension(root) {
@@ -119,33 +123,38 @@ fn file_roots(path: &Path, files: &Files) -> Vec<PathBuf> {
     if is_yaml(path) || yaml::looks_like_yaml(source.bytes()) || yaml::is_unnamed_yaml(&source) {
         return yaml_roots(path, &source, files);
     }
+
     let projects_with =
         |words| with_related_compose_files(compose_files_containing(words, parent(path), files), files);
-    let mut roots = match name {
-        ".env" => projects_with(&["services:", "include:"]),
-        _ if name.contains("Dockerfile") => projects_with(&["build:"]),
-        _ if env::is_env_file_name(name) || source.contains_any(VARIABLE_MARKERS) || !is_candidate(name) => {
-            projects_with(&["env_file", "extends"])
-        }
-        _ => Vec::new(),
+    let mut roots = if name == ".env" {
+        projects_with(&["services:", "include:"])
+    } else if name.contains("Dockerfile") {
+        projects_with(&["build:"])
+    } else if env::is_env_file_name(name) || source.contains_any(VARIABLE_MARKERS) || !is_candidate(name) {
+        projects_with(&["env_file", "extends"])
+    } else {
+        Vec::new()
     };
+
     if hocon::has_hocon_extension(path) {
         roots.extend(with_includers(vec![path.to_owned()], |path| hocon::find_includers(path, files)));
     }
-    roots.extend(is_script(path).then(|| path.to_owned()));
+    if is_script(path) {
+        roots.push(path.to_owned());
+    }
     roots
 }
 
 /// Extends `pending` with every file that includes one of them, directly or indirectly.
 fn with_includers(mut pending: Vec<PathBuf>, includers: impl Fn(&Path) -> Vec<PathBuf>) -> Vec<PathBuf> {
-    let mut found = BTreeSet::new();
+    let mut visited = BTreeSet::new();
     while let Some(path) = pending.pop() {
-        if !found.contains(&path) {
+        if !visited.contains(&path) {
             pending.extend(includers(&path));
-            found.insert(path);
+            visited.insert(path);
         }
     }
-    found.into_iter().collect()
+    visited.into_iter().collect()
 }
 
 fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
@@ -157,6 +166,7 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
         roots.push(path.to_owned());
         return with_related_compose_files(roots, files);
     }
+
     let directory = || Directory::of(parent(path), files);
     let mut roots = if defines_variables(source) { directory().workloads.clone() } else { Vec::new() };
     if has_connect_cluster(source) {
@@ -164,14 +174,17 @@ fn yaml_roots(path: &Path, source: &Source, files: &Files) -> Vec<PathBuf> {
             directory().connect_clusters.iter().map(|(other, _)| other.clone()).filter(|other| other != path),
         );
     }
-    let is_root = source.contains_any(YAML_MARKERS)
-        || source.contains_any(VARIABLE_MARKERS)
-        || imports_variables(source) && !directory().workloads.is_empty()
-        || mounts_files(source) && directory().workloads.iter().any(|workload| workload == path)
-        || has_containers(source)
-            && has_modules(parent(path), files)
-            && !linked_modules(path, files).is_empty();
-    roots.extend(is_root.then(|| path.to_owned()));
+
+    let has_markers = source.contains_any(YAML_MARKERS) || source.contains_any(VARIABLE_MARKERS);
+    let may_import_settings = || imports_variables(source) && !directory().workloads.is_empty();
+    let may_mount_settings =
+        || mounts_files(source) && directory().workloads.iter().any(|workload| workload == path);
+    let may_run_module = || {
+        has_containers(source) && has_modules(parent(path), files) && !linked_modules(path, files).is_empty()
+    };
+    if has_markers || may_import_settings() || may_mount_settings() || may_run_module() {
+        roots.push(path.to_owned());
+    }
     roots
 }
 

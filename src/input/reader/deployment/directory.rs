@@ -79,23 +79,27 @@ impl Directory {
                     .connect_clusters
                     .extend(clusters.into_iter().flatten().map(|cluster| (entry.path.clone(), cluster)));
             }
+
             if source.contains_any(&["--override"]) {
                 let mounts = yaml::inspect(&source, |documents, _| mounted_config_map_overrides(documents));
                 for mount in mounts.into_iter().flatten().filter(|(_, keys)| !keys.is_empty()) {
                     directory.overridden_mounts.entry(mount.0.id.clone()).or_default().push(mount);
                 }
             }
+
             if is_compose(&source) {
                 directory.compose_files.push((entry.path.clone(), source));
             } else if imports_variables(&source) || defines_variables(&source) || mounts_files(&source) {
                 manifests.push((entry.path.clone(), source));
             }
         }
+
         // A module's container is only known to get no client settings if its mounted files are read.
         let is_for_module = |source: &Source| defines_variables(source) && has_modules(path, files);
         let has_files = manifests.iter().any(|(_, source)| has_client_file(source) || is_for_module(source));
-        let is_workload = |source: &Source| imports_variables(source) || has_files && mounts_files(source);
+        let is_workload = |source: &Source| imports_variables(source) || (has_files && mounts_files(source));
         manifests.retain(|(_, source)| is_workload(source) || defines_variables(source));
+
         let sources = || manifests.iter().map(|(_, source)| source);
         // A variable of any name may fill a placeholder of a module.
         if sources().any(is_workload)
@@ -117,7 +121,9 @@ impl Directory {
                 for (resource, image) in env_from_references(documents) {
                     self.consumers.entry(resource.id.clone()).or_default().push((resource, image));
                 }
-                self.workloads.extend(is_workload(&source).then_some(path));
+                if is_workload(&source) {
+                    self.workloads.push(path);
+                }
             });
         }
         self.variable_sources = Arc::new(sources);
@@ -155,8 +161,9 @@ pub(super) fn nearby_directories(directory: &Path, files: &Files) -> Arc<NearbyD
         let is_repository = files.file_system().is_repository(top);
         let is_inside = |path: &Path| {
             let name = files.name(path);
-            is_repository || !name.starts_with("..") && Path::new(&name).is_relative()
+            is_repository || (!name.starts_with("..") && Path::new(&name).is_relative())
         };
+
         let mut groups = Vec::new();
         for (level, parent) in files.ancestors(directory).take(MAX_LEVELS).enumerate() {
             if level > 1 && !is_inside(parent) {
@@ -179,14 +186,14 @@ pub(super) struct NearbyDirectories(pub(super) Vec<Vec<PathBuf>>);
 
 /// Returns the Compose files near `directory` that contain any of `words`.
 pub(super) fn compose_files_containing(words: &[&str], directory: &Path, files: &Files) -> Vec<PathBuf> {
-    let mut found = Vec::new();
+    let mut paths = Vec::new();
     for directory in
         nearby_directories(directory, files).0.iter().flatten().map(|path| Directory::of(path, files))
     {
         let matching = directory.compose_files.iter().filter(|(_, source)| source.contains_any(words));
-        found.extend(matching.map(|(path, _)| path.clone()));
+        paths.extend(matching.map(|(path, _)| path.clone()));
     }
-    found
+    paths
 }
 
 pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
@@ -196,7 +203,7 @@ pub(super) fn scan(path: &Path, files: &Files) -> Option<Source> {
 pub(crate) fn is_compose(source: &Source) -> bool {
     source.bytes().starts_with(b"services:")
         || source.contains_any(&["\nservices:", "\u{feff}services:"])
-        || source.file_name().contains("compose") && source.contains_any(&["include:"])
+        || (source.file_name().contains("compose") && source.contains_any(&["include:"]))
 }
 
 /// Whether a file may have a Kubernetes workload.

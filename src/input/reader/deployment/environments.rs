@@ -54,15 +54,17 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
             );
             gaps.extend(scan(&path, files).map(|source| (source, gap)));
         }
+
         let Some(deployment) = &*deployment(&path, files) else { continue };
-        for (&index, link) in
-            deployment.modules.iter().filter(|(_, link)| link.modules.iter().any(|one| one == module))
-        {
+        let links =
+            deployment.modules.iter().filter(|(_, link)| link.modules.iter().any(|linked| linked == module));
+        for (&index, link) in links {
             let container = as_application(&deployment.clients[index], index);
             if !is_followed(link, &path, files) {
                 borrowed.push(container.file);
                 continue;
             }
+
             let environment = ModuleEnvironment::new(container, link, module, files);
             if let Some(application) = &environment.application {
                 #[cfg(feature = "tree-sitter")]
@@ -87,6 +89,7 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
             environments.push(environment);
         }
     }
+
     report_shared_ids(&mut clients);
     #[cfg(feature = "tree-sitter")]
     clients.extend(clients_in_code(module, &environments, files));
@@ -99,16 +102,16 @@ pub(crate) fn containers_running(path: &Path, files: &Files) -> Arc<[ContainerId
     struct Containers(Arc<[ContainerId]>);
     let Some(module) = configured_module(path, files) else { return Arc::default() };
     let find = || {
-        let mut found = Vec::new();
+        let mut ids = Vec::new();
         for path in manifests(&module, files).iter().filter(|path| !files.project().is_excluded_or_test(path))
         {
             let Some(deployment) = &*deployment(path, files) else { continue };
             let links = deployment.modules.iter();
             let links =
                 links.filter(|(_, link)| link.modules.contains(&module) && is_followed(link, path, files));
-            found.extend(links.filter_map(|(index, _)| deployment.clients[*index].container_id()));
+            ids.extend(links.filter_map(|(index, _)| deployment.clients[*index].container_id()));
         }
-        Containers(found.into())
+        Containers(ids.into())
     };
     Arc::clone(&files.cached(&module, find).0)
 }
@@ -123,8 +126,9 @@ fn is_followed(link: &ModuleLink, manifest: &Path, files: &Files) -> bool {
 fn clients_in_code(module: &Path, environments: &[ModuleEnvironment], files: &Files) -> Vec<LayeredClient> {
     // Skip excluded and test manifests here. These clients are listed under their source files, so the manifest's
     // exclusion would not apply to them later.
-    let is_checked =
-        |one: &&ModuleEnvironment| !files.project().is_excluded_or_test(&files.path(&one.container.file));
+    let is_checked = |environment: &&ModuleEnvironment| {
+        !files.project().is_excluded_or_test(&files.path(&environment.container.file))
+    };
     let environments: Vec<_> = environments.iter().filter(is_checked).collect();
     let roots = match environments.first() {
         None => Vec::new(),
@@ -142,21 +146,30 @@ pub(super) fn unaccounted_clients(
     manifest: &Path,
     files: &Files,
 ) -> Vec<LayeredClient> {
-    let clients = deployment.modules.iter().filter_map(|(&index, link)| {
+    let mut unaccounted = Vec::new();
+    for (&index, link) in &deployment.modules {
         let container = as_application(&deployment.clients[index], index);
         let module = &link.modules[0];
-        let mut clients = Some(environment_clients(&container)).filter(|clients| !clients.is_empty())?;
+        let mut clients = environment_clients(&container);
+        if clients.is_empty() {
+            continue;
+        }
+
         let is_accounted = link.is_certain
             && is_followed(link, manifest, files)
             && manifests(module, files).contains(manifest)
             && ModuleEnvironment::binds_variables(&container, module, files);
+        if is_accounted {
+            continue;
+        }
+
         // Depend on the module's files, because a value pinned there must not override one of these variables.
-        for client in clients.iter_mut().filter(|_| !is_accounted) {
+        for client in &mut clients {
             client.depends_on.extend(ModuleEnvironment::application_files(module, files));
         }
-        (!is_accounted).then_some(clients)
-    });
-    clients.flatten().collect()
+        unaccounted.append(&mut clients);
+    }
+    unaccounted
 }
 
 /// Returns the files whose containers may run a module. A JVM module that does not use Kafka has none.
@@ -169,6 +182,7 @@ fn manifests(module: &Path, files: &Files) -> BTreeSet<PathBuf> {
     if !may_have_clients {
         return BTreeSet::new();
     }
+
     let tree = ProjectTree::around(module, files);
     let index = files.cached(&tree.root, || {
         let mut index = HashMap::<_, BTreeSet<_>>::new();
@@ -179,21 +193,23 @@ fn manifests(module: &Path, files: &Files) -> BTreeSet<PathBuf> {
         }
         Manifests(index)
     });
-    let mut found = index.0.get(module).cloned().unwrap_or_default();
+
+    let mut paths = index.0.get(module).cloned().unwrap_or_default();
     if tree.root == module || tree.modules.is_empty() {
         // Outside a repository, the project may extend above the working directory.
-        found.extend(compose_files_containing(&["build:", "include:"], module, files));
+        paths.extend(compose_files_containing(&["build:", "include:"], module, files));
     }
-    found
+    paths
 }
 
 /// Returns the modules that the containers of a file may run.
 pub(crate) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
     let deployment = deployment(manifest, files);
-    let links = deployment.iter().flat_map(|found| found.modules.values());
+    let links = deployment.iter().flat_map(|deployment| deployment.modules.values());
     let mut modules: Vec<_> = links.flat_map(|link| link.modules.clone()).collect();
     if has_syntax_error(manifest, files)
-        && let Some((source, directory)) = scan(manifest, files).zip(manifest.parent())
+        && let Some(source) = scan(manifest, files)
+        && let Some(directory) = manifest.parent()
     {
         // The syntax error may hide the line that links a container to its module.
         let may_run =
@@ -207,7 +223,7 @@ pub(crate) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
 fn has_syntax_error(manifest: &Path, files: &Files) -> bool {
     struct IsInvalid(bool);
     let probe = || {
-        deployment(manifest, files).iter().all(|found| found.document.has_parse_error())
+        deployment(manifest, files).iter().all(|deployment| deployment.document.has_parse_error())
             && files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
             && scan(manifest, files).is_some_and(|source| {
                 (is_compose(&source) || has_containers(&source)) && yaml::is_invalid_manifest(&source)
@@ -235,23 +251,25 @@ pub(crate) fn linked_variables(
     /// The name and the module of each variable, by file and line.
     #[derive(Default)]
     struct Variables(HashMap<(PathBuf, usize), Vec<(String, PathBuf)>>);
+
     let tree = ProjectTree::around(directory, files);
     let index = files.cached(&tree.root, || {
-        let mut found = Variables::default();
+        let mut variables = Variables::default();
         for path in container_files(&tree, files).filter(|path| !files.project().is_excluded_or_test(path)) {
             let Some(deployment) = &*deployment(path, files) else { continue };
-            for (index, link) in deployment.modules.iter().filter(|(_, link)| is_followed(link, path, files))
-            {
+
+            let links = deployment.modules.iter().filter(|(_, link)| is_followed(link, path, files));
+            for (index, link) in links {
                 for variable in deployment.clients[*index].settings() {
                     for at in definitions(variable) {
-                        let known = found.0.entry((files.path(&at.source), at.line())).or_default();
-                        known
+                        let on_line = variables.0.entry((files.path(&at.source), at.line())).or_default();
+                        on_line
                             .extend(link.modules.iter().map(|module| (variable.key.clone(), module.clone())));
                     }
                 }
             }
         }
-        found
+        variables
     });
     index.0.get(&(file.into(), line)).cloned().unwrap_or_default()
 }

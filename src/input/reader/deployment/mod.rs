@@ -1,4 +1,8 @@
 //! The assemblers for deployment files: Compose projects, Kubernetes manifests, templates, scripts and HOCON.
+//!
+//! The input is a deployment file and the files near it. The output is the clients of its containers, and the links
+//! between connectors and their workers. Read `assembler.rs` first. `environments.rs` assembles a build module in each
+//! container that runs it.
 
 mod assembler;
 mod directory;

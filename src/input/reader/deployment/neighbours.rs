@@ -80,7 +80,10 @@ impl<'a> DeploymentNeighbours<'a> {
     fn find_extended_services(&self) -> HashSet<String> {
         let mut names = HashSet::new();
         for path in compose_files_containing(&["extends"], self.directory(), self.files) {
-            let Some(file) = self.compose_file(&path).filter(|_| path != self.path) else { continue };
+            let Some(file) = self.compose_file(&path) else { continue };
+            if path == self.path {
+                continue;
+            }
             names.extend(
                 file.extended_services()
                     .filter(|(file, _)| file == self.path)
@@ -123,9 +126,8 @@ impl Neighbours for DeploymentNeighbours<'_> {
             // An override that is invalid YAML cannot be checked as part of its base file, so it gets no base.
             self.compose_file(self.path).and(self.compose_file(&base)).map(Companion::Base)
         } else {
-            self.compose_file(&base)
-                .filter(|_| file_name(self.path).contains("compose"))
-                .map(Companion::PossibleBase)
+            let base_file = self.compose_file(&base)?;
+            file_name(self.path).contains("compose").then_some(Companion::PossibleBase(base_file))
         }
     }
 
@@ -167,8 +169,8 @@ impl Neighbours for DeploymentNeighbours<'_> {
         let tree = ProjectTree::around(self.directory(), self.files);
         let merging = self.files.cached(&tree.root, || {
             let mut sources = VariableSources::default();
-            let all = tree.yaml_files.iter().filter_map(|path| self.files.scan(path).ok());
-            for source in all
+            let yaml_files = tree.yaml_files.iter().filter_map(|path| self.files.scan(path).ok());
+            for source in yaml_files
                 .filter(|source| source.contains_any(&["creationPolicy"]) && source.contains_any(&["Merge"]))
             {
                 yaml::inspect(&source, |documents, _| sources.add(documents, None));
@@ -220,7 +222,7 @@ impl Neighbours for DeploymentNeighbours<'_> {
 /// unless its name shows that it is a credential or an address.
 fn may_configure_client(key: &EnvVar) -> bool {
     let is_credential = is_secret_key(&key.name) || mentions(&key.name, "user cert token key");
-    is_setting_name(&key.name) && !is_credential
-        || mentions(&key.name, "application profile java jvm")
-        || key.value.is_none() && !is_credential && !is_address_name(&key.name)
+    let is_setting = is_setting_name(&key.name) && !is_credential;
+    let may_fill_placeholder = || key.value.is_none() && !is_credential && !is_address_name(&key.name);
+    is_setting || mentions(&key.name, "application profile java jvm") || may_fill_placeholder()
 }

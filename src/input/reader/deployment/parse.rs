@@ -30,5 +30,5 @@ pub(super) fn deployment(path: &Path, files: &Files) -> Arc<Option<Deployment>> 
 }
 
 pub(super) fn is_script(path: &Path) -> bool {
-    ["sh", "bash", "zsh"].iter().any(|known| extension(path).eq_ignore_ascii_case(known))
+    ["sh", "bash", "zsh"].iter().any(|shell| extension(path).eq_ignore_ascii_case(shell))
 }

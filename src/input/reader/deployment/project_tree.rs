@@ -30,7 +30,9 @@ impl ProjectTree {
                 tree.yaml_files.extend(
                     entries.iter().filter(|entry| may_be_manifest(entry)).map(|entry| entry.path.clone()),
                 );
-                tree.modules.extend(is_runnable(&directory, files).then_some(directory));
+                if is_runnable(&directory, files) {
+                    tree.modules.push(directory);
+                }
             }
             tree
         })

@@ -92,17 +92,21 @@ struct ConnectMember {
 
 impl ConnectMember {
     fn of(part: &Document, cluster: Option<(String, String)>) -> Option<Self> {
+        if part.client().is_some_and(|client| client.is_unused) {
+            return None;
+        }
+
         let has = |key: &&str| part.last(key).is_some();
         let worker_keys =
             ["offset.storage.topic", "offset.storage.file.filename", "key.converter", POLICIES[0]];
         let is_worker = match part.client_kind() {
-            _ if part.client().is_some_and(|client| client.is_unused) => return None,
             Some(ClientKind::Worker) => true,
             Some(ClientKind::Connector) => false,
             None if has(&"connector.class") => false,
             None | Some(ClientKind::LikelyWorker) if worker_keys.iter().any(has) => true,
             _ => return None,
         };
+
         Some(Self {
             is_worker,
             anchor: part.entries().next()?.into(),
@@ -126,29 +130,32 @@ impl ConnectMember {
 /// policies differ, because it is unknown which applies.
 fn worker_of(connector: &ConnectMember, directory: &Path, files: &Files) -> Option<FileSpan> {
     for group in nearby_directories(directory, files).0.iter().take(2 * MAX_LEVELS) {
-        let found: Vec<_> = group.iter().map(|directory| workers_in(directory, files)).collect();
+        let on_disk: Vec<_> = group.iter().map(|directory| workers_in(directory, files)).collect();
         let rendered = group
             .iter()
             .flat_map(|directory| files.project().rendered_from(directory, &connector.anchor.source));
         let rendered = rendered.filter(|source| source.contains_any(WORKER_MARKERS));
         let rendered: Vec<_> =
             rendered.flat_map(|source| members_in_file(&files.path(&source), files).to_vec()).collect();
-        let candidates = found
+        let candidates = on_disk
             .iter()
             .flat_map(|workers| &workers.0)
             .chain(&rendered)
             .filter(|worker| worker.is_worker && worker.can_run(connector));
+
         let distance = |worker: &ConnectMember| {
             (worker.anchor.source.name() != connector.anchor.source.name(), worker.is_env_file)
         };
         let Some(least) = candidates.clone().map(distance).min() else { continue };
         let mut nearest = candidates.filter(|worker| distance(worker) == least);
         let newest = nearest.clone().max_by_key(|worker| worker.release)?;
+
         // Workers that are rendered from the same file may differ here, because the engine compares their
         // environments later.
         let origin = |worker: &ConnectMember| files.project().origin_of(&worker.anchor.source);
         let agrees = |worker: &ConnectMember| {
-            worker.policies == newest.policies || origin(worker).is_some() && origin(worker) == origin(newest)
+            worker.policies == newest.policies
+                || (origin(worker).is_some() && origin(worker) == origin(newest))
         };
         return nearest.all(agrees).then(|| newest.anchor.clone());
     }
