@@ -62,7 +62,8 @@ pub(crate) fn declares_import(import: &str, directory: &Path, files: &Files) -> 
     // An import continues with a class, a member or a function. Only a class has a capital.
     let end = import.match_indices('.').find(|(at, _)| import[at + 1..].starts_with(char::is_uppercase));
     let package = end.map_or(import, |(at, _)| &import[..at]);
-    let parent = package.rsplit_once('.').filter(|_| end.is_none()).map(|(parent, _)| parent);
+    let parent = if end.is_none() { package.rsplit_once('.').map(|(parent, _)| parent) } else { None };
+
     let index = BuildIndex::for_root(search_root(directory, files), files);
     [Some(package), parent.filter(|parent| parent.contains("afka") || !package.ends_with("kafka"))]
         .into_iter()
@@ -81,10 +82,11 @@ impl ModuleListing {
         let mut sources = Vec::new();
         for directory in Walk::unlimited(root, files, enters) {
             let entries = files.list(&directory);
-            let own = entries.iter().filter(|entry| entry.kind == FileKind::File);
-            sources.extend(own.filter_map(|entry| SourceFile::read(&entry.path, root, files)));
+            let regular_files = entries.iter().filter(|entry| entry.kind == FileKind::File);
+            sources.extend(regular_files.filter_map(|entry| SourceFile::read(&entry.path, root, files)));
         }
         sources.sort_by(|a, b| a.source.name().cmp(b.source.name()));
+
         let has_marker = sources.iter().any(|file| file.has_marker);
         let mentions_kafka = has_marker
             || sources.iter().any(|file| file.source.contains_any(&["afka", "reactive.messaging"]));
@@ -92,6 +94,7 @@ impl ModuleListing {
             && sources
                 .iter()
                 .any(|file| !file.is_test && file.source.contains_any(&["@SpringBootApplication"]));
+
         let entries = sources.into_iter().map(|file| IndexedFile::new(file, mentions_kafka)).collect();
         Self { root: root.into(), entries, has_marker, mentions_kafka, is_spring_application }
     }
@@ -103,7 +106,8 @@ impl ModuleListing {
             let libraries = &Dependencies::transitive(module, files).modules;
             libraries.iter().any(|library| Self::for_root(&library.join("src"), files).mentions_kafka)
         };
-        self.mentions_kafka || self.is_spring_application && self.root.parent().is_some_and(has_kafka_library)
+        self.mentions_kafka
+            || (self.is_spring_application && self.root.parent().is_some_and(has_kafka_library))
     }
 
     /// Returns the source file for `entry`, reading it on first use. The file and its IR are shared by all
@@ -156,7 +160,9 @@ impl BuildIndex {
         let visited = walk.by_ref().take(if is_project { usize::MAX } else { MAX_DIRECTORIES_WITHOUT_BUILD });
         let modules: Vec<_> =
             visited.filter(has_code).map(|directory| ModuleListing::for_root(&directory, files)).collect();
-        let (mut packages, mut importers) = <(HashMap<_, Vec<_>>, HashMap<_, Vec<_>>)>::default();
+
+        let mut packages = HashMap::<_, Vec<_>>::default();
+        let mut importers = HashMap::<_, Vec<_>>::default();
         for (module, listing) in (0..).zip(&modules) {
             for (file, entry) in (0..).zip(&listing.entries) {
                 for name in &entry.imports {
@@ -192,10 +198,10 @@ impl BuildIndex {
     }
 
     pub(super) fn files_with_extension(&self, extension: &OsStr) -> Vec<IndexedFileId> {
-        let all = (0..).zip(&self.modules).flat_map(|(module, listing)| {
+        let entries = (0..).zip(&self.modules).flat_map(|(module, listing)| {
             (0..).zip(&listing.entries).map(move |(file, entry)| ((module, file), entry))
         });
-        all.filter(|(_, entry)| entry.path.extension() == Some(extension)).map(|(id, _)| id).collect()
+        entries.filter(|(_, entry)| entry.path.extension() == Some(extension)).map(|(id, _)| id).collect()
     }
 
     pub(super) fn module(&self, (module, _): IndexedFileId) -> &ModuleListing {

@@ -14,12 +14,16 @@ use crate::{
 pub(crate) fn factory_callers(client: &LayeredClient, files: &Files) -> Vec<PathBuf> {
     struct Importers(Vec<SourceFile>);
     let Some(call) = &client.call else { return Vec::new() };
-    let provider = client.variable.as_ref().filter(|_| call.caller.is_empty()).unwrap_or(&call.caller);
+    let provider = match &client.variable {
+        Some(variable) if call.caller.is_empty() => variable,
+        _ => &call.caller,
+    };
     // Constructors are called by the name of their class.
     let names: Vec<_> = provider.split('.').filter(|name| name.starts_with(char::is_alphabetic)).collect();
     if names.last().is_none_or(|name| *name == "main") {
         return Vec::new();
     }
+
     let path = files.path(&client.file);
     let importers = files.cached(&path, || Importers(importers(&path, files).unwrap_or_default()));
     let callers = importers.0.iter().filter(|file| names.iter().all(|name| file.mentions(name, |_| true)));
@@ -30,10 +34,11 @@ fn importers(path: &Path, files: &Files) -> Option<Vec<SourceFile>> {
     let directory = path.parent()?;
     let stem = path.file_stem()?.to_str()?;
     let module = Module::read(source_root(directory, files), files);
-    let own = module.sources.iter().find(|file| file.path == path)?;
-    let dialect = &own.front_end.dialect;
+    let factory_file = module.sources.iter().find(|file| file.path == path)?;
+    let dialect = &factory_file.front_end.dialect;
     let folder = file_name(directory);
-    let package = if dialect.is_jvm { own.package() } else { folder.to_owned() };
+    let package = if dialect.is_jvm { factory_file.package() } else { folder.to_owned() };
+
     let imports = |file: &&SourceFile| {
         if file.path.parent() == Some(directory) {
             return dialect.name == "go" || file.mentions(stem, |_| true);
@@ -44,13 +49,10 @@ fn importers(path: &Path, files: &Files) -> Option<Vec<SourceFile>> {
         file.source.contains_any(&[package.as_str()])
             && copies.find(|copy| files.file_system().is_file(copy)).is_none_or(|copy| copy == path)
     };
+
     let outside = module.importers(path, &package, &[stem]);
-    let all =
+    let candidates =
         module.sources.iter().chain(outside.into_iter().filter_map(|id| module.build().file(id, files)));
-    Some(
-        all.filter(|file| !file.is_test && file.path != path)
-            .filter(imports)
-            .map(SourceFile::detached_copy)
-            .collect(),
-    )
+    let importers = candidates.filter(|file| !file.is_test && file.path != path).filter(imports);
+    Some(importers.map(SourceFile::detached_copy).collect())
 }

@@ -53,8 +53,8 @@ pub(super) fn constant(path: &str) -> Option<LibraryConstant> {
 pub(super) fn names_of(key: &str) -> impl Iterator<Item = &'static str> {
     let holds_key =
         move |constant: &LibraryConstant| matches!(constant, LibraryConstant::String(text) if *text == key);
-    let all = CLASSES.values().flatten().filter(|(_, constant)| holds_key(constant));
-    sorted_unique(all.map(|(name, _)| *name)).into_iter()
+    let constants = CLASSES.values().flatten().filter(|(_, constant)| holds_key(constant));
+    sorted_unique(constants.map(|(name, _)| *name)).into_iter()
 }
 
 /// Returns the qualified names of the classes that have constants.

@@ -142,6 +142,7 @@ impl Expr {
     pub(crate) fn binary(self, operator: &str, right: Self) -> Self {
         let span = self.span.cover(right.span);
         let operator = match operator {
+            // The IR has no logical or negated operators, so these become conditionals.
             "&&" => return self.if_else(right, Self::boolean(false, span)),
             "||" => return self.if_else(Self::boolean(true, span), right),
             "!=" => return self.binary("==", right).negated(),

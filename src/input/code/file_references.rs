@@ -41,8 +41,8 @@ impl FileReferences {
                 BuildIndex::for_root(root, files).files_in_kafka_modules(files).filter(|file| !file.is_test)
             {
                 for written in quoted_paths(file.source.bytes()) {
-                    let known = by_name.entry(file_name(Path::new(&written)).into()).or_default();
-                    known.push(FileReference { from: file.path.clone(), written });
+                    let references = by_name.entry(file_name(Path::new(&written)).into()).or_default();
+                    references.push(FileReference { from: file.path.clone(), written });
                 }
             }
             Self(by_name)
@@ -81,8 +81,10 @@ pub(crate) fn main_code_contains(module: &Path, words: &[&str], files: &Files) -
 /// Code that also has Kafka's name for the key hands the value to a client. That counts only if the placeholder
 /// `is_followed` to that client, because otherwise only the file shows the value.
 pub(crate) fn has_placeholder_in_code(resources: &Path, key: &str, is_followed: bool, files: &Files) -> bool {
-    let module = resources.ancestors().nth(3).filter(|_| resources.ends_with(MAIN_RESOURCES));
-    let Some(module) = module else { return false };
+    if !resources.ends_with(MAIN_RESOURCES) {
+        return false;
+    }
+    let Some(module) = resources.ancestors().nth(3) else { return false };
 
     let literal = format!("\"{key}\"");
     let mut names: Vec<&str> = constants::names_of(key).collect();

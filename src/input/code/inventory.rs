@@ -60,45 +60,54 @@ fn find_setting_writes(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> 
             tracked_keys().flat_map(|key| SEPARATORS.map(|separator| key.replace('.', separator)));
         AhoCorasick::builder().ascii_case_insensitive(true).build(spellings).ok()
     });
+
     let text = unit.source.bytes();
     let mentions_kafka = LazyCell::new(|| unit.source.contains_any(&["afka"]));
-    let site = |found: aho_corasick::Match| {
-        let key = tracked_keys().nth(found.pattern().as_usize() / SEPARATORS.len())?;
+    let site = |spelling: aho_corasick::Match| {
+        let key = tracked_keys().nth(spelling.pattern().as_usize() / SEPARATORS.len())?;
+        let has_separators = spelling.len() == key.len();
+
+        // Widen the match to its prefix and to the suffix of a constant.
         let is_part = |byte: &&u8| is_word_byte(**byte) || b".-".contains(byte);
-        let start = found.start() - text[..found.start()].iter().rev().take(256).take_while(is_part).count();
-        let is_constant = text[found.end()..].starts_with(b"_CONFIG");
-        let end = found.end() + if is_constant { "_CONFIG".len() } else { 0 };
-        let prefix = str::from_utf8(&text[start..found.start()]).ok()?;
-        if text.get(end).is_some_and(|next| is_word_byte(*next))
-            || !prefix.is_empty() && !prefix.ends_with('.')
-        {
+        let prefix_length = text[..spelling.start()].iter().rev().take(256).take_while(is_part).count();
+        let start = spelling.start() - prefix_length;
+        let is_constant = text[spelling.end()..].starts_with(b"_CONFIG");
+        let end = spelling.end() + if is_constant { "_CONFIG".len() } else { 0 };
+        let prefix = str::from_utf8(&text[start..spelling.start()]).ok()?;
+
+        let starts_inside_word = !prefix.is_empty() && !prefix.ends_with('.');
+        let ends_inside_word = text.get(end).is_some_and(|next| is_word_byte(*next));
+        if starts_inside_word || ends_inside_word {
             return None;
         }
-        let word = Word::from_span(text, Span::new(found.start(), end), roots)?;
+        let word = Word::from_span(text, Span::new(spelling.start(), end), roots)?;
+
         // After a syntax error, a string may not be parsed as one.
         let is_quoted = start > 0 && text[start - 1] == b'"' && text[end..].starts_with(b"\",");
         let is_write = if is_quoted && word.nodes.iter().take(4).any(Node::has_error) {
-            found.len() == key.len()
+            has_separators
         } else if !word.is_code() {
-            found.len() == key.len()
+            has_separators
                 && (prefix.is_empty() || is_kafka_prefix(prefix))
-                && text[found.start()].is_ascii_lowercase()
+                && text[spelling.start()].is_ascii_lowercase()
                 && word.is_string_key(start, unit.dialect.name)
-        } else if is_constant || text[found.start()..].starts_with(b"MAX_IN") {
-            let is_write = found.len() == key.len()
+        } else if is_constant || text[spelling.start()..].starts_with(b"MAX_IN") {
+            let is_write = has_separators
                 && word.has_value(end, unit.dialect.name)
                 && !(prefix.is_empty() && is_value_constant(unit, &text[start..end], key));
             return is_write.then(|| word.site(Some(key)));
         } else if !*mentions_kafka || !word.may_name_setting(key) {
             false
         } else if word.is_named_argument() {
-            is_delivery_key(key) || found.len() == key.len()
+            is_delivery_key(key) || has_separators
         } else {
             return word.variable_site(key);
         };
+
         // Many libraries have a setting of this name.
         (is_write && (key != "retries" || word.context_contains("ootstrap"))).then(|| word.site(Some(key)))
     };
+
     SPELLINGS.iter().flat_map(|spellings| spellings.find_iter(text)).filter_map(site).collect()
 }
 
@@ -123,20 +132,25 @@ fn typed_library_sites(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Site> 
         let word = Word::from_span(text, Span::new(at, at + word.trim_end_matches(['(', '{']).len()), roots)?;
         word.is_code().then(|| word.site(key))
     };
-    for (import, (library, _)) in
-        unit.imports.iter().filter_map(|import| Some((import, unit.dialect.typed_library(&import.path)?)))
-    {
+
+    for import in &unit.imports {
+        let Some((library, _)) = unit.dialect.typed_library(&import.path) else { continue };
         for word in library.unread {
             sites.extend(memmem::find_iter(text, word).filter_map(|at| site(at, word, None)));
         }
+
+        // An option is set by a call such as `kgo.RequiredAcks(…)`, and a field by `=` or `:`.
         for key in library.keys().map(KeyId::name).filter(|key| is_delivery_key(key)) {
             let (word, follower) = match (&import.alias, library.option_types) {
                 (Some(alias), [_, ..]) => (format!("{alias}.{key}"), &b"("[..]),
                 _ => (key.to_owned(), &b"=:"[..]),
             };
             let is_write = |at: &usize| {
-                !text[..*at].last().is_some_and(|before| is_word_byte(*before))
-                    && matches!(text[at + word.len()..].trim_ascii_start(), [next, after, ..] if follower.contains(next) && *after != b'=')
+                if text[..*at].last().is_some_and(|before| is_word_byte(*before)) {
+                    return false;
+                }
+                let rest = text[at + word.len()..].trim_ascii_start();
+                matches!(rest, [next, after, ..] if follower.contains(next) && *after != b'=')
             };
             sites.extend(
                 memmem::find_iter(text, &word).filter(is_write).filter_map(|at| site(at, &word, Some(key))),
@@ -156,12 +170,16 @@ fn unlowered_constructions(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Si
         let mut rests = unit.imports.iter().filter_map(|import| path.strip_prefix(&*import.path));
         rests.any(|rest| rest.is_empty() || rest.starts_with('.'))
     };
+
     let mut sites = Vec::new();
     for path in targets.flat_map(|target| target.paths).filter(is_imported) {
+        // A factory method is searched for together with its class, as in `Admin.create`.
         let name = simple_name(path);
         let is_factory = name.starts_with(char::is_lowercase);
         let start = if is_factory { path[..path.len() - name.len() - 1].rfind('.') } else { path.rfind('.') };
         let spelling = &path[start.map_or(0, |dot| dot + 1)..];
+
+        // The IR is searched at most once, and only if the text has a candidate.
         let parts = unit.all_classes().flat_map(|class| class.expressions()).flat_map(Expr::descendants);
         let lowered = parts.filter(|part| match &part.kind {
             ExprKind::Call(callee, _) => callee.last_name().is_some_and(|last| **last == *name),
@@ -172,19 +190,23 @@ fn unlowered_constructions(unit: &CompilationUnit, roots: &[Node<'_>]) -> Vec<Si
         });
         let mut lowered = Some(lowered);
         let mut calls = Vec::new();
+
         for at in memmem::find_iter(text, spelling) {
             let before = &text[..at];
             let end = at + spelling.len();
             let is_declared = ["class", "def", "fun", "func"]
                 .iter()
                 .any(|word| before.trim_ascii_end().ends_with(word.as_bytes()));
+            let is_inside_word =
+                before.last().into_iter().chain(text.get(end)).any(|byte| is_word_byte(*byte));
             if is_declared
-                || before.last().into_iter().chain(text.get(end)).any(|byte| is_word_byte(*byte))
-                || unit.dialect.name == "go" && !before.ends_with(b".")
-                || unit.dialect.is_jvm && !has_arguments(&text[end..])
+                || is_inside_word
+                || (unit.dialect.name == "go" && !before.ends_with(b"."))
+                || (unit.dialect.is_jvm && !has_arguments(&text[end..]))
             {
                 continue;
             }
+
             calls.extend(lowered.take().into_iter().flatten().map(|call| call.span));
             if !calls.iter().any(|call| call.contains(end - 1)) {
                 let word = Word::from_span(text, Span::new(end - name.len(), end), roots)
@@ -257,7 +279,7 @@ impl<'a> Word<'a> {
         // A constant may hold the key itself, and a number named `acks` may be a counter.
         let is_value = |word: &str| memmem::find(&value, word.as_bytes()).is_none();
         let is_setting = match key {
-            "acks" => value == b"-1" || is_text && is_value("ack"),
+            "acks" => value == b"-1" || (is_text && is_value("ack")),
             "enable.auto.commit" => is_value("commit"),
             "enable.idempotence" => is_value("idempoten"),
             "isolation.level" => is_text && is_value("isolation"),
@@ -300,12 +322,13 @@ impl<'a> Word<'a> {
         {
             broken = Some(inner);
         }
+
         let statement = self.statement();
         Site {
             span: self.span,
             key,
             error: broken.map(|node| node.start_byte()),
-            literal: key.and_then(|_| self.assigned_literal_span(statement)),
+            literal: if key.is_some() { self.assigned_literal_span(statement) } else { None },
             statement: statement.start_byte(),
             is_variable: false,
         }
@@ -331,6 +354,7 @@ impl<'a> Word<'a> {
         if is_first && end + 1 == string.end_byte() {
             return self.has_value(end + 1, language);
         }
+
         // The string has the value too, as in SQL or JSON. Messages and documentation also name settings.
         let is_quote = |byte: &&u8| b"\"'\\".contains(byte);
         let quotes = self.text[end..].iter().take_while(is_quote).count();
@@ -339,12 +363,16 @@ impl<'a> Word<'a> {
         let is_documentation = string
             .parent()
             .is_some_and(|parent| matches!(parent.kind(), "expression_statement" | "block" | "module"));
-        !is_documentation
-            && match self.text[end + quotes..].trim_ascii_start().first() {
-                Some(b'=') => is_alone || quotes > 0 || is_first && start < self.span.start,
-                Some(b':') => quotes > 0,
-                _ => false,
-            }
+        if is_documentation {
+            return false;
+        }
+
+        let has_prefix = start < self.span.start;
+        match self.text[end + quotes..].trim_ascii_start().first() {
+            Some(b'=') => is_alone || quotes > 0 || (is_first && has_prefix),
+            Some(b':') => quotes > 0,
+            _ => false,
+        }
     }
 
     /// Whether the key that ends at offset `end` is followed by a value.
@@ -358,9 +386,11 @@ impl<'a> Word<'a> {
             [b']' | b')', rest @ ..] => {
                 matches!(rest.trim_ascii_start(), [b'=', next, ..] if !b"=>".contains(next))
             }
-            [b',', ..] => match parent.filter(|_| kind.contains("argument")) {
-                Some(list) => !is_read_only_call(&self.text[..list.start_byte()]),
-                None => matches!(kind, "tuple_expression" | "ERROR"),
+            [b',', ..] => match parent {
+                Some(list) if kind.contains("argument") => {
+                    !is_read_only_call(&self.text[..list.start_byte()])
+                }
+                _ => matches!(kind, "tuple_expression" | "ERROR"),
             },
             _ => false,
         }
@@ -373,14 +403,15 @@ fn is_read_only_call(before: &[u8]) -> bool {
         before.iter().rev().take(256).take_while(|byte| is_word_byte(**byte) || **byte == b'.').count();
     let path = String::from_utf8_lossy(&before[before.len() - length..]).to_lowercase();
     let name = if simple_name(&path) == "of" { &path } else { simple_name(&path) };
-    name == "set" && before.ends_with(b"Set") && !path.contains('.')
-        || READ_ONLY_FUNCTIONS.iter().any(|word| name.contains(word))
+    let creates_set = name == "set" && before.ends_with(b"Set") && !path.contains('.');
+    creates_set || READ_ONLY_FUNCTIONS.iter().any(|word| name.contains(word))
 }
 
 /// Returns the short string, number or boolean that follows a key, if that ends the expression.
 fn literal_after(text: &[u8], key_end: usize) -> Option<Span> {
     let skip =
         |text: &[u8], skips: fn(u8) -> bool| text.iter().take(64).take_while(|byte| skips(**byte)).count();
+
     let mut rest = &text[key_end..];
     rest = rest[skip(rest, |byte| b"\"'])".contains(&byte))..].trim_ascii_start();
     // A declared type: `acks: str = "all"`.
@@ -392,20 +423,22 @@ fn literal_after(text: &[u8], key_end: usize) -> Option<Span> {
     let separators = [":=", "->", "to ", "=", ":", ","];
     let value =
         separators.iter().find_map(|separator| rest.strip_prefix(separator.as_bytes()))?.trim_ascii_start();
-    let word = |text| skip(text, |byte| is_word_byte(byte) || byte == b'-');
+
+    let word_length = |text| skip(text, |byte| is_word_byte(byte) || byte == b'-');
     let length = match value {
         [quote @ (b'"' | b'\''), inside @ ..]
-            if word(inside) > 0 && inside.get(word(inside)) == Some(quote) =>
+            if word_length(inside) > 0 && inside.get(word_length(inside)) == Some(quote) =>
         {
-            word(inside) + 2
+            word_length(inside) + 2
         }
         _ => {
-            let bare = str::from_utf8(&value[..word(value)]).ok()?;
+            let bare = str::from_utf8(&value[..word_length(value)]).ok()?;
             let is_literal =
                 matches!(bare, "true" | "false" | "True" | "False") || bare.parse::<i32>().is_ok();
             is_literal.then_some(bare.len())?
         }
     };
+
     let after = &value[length..];
     let next = after.get(skip(after, |byte| byte == b' ' || byte == b'\t'));
     let start = text.len() - value.len();

@@ -348,14 +348,14 @@ impl CompilationUnit {
         let may_use_flink =
             self.imports.is_empty() || self.imports.iter().any(|import| import.path.contains("flink"));
         let has_settings = self.imports.iter().any(|import| import.path.contains(".kafka"));
-        let derive =
-            self.dialect.deriving_methods.iter().filter(move |_| has_settings).map(|(name, _)| *name);
+        let deriving_methods = if has_settings { self.dialect.deriving_methods } else { &[] };
+
         self.dialect
             .job_methods
             .iter()
             .copied()
             .filter(move |name| may_use_flink || !matches!(*name, "set" | "setString"))
-            .chain(derive)
+            .chain(deriving_methods.iter().map(|(name, _)| *name))
     }
 
     /// Whether `argument` is a keyword argument whose name overlaps one of the file's `sites`.
@@ -398,36 +398,57 @@ impl Expr {
             | ExprKind::ClassOf(_)
             | ExprKind::Import(_)
             | ExprKind::Throw => {}
-            ExprKind::Template(all)
-            | ExprKind::Map(all)
-            | ExprKind::List(all)
-            | ExprKind::Block(all)
-            | ExprKind::Opaque(all) => {
-                all.iter().for_each(visit);
+            ExprKind::Template(parts)
+            | ExprKind::Map(parts)
+            | ExprKind::List(parts)
+            | ExprKind::Block(parts)
+            | ExprKind::Opaque(parts) => {
+                for part in parts {
+                    visit(part);
+                }
             }
-            ExprKind::Struct(_, fields) => fields.iter().flatten().map(|field| &field.value).for_each(visit),
-            ExprKind::Member(a, _)
-            | ExprKind::Address(a)
-            | ExprKind::Dereference(a)
-            | ExprKind::Cast(_, a)
-            | ExprKind::Let(_, a)
-            | ExprKind::Labeled(_, a)
-            | ExprKind::Exit(_, a) => visit(a),
-            ExprKind::Pair(a, b)
-            | ExprKind::Binary(_, a, b)
-            | ExprKind::Assign(a, b)
-            | ExprKind::Loop(_, a, b) => {
-                [&**a, b].into_iter().for_each(visit);
+            ExprKind::Struct(_, fields) => {
+                for field in fields.iter().flatten() {
+                    visit(&field.value);
+                }
             }
-            ExprKind::If(a, b, c) => [&**a, b, c].into_iter().for_each(visit),
+            ExprKind::Member(operand, _)
+            | ExprKind::Address(operand)
+            | ExprKind::Dereference(operand)
+            | ExprKind::Cast(_, operand)
+            | ExprKind::Let(_, operand)
+            | ExprKind::Labeled(_, operand)
+            | ExprKind::Exit(_, operand) => visit(operand),
+            ExprKind::Pair(left, right)
+            | ExprKind::Binary(_, left, right)
+            | ExprKind::Assign(left, right)
+            | ExprKind::Loop(_, left, right) => {
+                visit(left);
+                visit(right);
+            }
+            ExprKind::If(condition, then, otherwise) => {
+                visit(condition);
+                visit(then);
+                visit(otherwise);
+            }
             ExprKind::Try(body, handlers, finally) => {
-                [&**body, finally].into_iter().chain(handlers).for_each(visit);
+                visit(body);
+                visit(finally);
+                for handler in handlers {
+                    visit(handler);
+                }
             }
             ExprKind::Call(callee, arguments) => {
                 visit(callee);
-                arguments.iter().map(|argument| &argument.value).for_each(visit);
+                for argument in arguments {
+                    visit(&argument.value);
+                }
             }
-            ExprKind::Lambda(function) => function.expressions().for_each(visit),
+            ExprKind::Lambda(function) => {
+                for expression in function.expressions() {
+                    visit(expression);
+                }
+            }
         }
     }
 

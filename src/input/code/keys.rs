@@ -10,10 +10,9 @@ pub(super) const CONNECTOR_CLASS: &str = "connector.class";
 /// Whether a key affects a delivery guarantee. The key may have a prefix, or be a Python keyword argument or
 /// a Go field or option.
 pub(crate) fn is_delivery_key(key: &str) -> bool {
-    let typed = key.starts_with(char::is_uppercase).then(|| KeyId::named_in_any_family(key).next()).flatten();
-    let key = typed.map_or(key, |key| key.java_or_self().name()).replace('_', ".");
-    let prefixes = DeliveryUse::Code.keys().filter_map(|known| key.strip_suffix(known));
-    prefixes.into_iter().any(|prefix| prefix.is_empty() || is_kafka_prefix(prefix))
+    let key = java_spelling(key);
+    let mut prefixes = DeliveryUse::Code.keys().filter_map(|delivery_key| key.strip_suffix(delivery_key));
+    prefixes.any(|prefix| prefix.is_empty() || is_kafka_prefix(prefix))
 }
 
 /// Whether a key of a properties file is one of Kafka's, with or without a prefix.
@@ -38,7 +37,12 @@ pub(super) fn is_kafka_prefix(prefix: &str) -> bool {
 /// Whether `name` is a spelling of `key`, a delivery setting. Accepts the same spellings as
 /// [`is_delivery_key`].
 pub(super) fn is_spelling_of(name: &str, key: &str) -> bool {
+    java_spelling(name).ends_with(key)
+}
+
+/// Returns a Go field, a Go option or a Python keyword as the Java client spells it, if Java has that setting.
+fn java_spelling(name: &str) -> String {
     let typed =
-        name.starts_with(char::is_uppercase).then(|| KeyId::named_in_any_family(name).next()).flatten();
-    typed.map_or(name, |typed| typed.java_or_self().name()).replace('_', ".").ends_with(key)
+        if name.starts_with(char::is_uppercase) { KeyId::named_in_any_family(name).next() } else { None };
+    typed.map_or(name, |key| key.java_or_self().name()).replace('_', ".")
 }

@@ -53,10 +53,10 @@ impl Literals {
     /// Parses a file. `None` if this build has no grammar for it.
     pub(crate) fn of(source: &Source) -> Option<Self> {
         let tree = front_end(source.file_name())?.parse(source)?;
-        let mut found = Self::default();
+        let mut literals = Self::default();
         let mut cursor = tree.walk();
         'walk: loop {
-            found.add(source, cursor.node());
+            literals.add(source, cursor.node());
             if !cursor.goto_first_child() {
                 while !cursor.goto_next_sibling() {
                     if !cursor.goto_parent() {
@@ -65,9 +65,10 @@ impl Literals {
                 }
             }
         }
-        found.fragments.sort_by_key(|fragment| fragment.text);
-        Span::merge_overlapping(&mut found.errors);
-        Some(found)
+
+        literals.fragments.sort_by_key(|fragment| fragment.text);
+        Span::merge_overlapping(&mut literals.errors);
+        Some(literals)
     }
 
     fn add(&mut self, source: &Source, node: Node<'_>) {

@@ -56,7 +56,7 @@ impl Searchers {
             builder.match_kind(MatchKind::LeftmostLongest).kind(Some(AhoCorasickKind::ContiguousNFA));
             builder.build(words()).ok()
         };
-        let index = FRONT_ENDS.iter().position(|known| std::ptr::eq(*known, front_end))?;
+        let index = FRONT_ENDS.iter().position(|candidate| std::ptr::eq(*candidate, front_end))?;
         self.0[index].get_or_init(build).as_ref()
     }
 }
@@ -68,16 +68,21 @@ pub(super) fn has_marker(front_end: &FrontEnd, text: &[u8]) -> bool {
     let Some(markers) = MARKERS.get(front_end, || [KEY_MARKERS, front_end.markers].concat()) else {
         return true;
     };
+
     let mut imports_library = false;
-    let is_marked = markers.find_iter(text).any(|found| match found.pattern().as_usize() {
-        index if index < KEY_MARKERS.len() => true,
-        _ if front_end.dialect.is_jvm => is_library_class_use(text, found.range()),
-        _ => {
-            imports_library = true;
-            false
+    for marker in markers.find_iter(text) {
+        let is_key = marker.pattern().as_usize() < KEY_MARKERS.len();
+        if is_key {
+            return true;
         }
-    });
-    is_marked || imports_library && mentions_client_or_setting(front_end, text)
+        // A front end's own markers are mostly class names on the JVM, and imports in the other languages.
+        if !front_end.dialect.is_jvm {
+            imports_library = true;
+        } else if is_library_class_use(text, marker.range()) {
+            return true;
+        }
+    }
+    imports_library && mentions_client_or_setting(front_end, text)
 }
 
 /// Whether a Python or Go file contains the name of a client constructor or a setting as a whole word.
@@ -94,11 +99,12 @@ fn mentions_client_or_setting(front_end: &FrontEnd, text: &[u8]) -> bool {
         names.extend(SETTING_NAMES);
         sorted_unique(names)
     };
+
     let splits_word = |at: usize| {
         at > 0 && text.get(at - 1..=at).is_some_and(|pair| pair.iter().copied().all(is_word_byte))
     };
     NAMES.get(front_end, names).is_none_or(|names| {
-        names.find_iter(text).any(|found| !splits_word(found.start()) && !splits_word(found.end()))
+        names.find_iter(text).any(|name| !splits_word(name.start()) && !splits_word(name.end()))
     })
 }
 
@@ -117,9 +123,11 @@ fn is_library_class_use(text: &[u8], marker: Range<usize>) -> bool {
         b"Factory",
         b"FactoryCustomizer",
     ];
+
     if !text[marker.start].is_ascii_uppercase() || !is_word_byte(text[marker.end - 1]) {
         return true;
     }
+
     let start = marker.start
         - text[..marker.start].iter().rev().take(32).take_while(|byte| is_word_byte(**byte)).count();
     let end = marker.end + text[marker.end..].iter().take(32).take_while(|byte| is_word_byte(**byte)).count();
@@ -128,13 +136,14 @@ fn is_library_class_use(text: &[u8], marker: Range<usize>) -> bool {
     if !PREFIXES.contains(&prefix) || !SUFFIXES.contains(&suffix) {
         return false;
     }
-    let package = text[..start]
+
+    let package_length = text[..start]
         .iter()
         .rev()
         .take(256)
         .take_while(|byte| is_word_byte(**byte) || **byte == b'.')
         .count();
-    let before = text[..start - package].trim_ascii_end();
+    let before = text[..start - package_length].trim_ascii_end();
     // A subclass, an alias, or a bean of this type.
     let is_declaration = ["extends", "new", "="].iter().any(|word| before.ends_with(word.as_bytes()))
         || suffix.starts_with(b"Factory");

@@ -1,7 +1,10 @@
 //! Reads the client configuration that source code builds.
 //!
-//! A front end lowers each file to the [`ir`], [`eval`] runs it to find the settings passed to each
-//! construction [`site`], and [`clients`] turns those into layers.
+//! Java, Kotlin, Scala, Python and Go files go in, and clients with layers of settings come out. A text search
+//! ([`markers`]) selects the files that are worth parsing. A front end lowers each file to the [`ir`], [`eval`] runs
+//! it to find the settings passed to each construction [`site`], and [`clients`] turns those into layers.
+//!
+//! Read `ir.rs` first, and then `site.rs`. They define the evaluator's input and its output.
 #![cfg_attr(
     not(all(feature = "go", feature = "java", feature = "kotlin", feature = "python", feature = "scala")),
     allow(dead_code, reason = "each language uses only part of the shared code")

@@ -117,19 +117,21 @@ impl<'a> Module<'a> {
     pub(super) fn importers(&self, path: &Path, package: &str, names: &[&str]) -> Vec<IndexedFileId> {
         let build = self.build();
         let is_go = path.extension().is_some_and(|extension| extension == "go");
-        let package = path.parent().filter(|_| is_go).map_or(package, file_name);
+        let package = if is_go { path.parent().map_or(package, file_name) } else { package };
         let names = names.iter().chain([&package]).filter(|name| !name.is_empty());
+
         // A module that has a class of the same name refers to its own class.
         let mut same_named = build.files_in_package(package).to_vec();
         same_named.retain(|id| {
             build.entry(*id).path != path && build.entry(*id).path.file_name() == path.file_name()
         });
-        let mut found: Vec<IndexedFileId> =
+
+        let mut importers: Vec<IndexedFileId> =
             names.flat_map(|name| build.files_importing(name)).copied().collect();
-        found.retain(|id| {
+        importers.retain(|id| {
             build.module(*id).root != self.root && same_named.iter().all(|other| other.0 != id.0)
         });
-        sorted_unique(found)
+        sorted_unique(importers)
     }
 
     pub(super) fn file(&self, source: &Source) -> Option<&SourceFile> {
@@ -175,9 +177,13 @@ impl<'a> Module<'a> {
         let supertypes = self.supertypes.get_or_init(|| {
             let mut supertypes = HashMap::<_, Vec<_>>::default();
             for (index, file) in self.sources.iter().enumerate() {
-                file.header_words().for_each(|word| supertypes.entry(word.to_vec()).or_default().push(index));
+                for word in file.header_words() {
+                    supertypes.entry(word.to_vec()).or_default().push(index);
+                }
             }
-            supertypes.values_mut().for_each(Vec::dedup);
+            for indexes in supertypes.values_mut() {
+                indexes.dedup();
+            }
             supertypes
         });
         supertypes.get(class.as_bytes()).map_or(&[], Vec::as_slice)

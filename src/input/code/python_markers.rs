@@ -88,6 +88,7 @@ fn is_reexported(class: &str, front_end: &FrontEnd, path: &Path, source: &Source
         let Some(path) = pending.get(index) else { break };
         let Ok(module) = files.scan(path) else { continue };
         let text = String::from_utf8_lossy(module.bytes());
+
         let may_export =
             text.contains("import *") || text.split(|char| !is_word_char(char)).any(|word| word == class);
         if may_export && !declares(&text, class) {
@@ -116,6 +117,7 @@ fn imported_files(path: &Path, text: &str, files: &Files) -> Vec<PathBuf> {
             _ => {}
         }
     }
+
     let child = |directory: &Path, name: &str| {
         files.list(directory).iter().find(|entry| entry.name() == name).map(|entry| entry.path.clone())
     };
@@ -125,6 +127,7 @@ fn imported_files(path: &Path, text: &str, files: &Files) -> Vec<PathBuf> {
         let package = names.try_fold(root.to_owned(), |directory, name| child(&directory, name))?;
         child(&package, &format!("{last}.py")).or_else(|| child(&child(&package, last)?, "__init__.py"))
     };
+
     let directories = files.ancestors(path.parent().unwrap_or(path));
     let roots: Vec<PathBuf> =
         directories.flat_map(|root| [Some(root.into()), child(root, "src")]).flatten().collect();

@@ -86,8 +86,12 @@ fn mask_dollar_prefixes(text: &[u8]) -> Cow<'_, [u8]> {
             continue;
         }
         let Some(end) = string_end(text, quote) else { break };
+
+        // Blank out the prefix, and replace each unescaped `$` inside the string.
         let masked = masked.to_mut();
-        masked[..quote].iter_mut().rev().take_while(|byte| **byte == b'$').for_each(|byte| *byte = b' ');
+        for byte in masked[..quote].iter_mut().rev().take_while(|byte| **byte == b'$') {
+            *byte = b' ';
+        }
         for at in (quote..end).filter(|at| text[*at] == b'$' && text[at - 1] != b'\\') {
             masked[at] = b'_';
         }
@@ -104,7 +108,7 @@ fn string_end(text: &[u8], quote: usize) -> Option<usize> {
     let length = text[quote + 1..].iter().position(|byte| {
         let was_escaped = is_escaped;
         is_escaped = !was_escaped && *byte == b'\\';
-        *byte == b'\n' || *byte == b'"' && !was_escaped
+        *byte == b'\n' || (*byte == b'"' && !was_escaped)
     });
     Some(quote + length? + 2)
 }
@@ -115,12 +119,15 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
     let mut is_valid = |parts: &[&[u8]]| {
         parse_bounded(parser, &parts.concat()).is_some_and(|tree| !tree.root_node().has_error())
     };
+
+    // Find the broken declarations. In a class, narrow them down to its broken members if possible.
     let mut broken = Vec::new();
     for outer in split_declarations(text, Span::new(0, text.len()), root) {
         if is_valid(&[&text[outer.start..outer.end], b"\n"]) {
             continue;
         }
-        let known = broken.len();
+
+        let count_before = broken.len();
         if let Some(body) = class_body(text, outer) {
             let header = &text[outer.start..body.start];
             if header.len() <= 1 << 12 && is_valid(&[header, b"\n}\n"]) {
@@ -128,27 +135,28 @@ pub(super) fn isolate_errors(parser: &mut Parser, text: &[u8], root: Node<'_>) -
                 broken.extend(members.filter(|at| !is_valid(&[header, &text[at.start..at.end], b"\n}\n"])));
             }
         }
-        broken.extend((broken.len() == known).then_some(outer));
+        if broken.len() == count_before {
+            broken.push(outer);
+        }
         if broken.len() > MAX_BROKEN {
             return None;
         }
     }
+
+    // Parse the remaining code, with those declarations blanked out.
     let mut rest = text.to_vec();
     for span in &broken {
-        rest[span.start..span.end].iter_mut().filter(|byte| **byte != b'\n').for_each(|byte| *byte = b' ');
+        for byte in rest[span.start..span.end].iter_mut().filter(|byte| **byte != b'\n') {
+            *byte = b' ';
+        }
     }
     let rest = parse_bounded(parser, &rest).filter(|tree| !tree.root_node().has_error())?;
+
     let parse_alone = |span: &Span| {
         let start_point = Point::new(0, 0);
         let end_point = Point::new(span.len(), 0);
-        parser
-            .set_included_ranges(&[Range {
-                start_byte: span.start,
-                end_byte: span.end,
-                start_point,
-                end_point,
-            }])
-            .ok()?;
+        let range = Range { start_byte: span.start, end_byte: span.end, start_point, end_point };
+        parser.set_included_ranges(&[range]).ok()?;
         parse_bounded(parser, text)
     };
     Some((rest, broken.iter().map(parse_alone).collect::<Option<_>>()?))
@@ -168,13 +176,18 @@ fn split_declarations(text: &[u8], span: Span, root: Node<'_>) -> Vec<Span> {
             root.descendant_for_byte_range(at.saturating_sub(1), at + indent + 1)
                 .is_some_and(|node| node.kind().contains("string") || node.kind().ends_with("comment"))
         };
+
         let declares = is_outermost && starts_declaration(code);
-        if (declares || is_outermost && code[0] == b'@') && !is_in_literal() {
-            starts.extend(has_declaration.then_some(at));
+        let annotates = is_outermost && code[0] == b'@';
+        if (declares || annotates) && !is_in_literal() {
+            if has_declaration {
+                starts.push(at);
+            }
             has_declaration = declares;
         }
         at += line.len();
     }
+
     starts.push(span.end);
     starts.windows(2).map(|pair| Span::new(pair[0], pair[1])).collect()
 }

@@ -262,7 +262,7 @@ impl CodeClient {
     /// Whether the keys that `reason` stands for come from outside the repository.
     pub(crate) fn is_supplied(&self, reason: OpenReason) -> bool {
         reason == OpenReason::UnknownFile
-            || reason == OpenReason::UnknownMap && self.takes_only_arguments && self.has_no_caller
+            || (reason == OpenReason::UnknownMap && self.takes_only_arguments && self.has_no_caller)
     }
 
     /// Describes a reason why this client may have unknown keys.

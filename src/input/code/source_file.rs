@@ -65,7 +65,7 @@ impl SourceFile {
     /// Returns a copy that owns its IR and frees it when dropped. The IR stays shared if other modules are
     /// likely to need it.
     pub(super) fn detached_copy(&self) -> Self {
-        let is_shared = self.has_marker && !self.is_test || self.unit.get().is_some();
+        let is_shared = (self.has_marker && !self.is_test) || self.unit.get().is_some();
         let unit = if is_shared { Arc::clone(&self.unit) } else { Arc::default() };
         Self { path: self.path.clone(), source: self.source.clone(), unit, ..*self }
     }
@@ -81,14 +81,19 @@ impl SourceFile {
             let start = at - near.iter().rev().take_while(|byte| **byte != b'\n').count();
             let statement =
                 &text[start..at + statement_length(&text[at..text.len().min(at + 4 * MAX_HEADER)])];
+
             for path in statement.split(|byte| !is_word_byte(*byte) && !b".*".contains(byte)) {
                 let mut parts = path.rsplit(|byte| *byte == b'.');
                 let last = parts.next().unwrap_or_default();
                 let is_whole_package = matches!(last, b"*" | b"_" | b"") && path.len() > last.len();
-                names.extend(is_whole_package.then(|| &path[..path.len() - last.len() - 1]));
+                if is_whole_package {
+                    names.push(&path[..path.len() - last.len() - 1]);
+                }
                 names
                     .extend(parts.filter(|part| !is_jvm || part.first().is_some_and(u8::is_ascii_uppercase)));
-                names.extend(Some(last).filter(|last| !matches!(*last, b"" | b"import")));
+                if !matches!(last, b"" | b"import") {
+                    names.push(last);
+                }
             }
         }
         names
@@ -155,15 +160,21 @@ impl SourceFile {
 
     pub(super) fn may_declare(&self, name: &str) -> bool {
         const KEYWORDS: &[&str] = &["class", "object", "interface", "trait", "fun", "def", "val", "var"];
-        match self.front_end.dialect.name {
-            _ if name.is_empty() => true,
-            "java" => self.stem() == name,
-            _ if self.front_end.dialect.is_jvm => self.mentions(name, |before| {
+        if name.is_empty() {
+            return true;
+        }
+
+        let dialect = &self.front_end.dialect;
+        if dialect.name == "java" {
+            self.stem() == name
+        } else if dialect.is_jvm {
+            self.mentions(name, |before| {
                 let is_generic_or_extension = matches!(before.last(), Some(b'.' | b'>'))
                     && last_segment_contains(before, b"\n(=", &["fun ", "val "]);
                 is_generic_or_extension || KEYWORDS.iter().any(|keyword| before.ends_with(keyword.as_bytes()))
-            }),
-            "go" => self.occurrences(simple_name(name)).any(|at| {
+            })
+        } else if dialect.name == "go" {
+            self.occurrences(simple_name(name)).any(|at| {
                 // In a group of declarations, the name starts its line.
                 let before = &self.source.bytes()[..at];
                 let line =
@@ -172,8 +183,9 @@ impl SourceFile {
                     || ["func", "type", "var", "const"]
                         .iter()
                         .any(|keyword| line.ends_with(keyword.as_bytes()))
-            }),
-            _ => self.mentions(name, |_| true),
+            })
+        } else {
+            self.mentions(name, |_| true)
         }
     }
 

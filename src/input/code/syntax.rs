@@ -81,22 +81,26 @@ impl FrontEnd {
         let whole = self.parse(source)?;
         let root = whole.root_node();
         // The other grammars recover by themselves.
-        let parts = (self.dialect.name == "kotlin" && root.has_error())
-            .then(|| isolate_errors(&mut self.parser()?, &self.parser_input(source), root));
-        let (tree, isolated) = parts.flatten().unwrap_or_else(|| (whole.clone(), Vec::new()));
-        let (package, imports, classes, anonymous) = Default::default();
+        let recovered = if self.dialect.name == "kotlin" && root.has_error() {
+            self.parser().and_then(|mut parser| isolate_errors(&mut parser, &self.parser_input(source), root))
+        } else {
+            None
+        };
+        let (tree, isolated) = recovered.unwrap_or_else(|| (whole.clone(), Vec::new()));
+
         let mut lowering = Lowering {
             source,
-            package,
-            imports,
-            classes,
-            anonymous,
+            package: Name::default(),
+            imports: Vec::new(),
+            classes: Vec::new(),
+            anonymous: Vec::new(),
             isolated: isolated.clone(),
             names: RefCell::default(),
             front_end: self,
             depth: 0,
         };
         let top = (self.file)(&mut lowering, tree.root_node());
+
         let mut unit = CompilationUnit {
             source: source.clone(),
             dialect: &self.dialect,
@@ -108,6 +112,8 @@ impl FrontEnd {
             comments: directive_comments(source, root),
             sites: Vec::new(),
         };
+
+        // The isolated trees come first, because an offset is looked up in the first root that contains it.
         let roots: Vec<Node<'_>> = isolated.iter().chain([&tree]).map(Tree::root_node).collect();
         unit.sites = inventory::find_sites(&unit, &roots);
         Some(unit)
@@ -345,6 +351,7 @@ fn decode_escapes(raw: &str) -> Option<String> {
             text.push(next);
             continue;
         }
+
         text.push(match chars.next()? {
             '\n' => continue,
             'n' => '\n',
@@ -363,8 +370,8 @@ fn decode_escapes(raw: &str) -> Option<String> {
 /// Removes the indentation common to all non-blank lines. In Java, a blank last line counts too.
 pub(crate) fn strip_indent(text: &str, last_line_counts: bool) -> String {
     let lines: Vec<&str> = text.split('\n').collect();
-    let counted =
-        lines.iter().filter(|line| !line.trim().is_empty()).chain(lines.last().filter(|_| last_line_counts));
+    let last_line = if last_line_counts { lines.last() } else { None };
+    let counted = lines.iter().filter(|line| !line.trim().is_empty()).chain(last_line);
     let indent = counted.map(|line| line.len() - line.trim_ascii_start().len()).min().unwrap_or(0);
     lines.iter().map(|line| line.get(indent..).unwrap_or_default()).collect::<Vec<_>>().join("\n")
 }

@@ -94,7 +94,8 @@ impl TypedLibrary {
     /// Whether an import path refers to this library's package, or to a fork with the same name.
     pub(crate) fn is_imported_as(&self, path: &str) -> bool {
         let Some(module) = path.strip_suffix(self.package.1) else { return false };
-        let mut names = self.family.go_modules().iter().filter_map(|known| known.split('/').next_back());
+        let mut names =
+            self.family.go_modules().iter().filter_map(|go_module| go_module.split('/').next_back());
         module.split('/').count() == 3 && names.any(|name| module.rsplit('/').next() == Some(name))
     }
 

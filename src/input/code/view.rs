@@ -83,14 +83,18 @@ impl ModuleView<'_> {
         let current = &self.file.front_end.dialect;
         let is_visible = |file: &SourceFile| {
             let dialect = &file.front_end.dialect;
-            (self.file.is_test || !file.is_test)
-                && (dialect.name == current.name || dialect.is_jvm && current.is_jvm)
+            let is_compatible = dialect.name == current.name || (dialect.is_jvm && current.is_jvm);
+            is_compatible && (self.file.is_test || !file.is_test)
         };
-        let found: Vec<_> =
+        let matching: Vec<_> =
             candidates.filter(|file| is_visible(file) && matches(file)).take(search.max_files + 1).collect();
+        if matching.len() > search.max_files {
+            return None;
+        }
+
         let mut consulted = self.consulted.borrow_mut();
         let is_new = |file: &&&SourceFile| !consulted.contains_key(file.source.name());
-        let new: Vec<&Source> = found.iter().filter(is_new).map(|file| &file.source).collect();
+        let new: Vec<&Source> = matching.iter().filter(is_new).map(|file| &file.source).collect();
         let size =
             || consulted.values().chain(new.iter().copied()).map(|file| file.bytes().len()).sum::<usize>();
         let limit =
@@ -99,10 +103,12 @@ impl ModuleView<'_> {
         let is_parsed = |file: &&SourceFile| {
             !self.file.is_test && file.has_marker && self.module.file(&file.source).is_some()
         };
-        (found.len() <= search.max_files && (found.iter().filter(is_new).all(is_parsed) || size() <= limit))
-            .then_some(())?;
+        if !matching.iter().filter(is_new).all(is_parsed) && size() > limit {
+            return None;
+        }
+
         consulted.extend(new.into_iter().map(|file| (file.name().to_owned(), file.clone())));
-        found.iter().map(|file| file.unit().cloned()).collect()
+        matching.iter().map(|file| file.unit().cloned()).collect()
     }
 
     fn local_files<'f>(&'f self, indexes: &'f [usize]) -> impl Iterator<Item = &'f SourceFile> {
@@ -130,6 +136,7 @@ impl ModuleView<'_> {
         let files = self.module.files;
         let declares = |file: &SourceFile| file.may_declare(name);
         let is_candidate = |path: &Path| path.parent() == Some(directory) && is_wanted(file_name(path));
+
         let root = source_root(directory, files);
         if root == self.module.root {
             return self.parse_matching(
@@ -138,6 +145,7 @@ impl ModuleView<'_> {
                 declares,
             );
         }
+
         let listing = ModuleListing::for_root(root, files);
         let entries = listing.entries.iter().filter(|entry| is_candidate(&entry.path));
         self.parse_matching(
@@ -150,16 +158,17 @@ impl ModuleView<'_> {
     fn search_jvm_package(&self, package: &str, name: &str) -> Option<Vec<Arc<CompilationUnit>>> {
         let local = self.module.files_in_package(package);
         let declares = |file: &SourceFile| file.may_declare(name);
-        let found = self.parse_matching(self.local_files(local), DECLARATION_LIMITS, declares)?;
+        let local_units = self.parse_matching(self.local_files(local), DECLARATION_LIMITS, declares)?;
         // A repository may have the source of a client library.
         let is_library =
             JVM_PACKAGES.iter().any(|library| package.starts_with(library.trim_end_matches('.')));
         if package.is_empty()
             || is_library
-            || found.iter().any(|unit| unit.declared_names().any(|local| local == name))
+            || local_units.iter().any(|unit| unit.declared_names().any(|declared| declared == name))
         {
-            return Some(found);
+            return Some(local_units);
         }
+
         self.parse_matching(
             self.external_files(self.module.external_files_in_package(package).iter().copied()),
             DECLARATION_LIMITS,
@@ -179,7 +188,8 @@ impl ModuleView<'_> {
             let mut names = entries.iter().map(|entry| entry.name().rsplit_once('.'));
             names.any(|name| name.is_none_or(|(_, extension)| extension == "py"))
         };
-        let has_name = |root: &PathBuf| has(root, &file) || has(root, name) && has_code(&root.join(name));
+        let has_name = |root: &PathBuf| has(root, &file) || (has(root, name) && has_code(&root.join(name)));
+
         let ancestors = files.ancestors(directory).filter(|root| {
             root.starts_with(self.module.search_root()) || directory.starts_with(root.join(name))
         });
@@ -195,7 +205,10 @@ impl ModuleView<'_> {
         let files = self.module.files;
         let (root, module) =
             files.ancestors(directory).find_map(|root| Some((root, go_module_path(root, files)?)))?;
-        let relative = Path::new(path).strip_prefix(module).ok().filter(|_| !path.contains(".."))?;
+        if path.contains("..") {
+            return None;
+        }
+        let relative = Path::new(path).strip_prefix(module).ok()?;
         Some(root.components().chain(relative.components()).collect())
     }
 }
@@ -239,7 +252,9 @@ impl EvalEnvironment for ModuleView<'_> {
         // A Python or Go object can be passed to another directory without an import.
         if class == ANY_OBJECT && !self.file.front_end.dialect.is_jvm {
             let ids = self.module.build().files_with_extension(self.file.path.extension()?);
-            (self.module.build().is_complete && ids.len() <= MAX_FILES_TO_SEARCH).then_some(())?;
+            if !self.module.build().is_complete || ids.len() > MAX_FILES_TO_SEARCH {
+                return None;
+            }
             return self.parse_matching(self.external_files(ids), USAGE_LIMITS, |file| {
                 file.mentions(member, |before| before.ends_with(b"."))
             });
@@ -260,7 +275,10 @@ impl EvalEnvironment for ModuleView<'_> {
         if is_jvm && package.is_empty() {
             return Some(Vec::new());
         }
-        self.module.build().is_complete.then_some(())?;
+        if !self.module.build().is_complete {
+            return None;
+        }
+
         let outermost = class.split('.').next().filter(|name| !name.is_empty()).or(member.as_deref())?;
         let class = simple_name(class);
         let path = self.path_of(file);
@@ -273,6 +291,7 @@ impl EvalEnvironment for ModuleView<'_> {
                     None => file.header_words().any(|word| word == class.as_bytes()),
                 }
         };
+
         let search = || {
             let mut ids = self.module.importers(&path, package, &[outermost]);
             ids.retain(|id| self.module.build().file(*id, self.module.files).is_some_and(uses));

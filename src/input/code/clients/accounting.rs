@@ -54,29 +54,31 @@ fn file_offset(at: &Location) -> FileOffset<'_> {
 
 impl Dependents {
     pub(super) fn of(module: &Module<'_>, scanned: &[ScannedFile<'_>]) -> Self {
-        let mut found = BTreeMap::new();
+        let mut user_by_root = BTreeMap::new();
         for ScannedFile { file, evaluation, .. } in scanned.iter().filter(|scanned| !scanned.file.is_test) {
             let Some(unit) =
                 file.unit().filter(|unit| !unit.sites.is_empty() || !evaluation.clients.is_empty())
             else {
                 continue;
             };
+
             let names: Vec<&str> = unit.declared_names().collect();
             let build = module.build();
             for id in module.importers(&file.path, &unit.package, &names) {
                 let other = build.module(id);
                 if other.has_marker
-                    && !found.contains_key(&other.root)
+                    && !user_by_root.contains_key(&other.root)
                     && let Some(user) = build.file(id, module.files)
                     && user.front_end.dialect.is_jvm == unit.dialect.is_jvm
                     && names.iter().any(|name| user.mentions(name, |_| true))
                 {
-                    found.insert(&other.root, user.source.clone());
+                    user_by_root.insert(&other.root, user.source.clone());
                 }
             }
         }
-        let evaluations = found.keys().map(|root| Evaluations::for_root(root, module.files)).collect();
-        Self { evaluations, files: found.into_values().collect() }
+
+        let evaluations = user_by_root.keys().map(|root| Evaluations::for_root(root, module.files)).collect();
+        Self { evaluations, files: user_by_root.into_values().collect() }
     }
 
     /// Returns the non-test clients of the dependent modules.
@@ -100,6 +102,7 @@ pub(super) fn drop_superseded(scanned: &mut [ScannedFile<'_>], dependents: &Depe
             evaluation.clients.iter().filter(|client| client.site.source.name() != file.source.name());
         elsewhere.extend(foreign.map(|client| (file.is_test, client.clone())));
     }
+
     let inputs = |is_inferred: bool| -> Vec<Arc<[Location]>> {
         let clients = non_test_clients(scanned).chain(dependents.clients());
         clients
@@ -111,15 +114,18 @@ pub(super) fn drop_superseded(scanned: &mut [ScannedFile<'_>], dependents: &Depe
     let inferred = inputs(true);
     let consumed: HashSet<FileOffset<'_>> =
         constructed.iter().flat_map(|inputs| inputs.iter().map(file_offset)).collect();
+
     let reaches_client = |map: &CodeClient| {
         let mut delivery_keys =
             map.writes().filter(|write| is_delivery_key(&write.key)).map(|write| &write.place.key);
-        consumed.contains(&file_offset(&map.site))
-            && delivery_keys.all(|key| consumed.contains(&file_offset(key)))
-            || inferred.iter().any(|larger| {
-                larger.len() > map.inputs.len() && map.inputs.iter().all(|key| larger.contains(key))
-            })
+        let is_consumed = consumed.contains(&file_offset(&map.site))
+            && delivery_keys.all(|key| consumed.contains(&file_offset(key)));
+        let contains_map = |larger: &Arc<[Location]>| {
+            larger.len() > map.inputs.len() && map.inputs.iter().all(|key| larger.contains(key))
+        };
+        is_consumed || inferred.iter().any(contains_map)
     };
+
     for ScannedFile { file, evaluation, .. } in scanned {
         evaluation.clients.retain(|client| {
             let is_same = |(is_test, other): &(bool, CodeClient)| {
@@ -141,6 +147,7 @@ pub(super) fn unattributed_sites<'s, 'a: 'w, 'w>(
     sql_options: impl Iterator<Item = &'w Write>,
 ) -> Vec<UnattributedSites<'a, 's>> {
     let clients: Vec<&CodeClient> = non_test_clients(scanned).chain(dependents.clients()).collect();
+
     let files = || scanned.iter().filter(|scanned| !scanned.file.is_test);
     let keywords = files().flat_map(|scanned| &scanned.evaluation.keywords);
     let inputs = clients.iter().flat_map(|client| &*client.inputs);
@@ -150,15 +157,17 @@ pub(super) fn unattributed_sites<'s, 'a: 'w, 'w>(
     }
     let constructions =
         spans_by_file(clients.iter().map(|client| &client.site).chain(unreached_constructions(scanned)));
+
     // A file is scanned once for each profile.
     let files = scanned.chunk_by(|a, b| std::ptr::eq(a.file, b.file)).map(|profiles| &profiles[0]);
     let unattributed = files.filter(|scanned| !scanned.file.is_test).filter_map(|scanned| {
         let unit = scanned.file.unit()?;
         let is_unattributed = |site: &&Site| {
-            let known = if site.key.is_some() { &keys } else { &constructions }.get(unit.source.name());
-            !(known.into_iter().flatten().any(|span| site.overlaps(*span))
-                || site.is_variable
-                    && clients.iter().any(|client| client.may_be_configured_by(site, &unit.source)))
+            let attributed = if site.key.is_some() { &keys } else { &constructions }.get(unit.source.name());
+            if attributed.into_iter().flatten().any(|span| site.overlaps(*span)) {
+                return false;
+            }
+            !site.is_variable || !clients.iter().any(|client| client.may_be_configured_by(site, &unit.source))
         };
         let is_conditional = |site: &&Site| {
             let is_site = |write: &&Write| write.place.key.overlaps_site(site, &unit.source);
@@ -167,13 +176,10 @@ pub(super) fn unattributed_sites<'s, 'a: 'w, 'w>(
                 && writes.peek().is_some()
                 && writes.all(|write| write.value.known_text().is_none())
         };
+
         let sites = unit.sites.iter().filter(is_unattributed).collect();
-        Some(UnattributedSites {
-            scanned,
-            unit,
-            sites,
-            conditional: unit.sites.iter().filter(is_conditional).collect(),
-        })
+        let conditional = unit.sites.iter().filter(is_conditional).collect();
+        Some(UnattributedSites { scanned, unit, sites, conditional })
     });
     unattributed.collect()
 }
@@ -201,15 +207,16 @@ pub(super) fn gaps(
     }
 
     let writes = || clients.iter().filter(|client| !client.is_inferred()).flat_map(|client| client.writes());
-    let known: HashSet<FileOffset<'_>> = writes()
+    let keys_with_known_value: HashSet<FileOffset<'_>> = writes()
         .filter(|write| write.value.known_text().is_some())
         .map(|write| file_offset(&write.place.key))
         .collect();
     // A branch with an unknown value is covered by the branch that uses its default.
     let unknown_writes =
         non_test_clients(scanned).filter(|client| !client.is_inferred()).flat_map(|client| {
-            let has_default =
-                |write: &Write| client.is_branch && known.contains(&file_offset(&write.place.key));
+            let has_default = |write: &Write| {
+                client.is_branch && keys_with_known_value.contains(&file_offset(&write.place.key))
+            };
             client.writes().filter(move |write| write.value.known_text().is_none() && !has_default(write))
         });
     // An id is expected to be unknown.
@@ -268,10 +275,11 @@ fn unattributed_site_gap(unit: &CompilationUnit, site: &Site) -> Gap {
         (None, Some(_)) => "in code that leads to no known client".into(),
         (None, None) => "in a form of code that is not evaluated".into(),
     };
+
     let gap = match site.key {
         Some(key) => Gap {
             // Near a syntax error, the setting may be the only sign of any other client.
-            role: role_of_setting(key).filter(|_| site.error.is_none()),
+            role: if site.error.is_none() { role_of_setting(key) } else { None },
             is_address: key == BOOTSTRAP_SERVERS && site.error.is_none() && !imports_unknown_client(unit),
             ..Gap::new("source-code", "source code", format!("{key} is set {cause}")).at(site.span)
         },

@@ -35,14 +35,19 @@ pub(super) fn adjust_clients(
     inputs: InputKinds,
 ) {
     usage.property_reads.mark_read_settings(clients);
+
     for client in clients.iter_mut().filter(|client| Host::Application.is_source_of(&client.metadata)) {
         client.is_unused = feeds_client_in_code(client, usage, in_code);
         add_keys_set_in_code(client, in_code);
     }
+
     for client in clients.iter_mut().filter(|client| Host::Micronaut.is_source_of(&client.metadata)) {
         let is_annotated = annotated.iter().any(|role| client.metadata.reader == Some(*role));
-        client.layers.extend(is_annotated.then(|| ClientLayer::open("an annotation adds settings")));
+        if is_annotated {
+            client.layers.push(ClientLayer::open("an annotation adds settings"));
+        }
     }
+
     for client in clients.iter_mut().filter(|client| Host::Quarkus.is_source_of(&client.metadata)) {
         usage.quarkus.adjust(client);
         let may_get_an_id = usage.uses_quarkus_transactions
@@ -53,12 +58,13 @@ pub(super) fn adjust_clients(
             client.layers.push(ClientLayer::open("KafkaTransactions may make the channel transactional"));
         }
     }
+
     for client in clients.iter_mut().filter(|client| Host::Camel.is_source_of(&client.metadata)) {
-        let is_overridden = usage.has_endpoint_options;
-        client
-            .layers
-            .extend(is_overridden.then(|| ClientLayer::open("an endpoint's URI has delivery options")));
+        if usage.has_endpoint_options {
+            client.layers.push(ClientLayer::open("an endpoint's URI has delivery options"));
+        }
     }
+
     // The binder of Spring Cloud Stream reads `spring.kafka.*` regardless of the application's beans.
     let has_bindings = clients.iter().any(|client| client.name.is_some())
         || usage.wiring.declared.functions.iter().any(|function| function.is_streams);
@@ -66,6 +72,7 @@ pub(super) fn adjust_clients(
         !Host::Spring.is_source_of(&client.metadata)
             || adjust_spring_client(client, usage, in_code, has_bindings, inputs)
     });
+
     if let Some(transaction) = &usage.default_transaction
         && !usage.wiring.replaced.contains(&Role::Producer)
     {
@@ -73,6 +80,7 @@ pub(super) fn adjust_clients(
             transaction.report(client);
         }
     }
+
     if !usage.wiring.replaced.contains(&Role::Consumer) {
         for client in clients.iter_mut().filter(|client| is_listener_consumer(client)) {
             usage.ack_parameters.report(client);
@@ -92,19 +100,23 @@ fn feeds_client_in_code(block: &LayeredClient, usage: &FrameworkUsage, in_code: 
     let is_read = |setting: &LayerSetting| {
         setting.location().is_some_and(|at| usage.property_reads.contains(&at.raw_key))
     };
+
     let is_received = |setting: &LayerSetting| {
         let may_be_equal = |other: &LayerSetting| match (&setting.value, &other.value) {
             (LayerValue::Known(a), LayerValue::Known(b)) => a.eq_ignore_ascii_case(b),
             _ => true,
         };
         clients.clone().any(|client| {
-            is_peer(client) && client.may_override(&setting.key)
-                || client.settings().any(|other| other.key == setting.key && may_be_equal(other))
+            let is_open_for_key = is_peer(client) && client.may_override(&setting.key);
+            is_open_for_key || client.settings().any(|other| other.key == setting.key && may_be_equal(other))
         })
     };
+
     // `retries` may be the application's own option.
-    let mut delivery =
-        block.settings().filter(|one| is_delivery_key(&one.key) && one.key != "retries").peekable();
+    let mut delivery = block
+        .settings()
+        .filter(|setting| is_delivery_key(&setting.key) && setting.key != "retries")
+        .peekable();
     if delivery.peek().is_none() {
         return clients.clone().any(is_peer) && block.settings().any(is_received);
     }
@@ -136,6 +148,7 @@ fn adjust_spring_client(
         problem.rule != rule_id::BINDING_SETTING_MISPLACED
             || !problem.keys.iter().any(|key| usage.property_reads.contains(key))
     });
+
     let is_role =
         |role: &Role| client.name.is_none() && client.metadata.reader == Some(client_kind_of(*role));
     let role = [Role::Producer, Role::Consumer].into_iter().find(is_role);
@@ -145,57 +158,63 @@ fn adjust_spring_client(
         && in_code.iter().all(|other| other.is_test || other.role != Some(Role::Consumer));
     client.is_used_to_send =
         role == Some(Role::Producer) && usage.wiring.declared.uses(ClientKind::Producer) == Some(true);
+
     usage.add_written_keys(client);
     if !client.is_unused {
         usage.hooks.apply(client);
     }
     let open_reason = usage.properties_open_reason(client.metadata.reader == Some(ClientKind::Streams));
     client.layers.extend(open_reason.map(|reason| ClientLayer::open(reason.describe())));
+
     let Some(role) = role else {
         let is_replaced =
             client.metadata.reader == Some(ClientKind::Clients) && !usage.wiring.replaced.is_empty();
-        client.layers.extend(is_replaced.then(|| ClientLayer::open(CUSTOM_FACTORY)));
+        if is_replaced {
+            client.layers.push(ClientLayer::open(CUSTOM_FACTORY));
+        }
         return true;
     };
     if !usage.wiring.replaced.contains(&role) {
-        if role == Role::Consumer && usage.listeners.are_unread {
-            client.layers.push(ClientLayer::open("a listener adds consumer properties"));
-        }
-        client
-            .layers
-            .extend(usage.updated.contains(&role).then(|| ClientLayer::open("other code changes a factory")));
-        let is_adjusted =
-            usage.updated.contains(&role) || role == Role::Consumer && usage.listeners.are_unread;
-        client.replaced_by = usage.wiring.library_factories.get(&role).filter(|_| !is_adjusted).cloned();
-        let is_contested = usage.wiring.contested.contains(&role);
-        client
-            .layers
-            .extend(is_contested.then(|| ClientLayer::open("another factory may replace Spring Boot's")));
+        adjust_boot_factory(client, role, usage);
         return true;
     }
+
+    // The application's own factory replaces Spring Boot's.
     let custom: Vec<&LayeredClient> = in_code
         .iter()
         .filter(|custom| custom.role == Some(role) && !custom.is_test && custom.inference.is_none())
         .collect();
     let is_understood = !custom.is_empty() && custom.iter().all(|custom| !custom.is_open());
     let is_passed_on = custom.iter().any(|custom| custom.uses_application);
+
     // The properties apply wherever a deployment switches the factories off.
     let is_optional = custom.iter().all(|custom| usage.activation.can_switch(custom));
+
     if is_understood && !is_optional && !has_bindings && !client.is_test {
         // `KafkaProperties` builds a map of every property but the prefix, which code must pass to the factory.
         let misses_prefix = inputs.contains(InputKind::TransactionPrefix)
             && !usage.updated.contains(&role)
-            && custom.iter().flat_map(|custom| custom.settings()).all(|one| one.key != "transactional.id");
-        let problem = |setting: &LayerSetting| match setting.location() {
-            Some(at) if misses_prefix && is_transaction_prefix(&at.raw_key) => {
-                Some(not_passed_on(setting, at, role))
+            && custom
+                .iter()
+                .flat_map(|custom| custom.settings())
+                .all(|setting| setting.key != "transactional.id");
+
+        let problem = |setting: &LayerSetting| {
+            if let Some(at) = setting.location()
+                && misses_prefix
+                && is_transaction_prefix(&at.raw_key)
+            {
+                return Some(not_passed_on(setting, at, role));
             }
-            _ if usage.uses_kafka_properties => None,
-            _ => unused_setting_problem(setting, role, &custom, usage),
+            if usage.uses_kafka_properties {
+                return None;
+            }
+            unused_setting_problem(setting, role, &custom, usage)
         };
         let lost: Vec<_> = client.settings().filter_map(problem).collect();
         client.problems.extend(lost);
     }
+
     // The clients in the code replace this one. Keep only the settings that concern Spring Boot's own
     // binding.
     if is_understood && (is_passed_on || !usage.uses_kafka_properties) {
@@ -206,6 +225,24 @@ fn adjust_spring_client(
     client.settings().next().is_some() || !client.problems.is_empty()
 }
 
+/// Records what code may change in the client of a factory that the application does not replace.
+fn adjust_boot_factory(client: &mut LayeredClient, role: Role, usage: &FrameworkUsage) {
+    let has_unread_listeners = role == Role::Consumer && usage.listeners.are_unread;
+    if has_unread_listeners {
+        client.layers.push(ClientLayer::open("a listener adds consumer properties"));
+    }
+    let is_updated = usage.updated.contains(&role);
+    if is_updated {
+        client.layers.push(ClientLayer::open("other code changes a factory"));
+    }
+
+    let is_adjusted = is_updated || has_unread_listeners;
+    client.replaced_by = if is_adjusted { None } else { usage.wiring.library_factories.get(&role).cloned() };
+    if usage.wiring.contested.contains(&role) {
+        client.layers.push(ClientLayer::open("another factory may replace Spring Boot's"));
+    }
+}
+
 /// Whether a setting is a `spring.kafka.*` property that Spring Boot does not pass to a client. The
 /// listeners' `ack-mode` is excluded.
 fn is_unbound(setting: &LayerSetting) -> bool {
@@ -213,7 +250,9 @@ fn is_unbound(setting: &LayerSetting) -> bool {
 }
 
 fn retain_settings(client: &mut LayeredClient, predicate: impl Fn(&LayerSetting) -> bool) {
-    client.layers.iter_mut().for_each(|layer| layer.settings.retain(&predicate));
+    for layer in &mut client.layers {
+        layer.settings.retain(&predicate);
+    }
 }
 
 /// Returns a problem if a property has no effect because a custom factory replaces Spring Boot's. Returns
@@ -229,6 +268,7 @@ fn unused_setting_problem(
     let definition = KeyId::named(&setting.key)?.definition(role.client()?, Version::NEWEST)?;
     let is_default =
         kafka::Value::parse(definition.kind, &text).is_ok_and(|value| value == definition.default.value());
+
     // Code that sets another value of a delivery setting makes the property misleading.
     let canonical = |text: &str| if text == "all" { "-1".into() } else { text.trim().to_lowercase() };
     let differs = |other: &LayerSetting| {
@@ -239,6 +279,7 @@ fn unused_setting_problem(
         custom.iter().flat_map(|client| client.settings()).filter(|other| other.key == setting.key);
     let is_set_in_code = in_code.clone().next().is_some();
     let is_lost = if is_set_in_code { in_code.all(differs) } else { !is_default };
+
     let is_for_role = at.raw_key.starts_with(&format!("spring.kafka.{}.", role.name()));
     (is_for_role && is_lost && !usage.reads_property(&at.raw_key)).then(|| not_passed_on(setting, at, role))
 }
@@ -246,7 +287,7 @@ fn unused_setting_problem(
 fn not_passed_on(setting: &LayerSetting, at: &SettingLocation, role: Role) -> Problem {
     // The finding belongs to Spring Boot's default, but the custom factory gets the setting.
     let correction = Correction::sets(&setting.key, setting.value.text().as_deref());
-    let correction = correction.map(|own| Correction { receiver: Receiver::Other, ..own });
+    let correction = correction.map(|correction| Correction { receiver: Receiver::Other, ..correction });
 
     Problem::new(rule_id::SETTING_NOT_PASSED_ON, &at.raw_key)
         .with_location(at.entry())

@@ -74,8 +74,12 @@ pub(super) fn constant_text(file: &SourceFile, value: &Expr) -> String {
 
 /// Like [`constant_text`], but also follows a constant that one other file of the module declares.
 pub(super) fn module_constant_text(module: &Module<'_>, file: &SourceFile, value: &Expr) -> String {
-    let own = constant_text(file, value);
-    let Some(name) = value.last_name().filter(|_| own.contains(HOLE)) else { return own };
+    let local_text = constant_text(file, value);
+    if !local_text.contains(HOLE) {
+        return local_text;
+    }
+    let Some(name) = value.last_name() else { return local_text };
+
     let owner = if let ExprKind::Member(owner, _) = &value.kind { owner.last_name() } else { None };
     let mut declarations = jvm_files_mentioning(module, name).into_iter().flat_map(|other| {
         let classes = other.unit().into_iter().flat_map(|unit| unit.all_classes());
@@ -89,15 +93,18 @@ pub(super) fn module_constant_text(module: &Module<'_>, file: &SourceFile, value
     });
     match (declarations.next(), declarations.next()) {
         (Some((other, Some(declared))), None) => constant_text(other, declared),
-        _ => own,
+        _ => local_text,
     }
 }
 
 fn constant_text_to_depth(file: &SourceFile, value: &Expr, depth: usize) -> String {
     const MAX_PARTS: usize = 16;
+    if value.descendants().nth(MAX_PARTS).is_some() {
+        return HOLE.into();
+    }
+
     let part = |value| constant_text_to_depth(file, value, depth);
     match &value.kind {
-        _ if value.descendants().nth(MAX_PARTS).is_some() => HOLE.into(),
         ExprKind::Literal(LiteralValue::Text(text)) => text.to_string(),
         ExprKind::Literal(LiteralValue::Int(number)) => number.to_string(),
         ExprKind::Template(parts) => parts.iter().map(part).collect(),
@@ -106,12 +113,15 @@ fn constant_text_to_depth(file: &SourceFile, value: &Expr, depth: usize) -> Stri
         ExprKind::Name(name) | ExprKind::Member(_, name) => {
             let classes = file.unit().into_iter().flat_map(|unit| unit.all_classes());
             let mut fields = classes.flat_map(|class| &class.fields).filter(|field| field.name == *name);
-            let declared = fields.next().filter(|_| depth > 0 && fields.next().is_none());
-            let declared = declared
-                .filter(|_| matches!(value.kind, ExprKind::Name(_)))
-                .and_then(|field| field.default.as_ref());
-            let declared = declared.map(|value| constant_text_to_depth(file, value, depth - 1));
-            declared.or_else(|| kafka_constant(name)).unwrap_or(HOLE.into())
+            if let Some(field) = fields.next()
+                && depth > 0
+                && fields.next().is_none()
+                && matches!(value.kind, ExprKind::Name(_))
+                && let Some(declared) = &field.default
+            {
+                return constant_text_to_depth(file, declared, depth - 1);
+            }
+            kafka_constant(name).unwrap_or(HOLE.into())
         }
         _ => HOLE.into(),
     }
@@ -171,6 +181,7 @@ pub(super) fn unlisted_annotations(
         "io.smallrye.reactive.messaging",
         "org.springframework.kafka",
     ];
+
     let is_of_framework = |annotation: &&Annotation| {
         file.unit().into_iter().flat_map(|unit| &unit.imports).any(|import| {
             import.path.rsplit('.').next() == Some(&annotation.name)
@@ -184,6 +195,7 @@ pub(super) fn unlisted_annotations(
         });
         members.chain([format!("@{}", annotation.name)])
     });
+
     let at = FileSpan {
         source: file.source.clone(),
         span: Span::at(method.body.as_ref().map_or(0, |body| body.span.start)),

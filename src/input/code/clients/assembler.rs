@@ -70,12 +70,14 @@ impl Assembler for SourceCode {
         let name = file_name(path);
         let may_contribute = front_end(name).is_some()
             || [".properties", ".config", ".yml", ".yaml"].iter().any(|suffix| name.ends_with(suffix));
-        path.parent()
-            .filter(|_| may_contribute)
-            .and_then(|directory| module_root(directory, files))
-            .into_iter()
-            .chain(job_directories(path, files).iter().filter_map(|directory| module_root(directory, files)))
-            .collect()
+        let mut roots = Vec::new();
+        if may_contribute && let Some(directory) = path.parent() {
+            roots.extend(module_root(directory, files));
+        }
+        roots.extend(
+            job_directories(path, files).iter().filter_map(|directory| module_root(directory, files)),
+        );
+        roots
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
@@ -127,8 +129,10 @@ pub(super) fn assemble_scanned<'a>(
     let Module { root, files, .. } = *module;
     let dependents = Dependents::of(module, &scanned);
     accounting::drop_superseded(&mut scanned, &dependents);
+
     let mut usage = FrameworkUsage::of(module, &scanned, deployed);
     usage.mark_properties_uncertain(&mut scanned);
+
     let mut assembly = assemble_module(module, &scanned, &mut usage, &dependents);
     usage.property_reads.mark_read_settings(&mut assembly.clients);
     plugins::record_misnamed_classes(&mut assembly.clients, root, files);
@@ -141,18 +145,24 @@ fn assemble_module(
     usage: &mut FrameworkUsage,
     dependents: &Dependents,
 ) -> Assembly {
-    let all = || {
+    let evaluated_clients = || {
         scanned.iter().flat_map(|scanned| scanned.evaluation.clients.iter().map(move |code| (scanned, code)))
     };
     let scripts: Vec<_> = scanned.iter().filter_map(EmbeddedSql::of).collect();
     let mut defaults = default_clients(module, usage).unwrap_or_default();
+
+    // Collect the writes that are not in an evaluated client: SQL options and annotation settings.
     let mut annotated = usage.annotation_writes(module);
-    let anchor =
-        usage.wiring.application.as_ref().or(usage.quarkus.anchor.as_ref()).filter(|_| !defaults.is_empty());
-    annotated.extend(anchor.map(|at| annotation_write(&at.source, "", String::new(), at.span)));
+    if !defaults.is_empty()
+        && let Some(anchor) = usage.wiring.application.as_ref().or(usage.quarkus.anchor.as_ref())
+    {
+        annotated.push(annotation_write(&anchor.source, "", String::new(), anchor.span));
+    }
     let sql_options = scripts.iter().flat_map(|sql| &sql.writes).chain(&annotated);
+
+    // Find the sites that belong to no client. Their literal values are checked as unattached clients.
     let outside_tests: Vec<_> =
-        all().filter(|(scanned, _)| !scanned.file.is_test).map(|(_, code)| code).collect();
+        evaluated_clients().filter(|(scanned, _)| !scanned.file.is_test).map(|(_, code)| code).collect();
     let lost = accounting::unattributed_sites(scanned, dependents, sql_options.clone());
     usage.hooks.add_stray_writes(&outside_tests, lost.iter().flat_map(UnattributedSites::writes));
     let libraries: Vec<_> = outside_tests.iter().map(|code| code.target.client_library).collect();
@@ -160,10 +170,14 @@ fn assemble_module(
         .iter()
         .flat_map(|lost| unattached::clients(lost, &libraries).into_iter().map(|code| (lost.scanned, code)))
         .collect();
-    let with_unattached = all().map(|(_, code)| code).chain(unattached.iter().map(|(_, code)| code));
+
+    let with_unattached =
+        evaluated_clients().map(|(_, code)| code).chain(unattached.iter().map(|(_, code)| code));
     let documents = CodeDocuments::new(module, with_unattached, sql_options);
     let gaps = accounting::gaps(scanned, dependents, &lost);
     let mut assembly = Assembly { gaps, borrowed: dependents.files.clone(), ..Assembly::default() };
+
+    // Build a client for each branch of each construction.
     let constructions = scanned.iter().flat_map(|scanned| {
         let groups =
             scanned.evaluation.clients.chunk_by(|a, b| a.site == b.site && a.entry_point == b.entry_point);
@@ -185,6 +199,7 @@ fn assemble_module(
             assembly.gaps.push((code.site.source.clone(), gap.at(code.site.callee_span())));
             continue;
         }
+
         let inputs = || module.files.project().inputs(&scanned.file.path);
         if code.target.typed.is_some() && !inputs().contains(InputKind::GoClients) {
             let reason =
@@ -193,6 +208,7 @@ fn assemble_module(
             assembly.gaps.push((code.site.source.clone(), gap));
             continue;
         }
+
         let mut client = build_client(module, scanned, code, &documents, variations);
         scanned.record_profiles(&mut client, code, evaluations);
         usage.resolve_injected_factory(&mut client, code);
@@ -203,31 +219,21 @@ fn assemble_module(
             usage.add_written_keys(&mut client);
         }
         references::mark_shared_settings(&mut client, code, &receivers, module);
-        assembly.gaps.extend(
-            client
-                .open_reasons()
-                .find(|_| !client.is_test)
-                .map(|reason| unresolved_client_gap(&code.site, reason)),
-        );
-        usage.apply_wiring(&mut client, code);
-        let profiles = &mut client.profiles;
-        let label = &mut client.metadata.profile;
-        let sharing = sorted_unique(
-            profiles.evaluated.iter().filter(|(_, gives)| *gives).map(|(name, _)| name.clone()),
-        );
-        // The first profile stands for all that give the client the same settings.
-        if profiles.with_client.is_empty()
-            && label.as_ref().is_some_and(|first| first.split(',').count() < sharing.len())
-            && !client.uses_application
+        if !client.is_test
+            && let Some(reason) = client.open_reasons().next()
         {
-            label.take_if(|_| profiles.evaluated.iter().all(|(_, gives)| *gives));
-            profiles.with_client = sharing;
+            assembly.gaps.push(unresolved_client_gap(&code.site, reason));
         }
+        usage.apply_wiring(&mut client, code);
+        record_sharing_profiles(&mut client);
+
         assembly.clients.extend(match code.target.typed {
             Some(library) => typed::clients_by_role(client, code, library, module),
             None => usage.listeners.expand_factory(client, code),
         });
     }
+
+    // Add the clients that have no construction.
     assembly.clients.extend(unattached.iter().map(|(scanned, code)| LayeredClient {
         inference: Some(Inference::Unattached),
         assumes_no_other_settings: false,
@@ -237,11 +243,31 @@ fn assemble_module(
     adjust_clients(&mut defaults, usage, &assembly.clients, &[], InputKinds::NONE);
     assembly.clients.append(&mut defaults);
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());
+
     assembly.gaps.extend(file_level_gaps(module, scanned));
     assembly.gaps.sort_by(|a, b| (a.0.name(), &a.1).cmp(&(b.0.name(), &b.1)));
     assembly.gaps.dedup_by(|a, b| (a.0.name(), a.1.span, a.1.kind) == (b.0.name(), b.1.span, b.1.kind));
     assembly.claimed = documents.into_documents();
     assembly
+}
+
+/// Records the profiles that give a client the same settings, if its label names only the first of them.
+fn record_sharing_profiles(client: &mut LayeredClient) {
+    let profiles = &mut client.profiles;
+    let label = &mut client.metadata.profile;
+    let sharing =
+        sorted_unique(profiles.evaluated.iter().filter(|(_, gives)| *gives).map(|(name, _)| name.clone()));
+
+    // The first profile stands for all that give the client the same settings.
+    if profiles.with_client.is_empty()
+        && label.as_ref().is_some_and(|first| first.split(',').count() < sharing.len())
+        && !client.uses_application
+    {
+        if profiles.evaluated.iter().all(|(_, gives)| *gives) {
+            *label = None;
+        }
+        profiles.with_client = sharing;
+    }
 }
 
 /// Returns the clients of an application that has no Kafka properties, listed at its main class or first channel.
@@ -281,6 +307,8 @@ fn build_client(
 ) -> LayeredClient {
     let scenario = scanned.scenario();
     let site = &code.site;
+
+    let sources = scanned.consulted.iter().chain([&scanned.file.source]);
     let mut client = LayeredClient {
         site: Some(site.callee_span()),
         role: Some(code.target.role),
@@ -289,13 +317,7 @@ fn build_client(
         name: Some(code.entry_point.to_string()).filter(|name| !name.is_empty()),
         application: application_id(module, scanned, code),
         is_test: scanned.file.is_test,
-        depends_on: scanned
-            .consulted
-            .iter()
-            .chain([&scanned.file.source])
-            .chain(scenario.into_iter().flat_map(Scenario::sources))
-            .cloned()
-            .collect(),
+        depends_on: sources.chain(scenario.into_iter().flat_map(Scenario::sources)).cloned().collect(),
         late_commit: poll_loops::late_commit(code, scanned.file)
             .or_else(|| own_commit(code, scanned.file, module)),
         offset_links: super::offset_calls::offset_links(code, module),
@@ -303,9 +325,11 @@ fn build_client(
         uses_application: code.uses_spring_properties(),
         ..LayeredClient::new(&site.source, LayerBuilder { code, documents, scenario, variations }.layers())
     };
+
     client.depends_on.extend(client.late_commit.iter().map(|commit| commit.at.source.clone()));
     client.metadata.profile = scenario.and_then(Scenario::profile);
     client.inference = code.is_inferred().then_some(Inference::CustomMap);
+
     if code.target.library == ALPAKKA {
         client
             .layers
@@ -314,6 +338,7 @@ fn build_client(
     client.assumes_no_other_settings = code.is_inferred()
         || code.target.library == ALPAKKA
         || client.settings().any(|setting| setting.variation == Some(BranchVariation::Fallback));
+
     libraries::apply_library_settings(&mut client, code, module);
     if code.target.library == FLINK {
         flink::apply_connector_settings(&mut client, code, scanned, module);
@@ -325,8 +350,9 @@ fn build_client(
     if let Some(service) = module.files.project().declared_service(&scanned.file.path) {
         service.mark_settings(&mut client);
     }
-    let found = problems::find(code, &client);
-    client.problems.extend(found);
+
+    let code_problems = problems::find(code, &client);
+    client.problems.extend(code_problems);
     bindings::apply_binding(client, code)
 }
 

@@ -36,7 +36,9 @@ fn has_async(module: &Module<'_>) -> bool {
 fn is_annotated_async(class: &ClassDef, name: &str, module: &Module<'_>, depth: usize) -> bool {
     let methods = class.functions.iter().filter(|method| *method.name == *name);
     let modifiers = methods.map(|method| &method.modifiers).chain([&class.modifiers]);
-    let annotations = modifiers.flat_map(|own| &own.annotations).map(|annotation| &annotation.name);
+    let annotations =
+        modifiers.flat_map(|modifiers| &modifiers.annotations).map(|annotation| &annotation.name);
+
     annotations.chain(&class.parents).map(|used| simple_name(used)).any(|used| {
         let is_declared_async = |file: &SourceFile| {
             let mut classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
@@ -47,7 +49,7 @@ fn is_annotated_async(class: &ClassDef, name: &str, module: &Module<'_>, depth: 
         };
         let declaring =
             || jvm_files_mentioning(module, used).into_iter().filter(|file| file.may_declare(used));
-        used == "Async" || depth > 0 && declaring().any(is_declared_async)
+        used == "Async" || (depth > 0 && declaring().any(is_declared_async))
     })
 }
 

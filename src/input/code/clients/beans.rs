@@ -72,6 +72,7 @@ impl FrameworkUsage {
         let index = BeanIndex::of(module, &activation);
         let clients: Vec<_> = non_test_clients(scanned).collect();
         let wiring = Wiring::of(&index, &clients);
+
         let mut usage = Self {
             hooks: Hooks::of(&index, &wiring),
             ack_parameters: UnfilledAckParameters::of(&index),
@@ -83,26 +84,30 @@ impl FrameworkUsage {
             property_reads: PropertyReads::of(module),
             ..Self::default()
         };
+
         for file in module.sources.iter().filter(|file| !file.is_test && file.front_end.dialect.is_jvm) {
             if file.source.contains_any(&["afka"]) {
                 usage.record_mentions(&without_comments(file.source.file_name(), file.source.bytes()));
             }
             usage.has_endpoint_options |= has_endpoint_with_delivery_option(&file.source);
         }
+
         for ScannedFile { file, evaluation, .. } in scanned.iter().filter(|scanned| !scanned.file.is_test) {
-            if evaluation
+            let changes_factory = evaluation
                 .job_calls
                 .iter()
-                .any(|call| CHANGE_FACTORY.contains(&&*call.name) && !usage.hooks.contains(&call.location))
-            {
+                .any(|call| CHANGE_FACTORY.contains(&&*call.name) && !usage.hooks.contains(&call.location));
+            if changes_factory {
                 let text = without_comments(file.source.file_name(), file.source.bytes());
                 let named = FACTORIES.iter().filter(|(_, name)| text.contains(name));
                 usage.updated.extend(named.map(|(role, _)| *role));
             }
+
             let is_called = |name: &str| evaluation.job_calls.iter().any(|call| *call.name == *name);
             let derived = DERIVE_SETTINGS.into_iter().filter(|(name, _)| is_called(name));
             usage.derived.extend(derived.flat_map(|(_, roles)| roles));
         }
+
         if usage.uses_kafka_properties {
             usage.property_writes = kafka_properties_writes(module);
         }
@@ -139,7 +144,7 @@ impl FrameworkUsage {
 
     /// Marks the settings that clients get from `KafkaProperties` as uncertain if code changes that bean.
     pub(super) fn mark_properties_uncertain(&self, scanned: &mut [ScannedFile<'_>]) {
-        for client in scanned.iter_mut().flat_map(|one| &mut one.evaluation.clients) {
+        for client in scanned.iter_mut().flat_map(|scanned| &mut scanned.evaluation.clients) {
             let Some(reason) = self.properties_open_reason(client.target.role == Role::Streams) else {
                 continue;
             };
@@ -188,8 +193,9 @@ impl FrameworkUsage {
         let library = code.target.library;
         let role = code.target.role;
         let has = |word| !annotations::jvm_files_mentioning(module, word).is_empty();
-        let may_be_transactional = library == ALPAKKA && has("Transactional")
-            || library == FS2 && role == Role::Producer && has("TransactionalProducerSettings");
+        let may_be_transactional = (library == ALPAKKA && has("Transactional"))
+            || (library == FS2 && role == Role::Producer && has("TransactionalProducerSettings"));
+
         [
             (
                 library == SPRING && role == Role::Consumer && self.listeners.are_unread,
@@ -210,7 +216,7 @@ impl FrameworkUsage {
     /// These become document entries, to which suppression comments can attach.
     pub(super) fn annotation_writes(&self, module: &Module<'_>) -> Vec<Write> {
         let micronaut_settings =
-            self.micronaut.clients.iter().flat_map(|one| one.defaults.iter().chain(&one.overrides));
+            self.micronaut.clients.iter().flat_map(|client| client.defaults.iter().chain(&client.overrides));
         let has_client = |write: &Write| {
             let application =
                 Application::for_source_file(&module.files.path(&write.place.key.source), module.files);
@@ -218,10 +224,11 @@ impl FrameworkUsage {
                 || self.wiring.application.is_some()
                 || application
                     .iter()
-                    .flat_map(|one| &one.scenarios)
+                    .flat_map(|application| &application.scenarios)
                     .flat_map(Scenario::sources)
                     .any(|file| file.contains_any(&["afka"]))
         };
+
         let writes = self.listeners.settings().chain(micronaut_settings).filter_map(|setting| {
             let at = setting.location()?;
             Some(annotations::annotation_write(
@@ -231,6 +238,7 @@ impl FrameworkUsage {
                 at.value_span,
             ))
         });
+
         let parameters = self.ack_parameters.locations.iter();
         let parameters =
             parameters.map(|at| annotations::annotation_write(&at.source, "", String::new(), at.span));
@@ -261,6 +269,7 @@ fn kafka_properties_writes(module: &Module<'_>) -> Vec<Option<String>> {
     const PARTS: [&str; 6] =
         ["consumer", "getConsumer", "getProducer", "getProperties", "producer", "properties"];
     const SETTERS: [&str; 3] = ["setAcks", "setEnableAutoCommit", "setIsolationLevel"];
+
     let is_part = |owner: &Expr| {
         let getter = if let ExprKind::Call(callee, _) = &owner.kind { callee } else { owner };
         matches!(&getter.kind, ExprKind::Member(whole, name) if PARTS.contains(&&**name) && !matches!(whole.kind, ExprKind::This))
@@ -268,11 +277,13 @@ fn kafka_properties_writes(module: &Module<'_>) -> Vec<Option<String>> {
     let is_write = |part: &Expr| match &part.kind {
         ExprKind::Assign(place, _) => matches!(&place.kind, ExprKind::Member(owner, _) if is_part(owner)),
         ExprKind::Call(callee, _) => {
-            matches!(&callee.kind, ExprKind::Member(owner, name) if SETTERS.contains(&&**name)
-            || ["set", "put", "remove"].iter().any(|verb| name.starts_with(verb)) && is_part(owner))
+            let ExprKind::Member(owner, name) = &callee.kind else { return false };
+            let is_mutator = ["set", "put", "remove"].iter().any(|verb| name.starts_with(verb));
+            SETTERS.contains(&&**name) || (is_mutator && is_part(owner))
         }
         _ => false,
     };
+
     let mut files = annotations::jvm_files_mentioning(module, "KafkaProperties");
     files.retain(|file| file.source.contains_any(&["autoconfigure.kafka", "kafka.autoconfigure"]));
     let mut writes = Vec::new();

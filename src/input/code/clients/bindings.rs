@@ -64,11 +64,13 @@ pub(super) fn apply_binding(client: LayeredClient, code: &CodeClient) -> Layered
     if library == ClientLibrary::Java {
         return client;
     }
+
     let mut client = client.with_library(library);
     if code.writes().any(|write| &*write.key == TOPIC_SETTINGS) {
         client.layers.push(ClientLayer::open(OpenReason::UnknownMap.describe()));
     }
     client.is_complete = !code.is_branch && !client.is_open();
+
     if library == ClientLibrary::ConfluentGo {
         let is_last =
             |write: &&Write| code.writes().filter(|other| other.key == write.key).last() == Some(write);
@@ -77,6 +79,7 @@ pub(super) fn apply_binding(client: LayeredClient, code: &CodeClient) -> Layered
             .extend(code.writes().filter(is_last).filter_map(|write| go_binding_problem(code, write)));
         mark_topic_settings_unknown(&mut client, code);
     }
+
     let missing_group = missing_group_problem(&client, code);
     client.problems.extend(missing_group);
     client
@@ -148,6 +151,7 @@ fn go_binding_problem(code: &CodeClient, write: &Write) -> Option<Problem> {
     let actual = write.value.runtime_type.as_ref()?;
     let is_binding_key = (code.target.client_key)(code.target.role, &write.key).is_none();
     let problem = write.problem(rule_id::BINDING_REJECTS_SETTING).with_exception("");
+
     let type_name = match (&*write.key, actual) {
         ("delivery.report.only.error", RuntimeType::Boolean) if code.target.role == Role::Producer => {
             return (write.value.known_text() == Some("true")).then(|| problem.variant("unsupported"));
@@ -170,12 +174,13 @@ fn go_binding_problem(code: &CodeClient, write: &Write) -> Option<Problem> {
 }
 
 fn missing_group_problem(client: &LayeredClient, code: &CodeClient) -> Option<Problem> {
-    let all = VersionSet::all_of(Family::Librdkafka);
+    let all_releases = VersionSet::all_of(Family::Librdkafka);
     let (variant, exception, releases) = match client.library {
-        ClientLibrary::ConfluentPython => ("group", "ValueError", all.iter().skip(1).collect()),
-        ClientLibrary::ConfluentGo => ("go-group", "", all),
+        ClientLibrary::ConfluentPython => ("group", "ValueError", all_releases.iter().skip(1).collect()),
+        ClientLibrary::ConfluentGo => ("go-group", "", all_releases),
         _ => return None,
     };
+
     let is_missing = client.is_complete && client.settings().all(|setting| setting.key != "group.id");
     (is_missing && code.target.role == Role::Consumer).then(|| {
         let at = FileSpan { source: code.site.source.clone(), span: code.site.callee_span() };

@@ -29,6 +29,7 @@ pub(super) fn mark_missing_kafka_module(
     if wiring.application.is_none() || !defines_no_factory || !lacks_kafka_module(directory, files) {
         return;
     }
+
     let reason = format!("Spring Boot 4 creates this client only with {STARTER}, which is not a dependency");
     let caveats = DeliveryGuarantee::ALL.map(|guarantee| Caveat {
         effect: CaveatEffect::Decides,
@@ -51,12 +52,15 @@ fn lacks_kafka_module(module: &Path, files: &Files) -> bool {
     if !frameworks.iter().any(|version| version.library == "spring-boot" && version.numbers[0] >= 4) {
         return false;
     }
+
     let dependencies = Dependencies::transitive(module, files);
     let may_bring_module = |library: &Dependency| {
-        !library.is_well_known()
-            || library.name_contains(&["classic", "kafka"])
-                && !WITHOUT_MODULE.contains(&library.name())
-                && library.group() != Some("io.confluent")
+        if !library.is_well_known() {
+            return true;
+        }
+        library.name_contains(&["classic", "kafka"])
+            && !WITHOUT_MODULE.contains(&library.name())
+            && library.group() != Some("io.confluent")
     };
     dependencies.has_library(&["spring-kafka"])
         && !dependencies.has_outside_parent

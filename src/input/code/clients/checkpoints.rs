@@ -48,13 +48,19 @@ pub(super) fn find_job_without_checkpoints(sink_file: &SourceFile, module: &Modu
         indices.iter().map(|index| &module.sources[*index]).filter(|file| !file.is_test).collect()
     };
     let mentions = |file: &SourceFile, word: &str| file.mentions(word, |_| true);
+
     let jobs = mentioning(CREATE);
-    let job = match jobs[..] {
-        _ if mentions(sink_file, CREATE) => sink_file,
-        [only] if mentions(only, sink_file.stem()) => only,
-        _ => return None,
+    let job = if mentions(sink_file, CREATE) {
+        sink_file
+    } else if let [only] = jobs[..]
+        && mentions(only, sink_file.stem())
+    {
+        only
+    } else {
+        return None;
     };
     let deployment = deployment_without_checkpoints(&job.path, jobs.len() == 1, module.root, module.files)?;
+
     let is_used = |file: &SourceFile| file.path == job.path || mentions(job, file.stem());
     let is_endless = ENDLESS_SOURCES.into_iter().flat_map(mentioning).any(is_used)
         && END_CONDITIONS.into_iter().all(|word| mentioning(word).is_empty());
@@ -73,6 +79,7 @@ fn leaves_checkpoints_disabled(job: &SourceFile) -> Option<bool> {
         ExprKind::Let(name, value) if is_environment(value, None) => Some(name),
         _ => None,
     })?;
+
     let mut is_contained = job.occurrences(CREATE).count() == 1;
     let mut is_executed = false;
     for parent in body.descendants().filter(|expr| !matches!(expr.kind, ExprKind::Block(_))) {
@@ -80,6 +87,7 @@ fn leaves_checkpoints_disabled(job: &SourceFile) -> Option<bool> {
             if !is_environment(child, Some(variable)) {
                 return;
             }
+
             is_contained &= match &parent.kind {
                 ExprKind::Let(name, _) => name == variable,
                 ExprKind::Cast(..) => true,

@@ -56,10 +56,13 @@ impl CommitContext<'_> {
     /// Whether the function around `place` is called regularly. Returns `None` if no other function names it.
     fn has_regular_caller(&self, place: CodePlace<'_>, depth: usize) -> Option<bool> {
         let name = &place.scope.function?.name;
+
         let mut answer = None;
         for &file in self.sources.iter().filter(|file| file.mentions(name, |_| true)) {
             let scopes = file.unit().map(|unit| Scope::all(unit)).unwrap_or_default();
-            for scope in scopes.iter().filter(|scope| scope.function.is_none_or(|own| own.name != *name)) {
+            for scope in
+                scopes.iter().filter(|scope| scope.function.is_none_or(|caller| caller.name != *name))
+            {
                 for expression in scope.expressions().filter(|part| part.last_name() == Some(name)) {
                     if self.is_regular(CodePlace { file, scope, expression }, depth + 1) {
                         return Some(true);
@@ -132,17 +135,19 @@ fn is_for_occasion(place: CodePlace<'_>, path: &[&Expr]) -> bool {
         let annotations = function.modifiers.annotations.iter().map(|annotation| &annotation.name);
         let is_listener = function.modifiers.annotation(&["EventListener"]).is_some();
         if matches!(&*function.name, "__del__" | "__aexit__")
-            || is_listener && place.file.source.contains_any(&["ContextClosedEvent", "ContextStoppedEvent"])
+            || (is_listener && place.file.source.contains_any(&["ContextClosedEvent", "ContextStoppedEvent"]))
             || annotations.chain([&function.name]).any(|name| names_occasion(name))
         {
             return true;
         }
     }
+
     let classes = place.file.unit().into_iter().flat_map(|unit| &unit.anonymous);
     let classes = classes.filter(|class| class.span.contains(place.expression.span.start));
     if classes.flat_map(|class| &class.members).any(|name| names_occasion(name)) {
         return true;
     }
+
     if enclosing_conditions(path).any(|condition| names_occasion(&place.file.source.text(condition.span))) {
         return true;
     }

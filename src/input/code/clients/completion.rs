@@ -63,6 +63,7 @@ impl CompletingCode {
         })?;
         let code = module_clients(&root, files);
         let module = files.cached(&root, || ModuleSources(Module::read(&root, files).sources));
+
         let is_unresolved = |source: &Source| {
             code.assembly.gaps.iter().any(|(at, gap)| gap.kind == UNRESOLVED && at.name() == source.name())
         };
@@ -72,12 +73,14 @@ impl CompletingCode {
         let may_load = |source: &Source| {
             is_unresolved(source) || has_outside_comments(source, &[file.file_name()]) || injects(source)
         };
+
         let is_for_tests = is_test_code(&path, &root, files);
         let visible = module.0.iter().filter(|code| is_for_tests || !code.is_test);
         let sources: Vec<Source> = visible.map(|code| code.source.clone()).collect();
         if !sources.iter().any(may_load) {
             return None;
         }
+
         let names: HashSet<&str> = sources.iter().map(Source::name).collect();
         let clients = code.assembly.clients.iter().filter(|client| names.contains(client.file.name()));
         let may_get_file = |client: &&LayeredClient| {
@@ -86,12 +89,15 @@ impl CompletingCode {
                 || may_load(&client.file)
         };
         let evaluated = clients.clone().filter(may_get_file).flat_map(final_settings).collect();
+
         let layers = clients.clone().filter(may_get_file).flat_map(|client| &client.layers);
         // A map that reaches no known client is opened at its first key, and not at a call.
         let is_call = |at: &FileSpan| at.source.text(at.span).contains('(');
         let unknown_calls = layers.filter_map(|layer| layer.opened_at.clone()).filter(is_call).collect();
-        let writers = clients
-            .flat_map(|client| client.settings().map(|own| writer_of(own, client)).chain([&client.file]));
+
+        let writers = clients.flat_map(|client| {
+            client.settings().map(|setting| writer_of(setting, client)).chain([&client.file])
+        });
         let followed = writers.map(|source| source.name().to_owned()).collect();
         Some(Self { evaluated, unknown_calls, sources, followed })
     }
@@ -154,8 +160,11 @@ impl CompletingCode {
 
     /// A system property stands in for `sasl.jaas.config`, and reaches every client.
     fn login_through_jvm(&self, key: &str) -> Option<CodeWrite> {
+        if key != "sasl.jaas.config" {
+            return None;
+        }
         let supplies = |source: &&Source| source.contains_any(&[LOGIN_PROPERTY]) && supplies_login(source);
-        let source = self.sources.iter().filter(|_| key == "sasl.jaas.config").find(supplies)?;
+        let source = self.sources.iter().find(supplies)?;
         Some(CodeWrite { source: source.clone(), is_weak: false })
     }
 }
@@ -163,8 +172,8 @@ impl CompletingCode {
 /// Returns the last setting of each key that a client gets, with the file that writes it.
 fn final_settings(client: &LayeredClient) -> Vec<(Source, LayerSetting)> {
     let mut seen = HashSet::default();
-    let all: Vec<&LayerSetting> = client.settings().collect();
-    let last = all
+    let settings: Vec<&LayerSetting> = client.settings().collect();
+    let last = settings
         .into_iter()
         .rev()
         .filter(|setting| seen.insert(&setting.key) && setting.value != LayerValue::Unset);
@@ -178,9 +187,10 @@ fn writer_of<'a>(setting: &'a LayerSetting, client: &'a LayeredClient) -> &'a So
 /// Returns the names that stand for `key` in `source`: Kafka's constants, and those of the module that it can see.
 fn names_of_key<'c>(source: &Source, key: &'c str, constants: &'c [KeyConstant]) -> Vec<&'c str> {
     let declares_name = |name: &str| code_with(source, &[name]).is_some_and(|text| declares(&text, name));
-    let visible =
-        constants.iter().filter(|own| own.is_visible_in(source.name(), || declares_name(&own.name)));
-    let mut names: Vec<&str> = visible.map(|own| own.name.as_str()).collect();
+    let visible = constants
+        .iter()
+        .filter(|constant| constant.is_visible_in(source.name(), || declares_name(&constant.name)));
+    let mut names: Vec<&str> = visible.map(|constant| constant.name.as_str()).collect();
     for name in constants::names_of(key) {
         names.push(name);
     }

@@ -28,7 +28,11 @@ pub(super) fn check_connector_options(client: &mut LayeredClient, code: &CodeCli
 /// Returns a problem if Spark rejects the option. Follows `KafkaSourceProvider.validateGeneralOptions` and
 /// `kafkaParamsForProducer`.
 fn spark_option_problem(role: Role, write: &Write) -> Option<Problem> {
-    let variant = match (role, write.key.strip_prefix("kafka.").filter(|_| write.is_certain)?) {
+    if !write.is_certain {
+        return None;
+    }
+
+    let variant = match (role, write.key.strip_prefix("kafka.")?) {
         (Role::Consumer, "auto.offset.reset") => "offsets",
         (
             Role::Consumer,
@@ -91,6 +95,7 @@ fn offset_reset_problem(code: &CodeClient) -> Option<Problem> {
         (".EARLIEST)", "earliest"),
         (".LATEST)", "latest"),
     ];
+
     let write = code.writes().filter(|write| &*write.key == "auto.offset.reset").last()?;
     let instead = match code.option_call("setStartingOffsets") {
         None if code.open_reason() == Some(OpenReason::Escaped) => return None,
@@ -101,6 +106,7 @@ fn offset_reset_problem(code: &CodeClient) -> Option<Problem> {
             INITIALIZERS.iter().find(|(snippet, _)| is_plain && text.contains(snippet))?.1
         }
     };
+
     let is_replaced = write.is_certain && !write.value.known_text()?.trim().eq_ignore_ascii_case(instead);
     is_replaced.then(|| write.problem(rule_id::FLINK_OFFSET_RESET_REPLACED).with_arg("instead", instead))
 }

@@ -56,7 +56,9 @@ impl CodeDocuments {
         let mut files = BTreeMap::<&str, (&Source, Vec<CodeEntry>)>::new();
         let mut add =
             |source: &'a Source, row| files.entry(source.name()).or_insert((source, Vec::new())).1.push(row);
-        sql_options.for_each(|write| add(&write.place.key.source, write.into()));
+        for write in sql_options {
+            add(&write.place.key.source, write.into());
+        }
         for client in clients {
             let defaults =
                 client.defaults.iter().flat_map(|(_, steps)| steps).filter_map(ConfigStep::as_write);
@@ -64,6 +66,7 @@ impl CodeDocuments {
             for write in writes.filter(|write| write.place.key_form != KeyForm::Library) {
                 add(&write.place.key.source, write.into());
             }
+
             let sink_calls = SET_GUARANTEE.into_iter().chain([SET_PREFIX]);
             let sink_calls = sink_calls.filter_map(|name| Some(&client.option_call(name)?.location));
             for call in client.defaults.iter().map(|(call, _)| call).chain([&client.site]).chain(sink_calls) {
@@ -79,6 +82,7 @@ impl CodeDocuments {
                 );
             }
         }
+
         let documents = files.into_iter().filter_map(|(name, (source, mut rows))| {
             rows.sort_unstable();
             rows.dedup();
@@ -151,18 +155,20 @@ impl Grammar for CodeGrammar {
     fn with_key(&self, entry: Entry<'_>, key: &str) -> Option<Change> {
         // Every key accepts a string, but the new key may not accept this number or boolean.
         let is_string = entry.document().source().text(entry.value_span).starts_with(['"', '\'']);
-        replace_literal(entry, entry.key_span, key)
-            .filter(|_| is_string || accepts_unquoted_literal(key, entry))
+        let change = replace_literal(entry, entry.key_span, key)?;
+        (is_string || accepts_unquoted_literal(key, entry)).then_some(change)
     }
 
     fn with_comment(&self, document: &Document, target: Option<Entry<'_>>, text: &str) -> Option<Change> {
         let source = document.source();
         let entry = target.or_else(|| document.entries().next())?;
-        let comment = format!("{} {text}", self.line_comment);
         // Java decodes `\u` even in comments.
-        self.joined_lines(source)
-            .insert_above(source, entry.line, &comment)
-            .filter(|_| !(is_jvm(entry) && text.contains("\\u")))
+        if is_jvm(entry) && text.contains("\\u") {
+            return None;
+        }
+
+        let comment = format!("{} {text}", self.line_comment);
+        self.joined_lines(source).insert_above(source, entry.line, &comment)
     }
 
     fn first_joined_line(&self, source: &Source, line: usize) -> usize {
@@ -207,8 +213,10 @@ fn is_jvm(entry: Entry<'_>) -> bool {
 /// Formats `value` as a Python boolean or number for a keyword argument of kafka-python or aiokafka, which do
 /// not convert strings.
 fn keyword_literal(entry: Entry<'_>, value: &str) -> Option<String> {
+    if is_jvm(entry) || !entry.key.contains('_') {
+        return None;
+    }
     match value {
-        _ if is_jvm(entry) || !entry.key.contains('_') => None,
         "true" => Some("True".into()),
         "false" => Some("False".into()),
         _ => value.parse::<i64>().ok().map(|number| number.to_string()),

@@ -19,7 +19,7 @@ use crate::{
 
 /// Whether the source code in a directory, or in a JVM module's `src`, mentions Kafka or includes code that does.
 pub(crate) fn mentions_kafka(root: &Path, files: &Files) -> bool {
-    module_root(root, files).is_some_and(|found| found == root)
+    module_root(root, files).is_some_and(|module| module == root)
         && ModuleListing::for_root(root, files).may_have_clients(files)
 }
 
@@ -33,27 +33,34 @@ pub(crate) fn clients_in_environments(
     if environments.is_empty() || !mentions_kafka(root, files) {
         return Vec::new();
     }
+
     let base = module_clients(root, files);
     let evaluations = Evaluations::for_root(root, files);
     let module = LazyCell::new(|| Module::read(root, files));
-    let mut clients = Vec::new();
     let activation = &base.usage.activation;
     let has_optional_factory = base.assembly.clients.iter().any(|client| {
         client.role.is_some_and(|role| base.usage.wiring.replaced.contains(&role))
             && activation.can_switch(client)
     });
+
+    let mut clients = Vec::new();
     for &environment in environments {
         let mut changed: Vec<LayeredClient> = Vec::new();
-        for scenario in 0..environment.application.as_ref().map_or(1, |found| found.scenarios.len()) {
+        for scenario in
+            0..environment.application.as_ref().map_or(1, |application| application.scenarios.len())
+        {
             let is_unchanged = |profiles: &[CachedEvaluation]| {
                 let path = &files.path(&profiles[0].source);
                 let lookup = ValueLookup { files, path, environment: Some(environment), scenario };
                 profiles[0].is_test
-                    || profiles.iter().all(|known| known.evaluation.clients.is_empty())
-                    || profiles.iter().any(|known| reads_same_values(known, lookup))
+                    || profiles.iter().all(|cached| cached.evaluation.clients.is_empty())
+                    || profiles.iter().any(|cached| reads_same_values(cached, lookup))
             };
-            let switched =
-                environment.application.as_ref().map(|found| &found.scenarios[scenario..=scenario]);
+
+            let switched = environment
+                .application
+                .as_ref()
+                .map(|application| &application.scenarios[scenario..=scenario]);
             let switched =
                 switched.filter(|scenarios| has_optional_factory || activation.differs_in(scenarios));
             if switched.is_none()
@@ -61,25 +68,29 @@ pub(crate) fn clients_in_environments(
             {
                 continue;
             }
+
             let scanned = scan_in(&module, environment, scenario);
             for mut client in assemble_scanned(&module, scanned, switched).assembly.clients {
-                let mut known = &base.assembly.clients[..];
+                let mut base_clients = &base.assembly.clients[..];
                 if let Some([scenario]) = switched {
                     // The framework's own clients have no role here, and are built from the container's properties.
                     if client.is_unused || client.role.is_none() {
                         continue;
                     }
                     if activation.can_switch(&client) {
-                        known = &[];
+                        base_clients = &[];
                         client.metadata.profile = scenario.profile();
                     }
                 }
-                if !client.is_test && !known.iter().chain(&changed).any(|known| repeats(&client, known)) {
+                if !client.is_test
+                    && !base_clients.iter().chain(&changed).any(|listed| repeats(&client, listed))
+                {
                     // Its unchanged peers are left out, so the rules that compare clients would see too few.
                     changed.push(LayeredClient { application: None, ..client });
                 }
             }
         }
+
         for client in &mut changed {
             environment.adopt(client);
         }
@@ -89,7 +100,7 @@ pub(crate) fn clients_in_environments(
 }
 
 /// Whether an evaluation would read the same values from `lookup`, apart from addresses.
-fn reads_same_values(known: &CachedEvaluation, lookup: ValueLookup<'_>) -> bool {
+fn reads_same_values(cached: &CachedEvaluation, lookup: ValueLookup<'_>) -> bool {
     let is_address = |query: &Query| match query {
         Query::Property { template, .. } => placeholder::names(template).all(is_address_name),
         Query::Variable(name) => is_address_name(name),
@@ -98,24 +109,25 @@ fn reads_same_values(known: &CachedEvaluation, lookup: ValueLookup<'_>) -> bool 
         let layers = |application: &Application, index: usize| {
             Some(application.scenarios.get(index)?.kafka_properties(client_kind_of(role)))
         };
-        let (application, index) = known.application.as_ref()?;
+        let (application, index) = cached.application.as_ref()?;
         Some(have_same_settings(
             &layers(&*lookup.application()?, lookup.scenario)?,
             &layers(application, *index)?,
         ))
     };
-    let mut bound = known.evaluation.clients.iter().filter(|client| client.uses_spring_properties());
-    known
+
+    let has_same_answers = cached
         .answers
         .iter()
-        .all(|(query, text)| is_address(query) || lookup.answer(query).map(|found| found.text) == *text)
-        && bound.all(|client| has_same_properties(client.target.role) == Some(true))
+        .all(|(query, text)| is_address(query) || lookup.answer(query).map(|answer| answer.text) == *text);
+    let mut bound = cached.evaluation.clients.iter().filter(|client| client.uses_spring_properties());
+    has_same_answers && bound.all(|client| has_same_properties(client.target.role) == Some(true))
 }
 
-fn repeats(client: &LayeredClient, known: &LayeredClient) -> bool {
+fn repeats(client: &LayeredClient, other: &LayeredClient) -> bool {
     (client.site, client.file.name(), &client.name, client.role, client.is_unused)
-        == (known.site, known.file.name(), &known.name, known.role, known.is_unused)
-        && have_same_settings(&client.layers, &known.layers)
+        == (other.site, other.file.name(), &other.name, other.role, other.is_unused)
+        && have_same_settings(&client.layers, &other.layers)
 }
 
 /// Whether two stacks agree on all but addresses and the names of the client and its group.

@@ -50,6 +50,7 @@ pub(super) fn apply_connector_settings(
     client.framework_commits =
         (code.target.role == Role::Consumer).then(|| commits_on_checkpoints(code, scanned, module));
     client.problems.extend(find_repeated_prefix(code, scanned, module));
+
     let Some(guarantee) = guarantee_call(code).filter(|call| selects_exactly_once(call)) else {
         if let Some(guarantee) = find_run_time_choice(code, scanned) {
             client.gaps.push(Gap::unknown_value("the delivery guarantee").at(code.site.callee_span()));
@@ -60,6 +61,7 @@ pub(super) fn apply_connector_settings(
         }
         return;
     };
+
     let sink = ExactlyOnceSink {
         guarantee: file_span(guarantee),
         prefix: transactional_id_prefix(code, guarantee, scanned, module),
@@ -69,8 +71,9 @@ pub(super) fn apply_connector_settings(
         may_skip_checkpoints: may_skip_checkpoints(scanned, module),
         is_whole_job: code.entry_point.rsplit('.').next() == Some("main"),
         topic: None,
-        job: client.application.clone().filter(|_| !code.is_alternative),
+        job: if code.is_alternative { None } else { client.application.clone() },
     };
+
     let is_legacy = code.target.configuration == Configuration::RetainedMap;
     if sink.limits.commit_interval.is_none()
         && !has_escaped(code)
@@ -84,6 +87,7 @@ pub(super) fn apply_connector_settings(
         client.problems.push(problem);
         client.depends_on.push(deployment);
     }
+
     sink.apply_to(client);
     if is_legacy && module.files.project().inputs(&scanned.file.path).contains(InputKind::FrameworkVersions) {
         add_legacy_caveats(client);
@@ -106,7 +110,8 @@ fn commits_on_checkpoints(
 
 /// Returns a call that may select exactly-once at run time: by its argument, or in another branch.
 fn find_run_time_choice<'a>(code: &'a CodeClient, scanned: &'a ScannedFile<'_>) -> Option<&'a MethodCall> {
-    let is_unknown = |call: &&MethodCall| call.arguments.iter().any(|one| one.known_text().is_none());
+    let is_unknown =
+        |call: &&MethodCall| call.arguments.iter().any(|argument| argument.known_text().is_none());
     let branches =
         scanned.evaluation.clients.iter().filter(|other| code.is_branch && other.site == code.site);
     let in_other_branch = branches.filter_map(guarantee_call).find(|call| selects_exactly_once(call));
@@ -118,8 +123,9 @@ fn may_skip_checkpoints(scanned: &ScannedFile<'_>, module: &Module<'_>) -> bool 
     let enables = |calls: &Vec<MethodCall>| {
         calls.iter().flat_map(options_set_by).any(|(option, _)| matches!(option, JobOption::Interval))
     };
-    enables(&scanned.evaluation.job_calls) && !scanned.evaluation.jobs.iter().all(enables)
-        || find_mention(&["disableCheckpointing"], module).is_some()
+    let has_job_without_checkpoints =
+        enables(&scanned.evaluation.job_calls) && !scanned.evaluation.jobs.iter().all(enables);
+    has_job_without_checkpoints || find_mention(&["disableCheckpointing"], module).is_some()
 }
 
 fn has_escaped(code: &CodeClient) -> bool {
@@ -132,11 +138,12 @@ fn transactional_id_prefix(
     scanned: &ScannedFile<'_>,
     module: &Module<'_>,
 ) -> TransactionalIdPrefix {
+    // The old FlinkKafkaProducer derives its ids from the name of its task.
+    if has_escaped(code) || code.target.configuration == Configuration::RetainedMap {
+        return TransactionalIdPrefix::Unknown;
+    }
+
     match code.option_call(SET_PREFIX) {
-        // The old FlinkKafkaProducer derives its ids from the name of its task.
-        _ if has_escaped(code) || code.target.configuration == Configuration::RetainedMap => {
-            TransactionalIdPrefix::Unknown
-        }
         Some(call) => first_argument(call).map_or(TransactionalIdPrefix::Unknown, |text| {
             TransactionalIdPrefix::Known(text.into(), file_span(call))
         }),
@@ -185,11 +192,16 @@ fn guarantee_call(code: &CodeClient) -> Option<&MethodCall> {
 fn has_unknown_semantic(call: &MethodCall) -> bool {
     let text = call.location.source.text(call.location.span);
     let text = text.splitn(4, ',').last().unwrap_or_default();
-    let has_semantic = call.arguments.len() > 4
-        || call.arguments.len() == 4
-            && !["artition", "Optional", "null"].iter().any(|word| text.contains(word));
+    let has_semantic = match call.arguments.len() {
+        0..4 => false,
+        4 => !["artition", "Optional", "null"].iter().any(|word| text.contains(word)),
+        _ => true,
+    };
     has_semantic
-        && call.arguments.iter().all(|one| !matches!(one.known_text(), Some("AT_LEAST_ONCE" | "NONE")))
+        && call
+            .arguments
+            .iter()
+            .all(|argument| !matches!(argument.known_text(), Some("AT_LEAST_ONCE" | "NONE")))
 }
 
 /// Returns the call that gives the old `FlinkKafkaProducer` a semantic without transactions.
@@ -221,6 +233,7 @@ fn job_options(scanned: &ScannedFile<'_>, module: &Module<'_>) -> JobOptions {
         ["enableCheckpointing", "CHECKPOINTING_INTERVAL", "checkpointing.interval"];
     const RESTART_WORDS: [&str; 4] =
         ["setRestartStrategy", "RestartStrategies", "RestartStrategyOptions", "restart-strategy"];
+
     let mut in_code = JobOptions::default();
     for call in &scanned.evaluation.job_calls {
         for (option, text) in options_set_by(call) {
@@ -230,9 +243,11 @@ fn job_options(scanned: &ScannedFile<'_>, module: &Module<'_>) -> JobOptions {
                 text: text.map(Into::into),
             };
             // Calls that disagree leave the value unknown.
-            in_code.0[option as usize].get_or_insert_with(new).text.take_if(|known| Some(&**known) != text);
+            let value = in_code.0[option as usize].get_or_insert_with(new);
+            value.text.take_if(|earlier| Some(&**earlier) != text);
         }
     }
+
     let root = source_root(scanned.file.path.parent().unwrap_or(Path::new("")), module.files);
     let mut cluster = cluster_options(&scanned.file.path, root, module.files);
     if find_mention(&INTERVAL_WORDS, module).is_some() {
@@ -241,6 +256,7 @@ fn job_options(scanned: &ScannedFile<'_>, module: &Module<'_>) -> JobOptions {
     }
     cluster.0[JobOption::Mode as usize]
         .take_if(|_| find_mention(&["CheckpointingMode", "checkpointing.mode"], module).is_some());
+
     let strategy = &mut in_code.0[JobOption::RestartStrategy as usize];
     let count =
         |test: fn(&str) -> bool| scanned.evaluation.job_calls.iter().filter(|call| test(&call.name)).count();
@@ -316,6 +332,7 @@ impl<'a> EmbeddedSql<'a> {
             }
         }
         let script = sql.contains("kafka'").then(|| SqlScript::parse(&sql))?;
+
         let mut writes = Vec::new();
         let mut cursor = None;
         for (index, assignment) in script.assignments.iter().enumerate() {
@@ -323,11 +340,13 @@ impl<'a> EmbeddedSql<'a> {
             if let Some(table) = script.tables.iter().find(|table| table.options.start == index) {
                 cursor = find_definition(call, &table.name);
             }
+
             let [key, value] =
                 [assignment.key_span, assignment.value_span].map(|span| &sql[span.start..span.end]);
-            let found = cursor.and_then(|cursor| find_option(call, cursor, key, value));
-            cursor = found.map(|(_, value)| value.end).or(cursor);
-            let (span, value) = found.unwrap_or((call.callee_span(), Span::at(call.callee_span().end)));
+            let spans = cursor.and_then(|cursor| find_option(call, cursor, key, value));
+            cursor = spans.map(|(_, value)| value.end).or(cursor);
+            let (span, value) = spans.unwrap_or((call.callee_span(), Span::at(call.callee_span().end)));
+
             let key = Location { source: call.source.clone(), span };
             writes.push(Write {
                 key: assignment.key.as_str().into(),
@@ -356,6 +375,7 @@ impl<'a> EmbeddedSql<'a> {
             may_skip_checkpoints: may_skip_checkpoints(self.scanned, module),
             is_embedded: true,
         };
+
         let mut clients = job.clients();
         for client in &mut clients {
             client.is_test = file.is_test;

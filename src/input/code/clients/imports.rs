@@ -61,8 +61,10 @@ fn is_go_import(line: &str, modules: &[&str]) -> bool {
     let (Some(before), Some(path), Some(after)) = (parts.next(), parts.next(), parts.next()) else {
         return false;
     };
-    modules.iter().any(|module| path.contains(module))
-        && (before.starts_with("import")
-            || after.trim().is_empty()
-                && before.chars().all(|char| char.is_alphanumeric() || "_. \t".contains(char)))
+    if !modules.iter().any(|module| path.contains(module)) {
+        return false;
+    }
+
+    let is_alias_char = |char: char| char.is_alphanumeric() || "_. \t".contains(char);
+    before.starts_with("import") || (after.trim().is_empty() && before.chars().all(is_alias_char))
 }

@@ -42,13 +42,14 @@ impl LayerBuilder<'_> {
     /// Returns the layers for the defaults in `new Properties(defaults)`, limited to the releases that read
     /// them.
     fn defaults(&self) -> Vec<ClientLayer> {
-        let Some((_, steps)) = self.code.defaults.as_ref().filter(|_| self.code.target.library != FLINK)
-        else {
+        let Some((_, steps)) = &self.code.defaults else { return Vec::new() };
+        if self.code.target.library == FLINK {
             return Vec::new();
-        };
+        }
         if self.code.target.library != KAFKA || self.code.target.role == Role::Streams {
             return vec![ClientLayer::open(OpenReason::UnknownMap.describe())];
         }
+
         let mut steps = steps.clone();
         for step in &mut steps {
             // Only strings are read from the defaults.
@@ -58,11 +59,11 @@ impl LayerBuilder<'_> {
                 write.value = Constant::unknown();
             }
         }
+
         let mut layers: Vec<ClientLayer> = steps.iter().flat_map(|step| self.layers_for_step(step)).collect();
-        layers
-            .iter_mut()
-            .flat_map(|layer| &mut layer.settings)
-            .for_each(|setting| setting.releases = Some(READS_DEFAULTS));
+        for setting in layers.iter_mut().flat_map(|layer| &mut layer.settings) {
+            setting.releases = Some(READS_DEFAULTS);
+        }
         layers
     }
 
@@ -113,7 +114,10 @@ impl LayerBuilder<'_> {
     /// Returns the line of a loaded file whose value `write` only puts back, as `put(key, getProperty(key, …))` does.
     /// Findings and fixes then stay at that line.
     fn setting_written_back(&self, write: &Write, key: &str) -> Option<LayerSetting> {
-        let definition = write.definition.as_ref().filter(|_| write.is_certain)?;
+        if !write.is_certain {
+            return None;
+        }
+        let definition = write.definition.as_ref()?;
         let is_loaded = |step: &ConfigStep| match step {
             ConfigStep::Resource(file) => file.source.name() == definition.source.name(),
             _ => false,
@@ -130,6 +134,7 @@ impl LayerBuilder<'_> {
     fn setting(&self, write: &Write) -> Option<LayerSetting> {
         let target = self.code.target;
         let key = (target.client_key)(target.role, &write.key)?;
+
         match write.place.key_form {
             KeyForm::Documentation => return None,
             KeyForm::Library => {
@@ -158,6 +163,7 @@ impl LayerBuilder<'_> {
             location.via =
                 write.definition.as_ref().map(|at| FileSpan { source: at.source.clone(), span: at.span });
         }
+
         let mut setting = LayerSetting::new(key, value_of(&write.value), LayerOrigin::File(location))
             .with_key_as_display_name();
         setting.only_text = write.only_text.as_deref().map(Into::into);
@@ -169,6 +175,7 @@ impl LayerBuilder<'_> {
         }
         setting.may_be_absent = !write.is_certain
             || matches!(write.value.runtime_type, Some(RuntimeType::Null | RuntimeType::OptionalString));
+
         bindings::convert_setting(&mut setting, target.conversion, write);
         // A value of the wrong type is never parsed, so no other rule applies to it.
         if find_type_mismatch(self.code.target, write)
@@ -193,9 +200,12 @@ fn level_in_upper_case(setting: &LayerSetting) -> Option<LayerSetting> {
 }
 
 pub(super) fn value_of(constant: &Constant) -> LayerValue {
+    if constant.runtime_type == Some(RuntimeType::Null) {
+        return LayerValue::Unknown;
+    }
+
     let text = &constant.text;
     match constant.known_text() {
-        _ if constant.runtime_type == Some(RuntimeType::Null) => LayerValue::Unknown,
         Some(text) => text.into(),
         None if text.contains(RANDOM) => LayerValue::Random,
         None if text.chars().all(|c| c == HOLE) => LayerValue::Unknown,

@@ -42,27 +42,32 @@ pub(super) fn apply_library_settings(client: &mut LayeredClient, code: &CodeClie
             })
         }))
     };
+
     let mut defaults = layer(defaults);
     // Only the listener container disables auto-commit.
     if code.option_call("createConsumer").is_some() {
         defaults.settings.retain(|setting| setting.key != "enable.auto.commit");
     }
-    let commits = defaults.settings.iter_mut().filter(|setting| setting.key == "enable.auto.commit");
-    for setting in commits.filter(|_| library == SPRING) {
-        let versions = versions_for(&module.files.path(&code.site.source), module.files);
-        setting.releases = Some(releases_without_auto_commit(&versions));
+    if library == SPRING {
+        for setting in defaults.settings.iter_mut().filter(|setting| setting.key == "enable.auto.commit") {
+            let versions = versions_for(&module.files.path(&code.site.source), module.files);
+            setting.releases = Some(releases_without_auto_commit(&versions));
+        }
     }
     client.layers.insert(0, defaults);
     client.layers.push(layer(forced));
+
     client.metadata.holder = Some(if library == SPRING { Host::Spring } else { Host::Code }.name());
     if client.library.family() == Family::Java && !matches!(library, KAFKA | SPRING | UNKNOWN_LIBRARY) {
         client.framework_commits.get_or_insert(FrameworkCommits::NotSeen);
     }
+
     // A build may replace the placeholders in a resource.
     let loads_file = client.layers.iter().any(|layer| layer.document.is_some());
     client.has_all_keys = library == KAFKA && !loads_file && !client.is_open();
     // In a branch, a required key may be missing only because the code guards against bad input.
     client.is_complete = client.has_all_keys && !code.is_branch;
+
     connectors::check_connector_options(client, code);
     if library == SPRING && code.target.role == Role::Producer {
         append_client_id_counter(client);

@@ -66,7 +66,10 @@ struct ManualAckMode {
 impl Listeners {
     pub(super) fn read(module: &Module<'_>, scanned: &[ScannedFile<'_>], wiring: &Wiring) -> Self {
         let is_replaced = wiring.replaced.contains(&Role::Consumer);
-        let clients = scanned.iter().filter(|one| !one.file.is_test).flat_map(|one| &one.evaluation.clients);
+        let clients = scanned
+            .iter()
+            .filter(|scanned| !scanned.file.is_test)
+            .flat_map(|scanned| &scanned.evaluation.clients);
         let mut factories = clients.filter(|code| {
             code.target.library == SPRING && code.target.role == Role::Consumer && !wiring.is_unused(code)
         });
@@ -74,6 +77,7 @@ impl Listeners {
             Some(first) => is_replaced && factories.all(|other| other.site == first.site),
             None => !is_replaced,
         };
+
         let mut listeners = Self {
             has_one_factory,
             has_plain_containers: wiring.has_plain_containers,
@@ -81,6 +85,7 @@ impl Listeners {
             max_direct_arguments: max_create_consumer_arguments(module, scanned),
             ..Self::default()
         };
+
         let mut selects_container = false;
         let mut files = jvm_files_mentioning(module, LISTENER);
         files.retain(|file| !uses_micronaut(file) && count_annotations(file, LISTENER) > 0);
@@ -91,23 +96,26 @@ impl Listeners {
                     listeners.add_caveats(user, file.stem(), module, wiring);
                 }
             }
+
             // Parsing is needed only if there are properties or a container factory.
             if !file.mentions("properties", |before| matches!(before.last(), Some(b',' | b'('))) {
                 if file.mentions("containerFactory", |_| true) {
-                    let found = listener_annotations(file);
-                    listeners.has_other_users |= found.is_empty();
-                    listeners.plain.extend(found.into_iter().map(|(name, one)| {
-                        (Listener::Named(name), wiring.provider(&container_factory(module, file, one)))
-                    }));
+                    let annotations = listener_annotations(file);
+                    listeners.has_other_users |= annotations.is_empty();
+                    for (name, annotation) in annotations {
+                        let provider = wiring.provider(&container_factory(module, file, annotation));
+                        listeners.plain.push((Listener::Named(name), provider));
+                    }
                 } else {
                     let provider = wiring.provider(DEFAULT_CONTAINER_FACTORY);
                     listeners.plain.push((Listener::AllIn(file.source.clone()), provider));
                 }
                 continue;
             }
-            let found = listener_annotations(file);
-            listeners.are_unread |= found.len() != count_annotations(file, LISTENER);
-            for (name, annotation) in found {
+
+            let annotations = listener_annotations(file);
+            listeners.are_unread |= annotations.len() != count_annotations(file, LISTENER);
+            for (name, annotation) in annotations {
                 selects_container |= annotation.argument("containerFactory").is_some();
                 let provider = wiring.provider(&container_factory(module, file, annotation));
                 match annotation.argument("properties").map(|value| parse_properties(module, file, value)) {
@@ -117,17 +125,20 @@ impl Listeners {
                 }
             }
         }
-        listeners.are_unread |= module.has_container_properties()
-            || !has_one_factory && listeners.overrides.iter().any(|one| one.provider.is_none());
+
+        let has_unattributed_override =
+            !has_one_factory && listeners.overrides.iter().any(|listener| listener.provider.is_none());
+        listeners.are_unread |= module.has_container_properties() || has_unattributed_override;
         let creates_containers = !listeners.overrides.is_empty()
             && ["createContainer", "ConcurrentMessageListenerContainer", "KafkaMessageListenerContainer"]
                 .iter()
                 .any(|word| !jvm_files_mentioning(module, word).is_empty());
         listeners.has_other_users |= creates_containers;
+
         // With overrides, it matters which container factory each listener uses.
         let applies = |function: &Function| {
             listeners.overrides.is_empty()
-                || !selects_container && &*function.name == DEFAULT_CONTAINER_FACTORY
+                || (!selects_container && &*function.name == DEFAULT_CONTAINER_FACTORY)
         };
         listeners.manual_modes = find_manual_ack_modes(module, applies);
         listeners
@@ -137,30 +148,34 @@ impl Listeners {
     fn add_caveats(&mut self, file: &SourceFile, annotation: &str, module: &Module<'_>, wiring: &Wiring) {
         let is_needed =
             may_be_asynchronous(file, module) || audit::SPRING.is_outdated(&versions_of(module, file));
-        let unit = is_needed.then(|| file.unit()).flatten();
-        for class in unit.into_iter().flat_map(|unit| &unit.classes) {
+        if !is_needed {
+            return;
+        }
+        let Some(unit) = file.unit() else { return };
+
+        for class in &unit.classes {
             for method in &class.functions {
-                let own = method.modifiers.annotation(&[annotation, "KafkaListeners"]);
-                let shared = method
+                let on_method = method.modifiers.annotation(&[annotation, "KafkaListeners"]);
+                let on_class = method
                     .modifiers
                     .annotation(&["KafkaHandler"])
                     .and(class.modifiers.annotation(&[annotation]));
-                let Some(listener) = own.or(shared) else { continue };
-                let name = own.map_or(class.name.to_string(), |_| format!("{}.{}", class.name, method.name));
-                let provider = wiring.provider(&container_factory(module, file, listener));
-                let provider = provider.filter(|_| &*listener.name == LISTENER);
-                self.caveats.push((
-                    name,
-                    provider,
-                    listener_caveats(&audit::SPRING, module, file, class, method),
-                ));
+                let Some(listener) = on_method.or(on_class) else { continue };
+
+                let name =
+                    on_method.map_or(class.name.to_string(), |_| format!("{}.{}", class.name, method.name));
+                let factory = container_factory(module, file, listener);
+                let provider = if &*listener.name == LISTENER { wiring.provider(&factory) } else { None };
+                let caveats = listener_caveats(&audit::SPRING, module, file, class, method);
+                self.caveats.push((name, provider, caveats));
             }
         }
     }
 
     /// Returns the settings of all listeners, or none if some could not be read.
     pub(super) fn settings(&self) -> impl Iterator<Item = &LayerSetting> {
-        self.overrides.iter().filter(|_| !self.are_unread).flat_map(|one| &one.settings)
+        let overrides = if self.are_unread { &[][..] } else { &self.overrides[..] };
+        overrides.iter().flat_map(|listener| &listener.settings)
     }
 
     /// Expands a Spring consumer factory into the consumers that it creates. Returns any other client
@@ -208,19 +223,23 @@ impl Listeners {
             .offset_links
             .retain(|link| !self.has_plain_containers || link.route != OffsetRoute::ListenerContainer);
         factory.reads_only_external_topics = self.read_only_external_topics;
+
         // `None` stands for the listeners that share the factory's client.
         let caveats_of = |listener: Option<&str>, factory: &LayeredClient| -> Vec<Caveat> {
-            let own = self.caveats.iter().filter(|(name, provider, _)| {
-                let has_own_client = !self.are_unread && self.overrides.iter().any(|one| one.name == *name);
-                let may_use =
-                    self.has_one_factory || provider.as_ref().is_none_or(|one| one.provides(factory));
+            let applicable = self.caveats.iter().filter(|(name, provider, _)| {
+                let has_own_client =
+                    !self.are_unread && self.overrides.iter().any(|other| other.name == *name);
+                let may_use = self.has_one_factory
+                    || provider.as_ref().is_none_or(|provider| provider.provides(factory));
                 may_use && listener.map_or(!has_own_client, |listener| listener == name)
             });
-            own.flat_map(|(.., caveats)| caveats.clone()).collect()
+            applicable.flat_map(|(.., caveats)| caveats.clone()).collect()
         };
+
         if self.are_unread {
             factory.caveats.extend(caveats_of(None, &factory));
-            let keys = self.overrides.iter().flat_map(|one| &one.settings).map(|setting| &setting.key);
+            let keys =
+                self.overrides.iter().flat_map(|listener| &listener.settings).map(|setting| &setting.key);
             factory.layers.push(ClientLayer::new(
                 keys.map(|key| {
                     LayerSetting::from_framework(key, LayerValue::Unknown, "a listener may set it")
@@ -228,10 +247,13 @@ impl Listeners {
             ));
             return vec![factory];
         }
+
         let is_named = |name: &Name| factory.name.as_deref().map(simple_name) == Some(name);
         let mode =
             self.manual_modes.iter().find(|mode| self.has_one_factory || mode.names.iter().any(is_named));
         factory.layers.extend(mode.map(|mode| ClientLayer::new([mode.setting.clone()])));
+
+        // Each listener that has `properties` gets a client of its own.
         let listener_client = |Override { name, settings, .. }: &Override| {
             let mut client = LayeredClient {
                 name: factory.nested_name(Some(format!("listener {name}"))),
@@ -243,11 +265,18 @@ impl Listeners {
             client.caveats.extend(caveats_of(Some(name), &factory));
             client
         };
+
         let is_user = |provider: Option<&Provider>| {
             self.has_one_factory || provider.is_none_or(|provider| provider.provides(&factory))
         };
-        let mut clients: Vec<_> =
-            self.overrides.iter().filter(|one| is_user(one.provider.as_ref())).map(listener_client).collect();
+        let mut clients: Vec<_> = self
+            .overrides
+            .iter()
+            .filter(|listener| is_user(listener.provider.as_ref()))
+            .map(listener_client)
+            .collect();
+
+        // The other listeners share the factory's client.
         let plain: Vec<_> = self.plain.iter().filter(|(_, provider)| is_user(provider.as_ref())).collect();
         if self.has_other_users || !plain.is_empty() || clients.is_empty() {
             let certain =
@@ -262,7 +291,7 @@ impl Listeners {
 
 fn max_create_consumer_arguments(module: &Module<'_>, scanned: &[ScannedFile<'_>]) -> Option<usize> {
     let is_evaluated = |file: &SourceFile| {
-        let clients = scanned.iter().flat_map(|one| &one.evaluation.clients);
+        let clients = scanned.iter().flat_map(|scanned| &scanned.evaluation.clients);
         clients
             .filter_map(|code| code.option_call(CREATE_CONSUMER))
             .any(|call| call.location.source.name() == file.source.name())
@@ -272,19 +301,22 @@ fn max_create_consumer_arguments(module: &Module<'_>, scanned: &[ScannedFile<'_>
     files.retain(|file| file.mentions("ConsumerFactory", |_| true) && !is_evaluated(file));
     let classes = || files.iter().filter_map(|file| file.unit()).flat_map(|unit| unit.all_classes());
     let functions = || classes().flat_map(|class| class.functions.iter().chain(&class.constructors));
+
     // The application's own class may have a method of the same name.
     let is_own = |receiver: &Expr| {
-        let variables =
-            classes().flat_map(|class| &class.fields).chain(functions().flat_map(|one| &one.parameters));
+        let variables = classes()
+            .flat_map(|class| &class.fields)
+            .chain(functions().flat_map(|function| &function.parameters));
         let types: Vec<_> = variables
-            .filter(|one| receiver.last_name() == Some(&one.name))
-            .filter_map(|one| one.declared_type.as_deref())
+            .filter(|variable| receiver.last_name() == Some(&variable.name))
+            .filter_map(|variable| variable.declared_type.as_deref())
             .collect();
         !types.is_empty()
             && types.iter().all(|class| {
                 declaring.iter().any(|file| file.stem() == *class) && !class.ends_with("Factory")
             })
     };
+
     let calls = functions().flat_map(|function| function.expressions()).flat_map(Expr::descendants);
     let arguments = calls.filter_map(|part| {
         let ExprKind::Call(callee, arguments) = &part.kind else { return None };
@@ -319,29 +351,36 @@ fn find_manual_ack_modes(module: &Module<'_>, applies: impl Fn(&Function) -> boo
     let mut files =
         [jvm_files_mentioning(module, "MANUAL"), jvm_files_mentioning(module, "MANUAL_IMMEDIATE")].concat();
     files.retain(|file| file.mentions("setAckMode", |_| true) || file.mentions("ackMode", |_| true));
-    let mut found = Vec::new();
+
+    let mut manual_modes = Vec::new();
     for file in files {
         let functions =
             file.unit().into_iter().flat_map(|unit| &unit.classes).flat_map(|class| &class.functions);
-        for function in functions.filter(|one| one.modifiers.annotation(&["Bean"]).is_some() && applies(one))
-        {
-            let all = || function.body.iter().flat_map(Expr::descendants);
-            let mut modes = all().filter_map(ack_mode);
-            let Some(mode) = modes.next().filter(|_| modes.next().is_none()) else { continue };
-            let is_conditional = all().any(|outer| {
+        for function in functions {
+            if function.modifiers.annotation(&["Bean"]).is_none() || !applies(function) {
+                continue;
+            }
+            let expressions = || function.body.iter().flat_map(Expr::descendants);
+            let mut modes = expressions().filter_map(ack_mode);
+            let (Some(mode), None) = (modes.next(), modes.next()) else { continue };
+            let Some(name) = mode.last_name() else { continue };
+
+            let is_conditional = expressions().any(|outer| {
                 matches!(outer.kind, ExprKind::If(..))
                     && outer.descendants().any(|inner| std::ptr::eq(inner, mode))
             });
-            let name = mode
-                .last_name()
-                .filter(|name| matches!(&***name, "MANUAL" | "MANUAL_IMMEDIATE") && !is_conditional);
-            let setting =
-                name.and_then(|name| annotation_setting(module, file, ACK_MODE, name.to_string(), mode.span));
-            let names = all().filter_map(Expr::last_name).chain([&function.name]).cloned().collect();
-            found.extend(setting.map(|setting| ManualAckMode { setting, names }));
+            if is_conditional || !matches!(&**name, "MANUAL" | "MANUAL_IMMEDIATE") {
+                continue;
+            }
+
+            if let Some(setting) = annotation_setting(module, file, ACK_MODE, name.to_string(), mode.span) {
+                let names =
+                    expressions().filter_map(Expr::last_name).chain([&function.name]).cloned().collect();
+                manual_modes.push(ManualAckMode { setting, names });
+            }
         }
     }
-    found
+    manual_modes
 }
 
 /// Returns the value in `setAckMode(value)` or `ackMode = value`.

@@ -50,7 +50,8 @@ impl ValueLookup<'_> {
         let value = match scenario {
             Some(scenario) if uses_defaults => scenario.resolve(template),
             Some(scenario) => resolve_without_defaults(scenario, template)?,
-            None => placeholder_default(template).filter(|_| uses_defaults)?,
+            None if uses_defaults => placeholder_default(template)?,
+            None => return None,
         };
         let text = match value {
             // An empty value is expected to be supplied later, and `#{…}` is an expression.
@@ -58,6 +59,7 @@ impl ValueLookup<'_> {
             LayerValue::Random => RANDOM.into(),
             _ => return None,
         };
+
         let definition = scenario.and_then(|scenario| definition_of(template, scenario));
         self.is_final(definition.as_ref()).then_some(Interpolated { text, definition })
     }
@@ -84,18 +86,20 @@ impl ValueLookup<'_> {
             }
             None => None,
         };
+
         let declared = || {
             self.files
                 .project()
                 .declared_service(self.path)?
                 .variables()
                 .into_iter()
-                .find(|one| one.key == name)
+                .find(|variable| variable.key == name)
         };
         let variable = variable.or_else(declared)?;
+
         let FileSpan { source, span } = variable.location()?.entry().into();
         // Output shows the values of most settings, so they must not receive a secret.
-        let text = known_text(&variable).filter(|_| !crate::kafka::is_secret_key(name));
+        let text = if crate::kafka::is_secret_key(name) { None } else { known_text(&variable) };
         Some(Interpolated {
             text: text.map_or_else(|| HOLE.into(), Into::into),
             definition: Some(Location { source, span }),

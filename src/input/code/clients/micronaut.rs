@@ -35,7 +35,7 @@ pub(super) struct Annotations {
 
 impl Annotations {
     pub(super) fn read(module: &Module<'_>) -> Self {
-        let mut found = Self::default();
+        let mut annotations = Self::default();
         let mut on_members = Vec::new();
         for (role, name, members) in ANNOTATIONS {
             let has_settings = module.has_attribute(name, members);
@@ -52,23 +52,28 @@ impl Annotations {
                         Some(AnnotatedClient { caveats, ..members.client(role, class) })
                     })
                     .collect();
+
                 let has_member = |member: &&str| file.mentions(member, |_| true);
-                found.unread.extend(
-                    (has_settings
-                        && clients.len() != count_annotations(file, name)
-                        && members.iter().any(has_member))
-                    .then_some(role),
-                );
-                found.clients.extend(clients);
+                if has_settings
+                    && clients.len() != count_annotations(file, name)
+                    && members.iter().any(has_member)
+                {
+                    annotations.unread.push(role);
+                }
+                annotations.clients.extend(clients);
                 on_members.extend(clients_on_members(module, file, role, name));
             }
-            let is_read = found.clients.iter().any(|client| client.role == role);
-            found.unread.extend((has_settings && !is_read).then_some(role));
+
+            let is_read = annotations.clients.iter().any(|client| client.role == role);
+            if has_settings && !is_read {
+                annotations.unread.push(role);
+            }
         }
-        found
-            .clients
-            .extend(on_members.into_iter().chain(forwarding_producers(module)).chain(streams_client(module)));
-        found
+
+        annotations.clients.extend(on_members);
+        annotations.clients.extend(forwarding_producers(module));
+        annotations.clients.extend(streams_client(module));
+        annotations
     }
 }
 
@@ -118,6 +123,7 @@ fn streams_client(module: &Module<'_>) -> Option<AnnotatedClient> {
         let is_property = |at: usize| !file.source.bytes()[..at].ends_with(b"micronaut.");
         file.source.contains_any(&["getConfiguration"]) || file.occurrences("configuration").any(is_property)
     };
+
     Some(AnnotatedClient {
         role: ClientKind::Streams,
         class: file.source.file_name().split('.').next()?.to_owned(),
@@ -141,51 +147,56 @@ impl Members<'_> {
     /// `KafkaConsumerProcessor` in micronaut-kafka 5.7.0.
     fn client(&self, role: ClientKind, class: &ClassDef) -> AnnotatedClient {
         let id = ["id", "groupId", "value"].iter().find_map(|member| self.annotation.argument(member));
-        let (defaults, overrides) = if role == ClientKind::Producer {
-            let id = self.member_setting("transactionalId", "transactional.id", |value| {
+        let mut defaults = Vec::new();
+        let mut overrides = Vec::new();
+        if role == ClientKind::Producer {
+            defaults.extend(self.member_setting("transactionalId", "transactional.id", |value| {
                 Some(constant_text(self.file, value)).filter(|id| !id.is_empty())
-            });
-            (
-                Vec::from_iter(id),
-                Vec::from_iter(self.member_setting("acks", "acks", |value| self.acks(value))),
-            )
+            }));
+            overrides.extend(self.member_setting("acks", "acks", |value| self.acks(value)));
         } else {
-            let constant = |member, key, convert: fn(&str) -> Option<String>| {
-                self.member_setting(member, key, |value| {
-                    value.last_name().map_or(Some(HOLE.into()), |name| convert(name))
-                })
-            };
-            let defaults = [
-                constant("offsetStrategy", "enable.auto.commit", |name| {
-                    (name != "AUTO").then(|| "false".into())
-                }),
-                constant("isolation", "isolation.level", |name| Some(name.to_lowercase())),
-                constant("offsetReset", "auto.offset.reset", |name| {
-                    (name == "EARLIEST").then(|| "earliest".into())
-                }),
-                self.member_setting("sessionTimeout", "session.timeout.ms", |_| Some(HOLE.into())),
-                self.member_setting("heartbeatInterval", "heartbeat.interval.ms", |_| Some(HOLE.into())),
-            ];
-            (defaults.into_iter().flatten().collect(), Vec::new())
-        };
-        let listed =
-            self.annotation.argument("properties").into_iter().flat_map(|all| array_elements(self.file, all));
+            defaults = self.consumer_defaults();
+        }
+
+        let listed = self
+            .annotation
+            .argument("properties")
+            .into_iter()
+            .flat_map(|array| array_elements(self.file, array));
         let properties: Vec<_> = listed.map(|element| self.property(element)).collect();
-        let max_block = self.member_setting("maxBlock", "max.block.ms", |_| Some(HOLE.into()));
+        let is_open = properties.iter().any(Option::is_none);
+        overrides.extend(self.member_setting("maxBlock", "max.block.ms", |_| Some(HOLE.into())));
+        overrides.extend(properties.into_iter().flatten());
+
         AnnotatedClient {
             role,
             class: class.name.to_string(),
             file: self.file.source.clone(),
             id: id.map(|id| constant_text(self.file, id).replace(HOLE, UNKNOWN)),
             defaults,
-            is_open: properties.iter().any(Option::is_none),
+            overrides,
+            is_open,
             caveats: Vec::new(),
-            overrides: overrides
-                .into_iter()
-                .chain(max_block)
-                .chain(properties.into_iter().flatten())
-                .collect(),
         }
+    }
+
+    /// Returns the defaults that the members of `@KafkaListener` give its consumer.
+    fn consumer_defaults(&self) -> Vec<LayerSetting> {
+        let constant = |member, key, convert: fn(&str) -> Option<String>| {
+            self.member_setting(member, key, |value| {
+                value.last_name().map_or(Some(HOLE.into()), |name| convert(name))
+            })
+        };
+        let defaults = [
+            constant("offsetStrategy", "enable.auto.commit", |name| (name != "AUTO").then(|| "false".into())),
+            constant("isolation", "isolation.level", |name| Some(name.to_lowercase())),
+            constant("offsetReset", "auto.offset.reset", |name| {
+                (name == "EARLIEST").then(|| "earliest".into())
+            }),
+            self.member_setting("sessionTimeout", "session.timeout.ms", |_| Some(HOLE.into())),
+            self.member_setting("heartbeatInterval", "heartbeat.interval.ms", |_| Some(HOLE.into())),
+        ];
+        defaults.into_iter().flatten().collect()
     }
 
     /// Builds the producer of a listener with `@SendTo`. Follows `ConsumerState.sendToDestination` in
@@ -197,6 +208,7 @@ impl Members<'_> {
                 .argument(member)
                 .is_some_and(|value| self.file.source.text(value.span).ends_with(end))
         };
+
         let is_transactional = ends_with("offsetStrategy", "SEND_TO_TRANSACTION");
         let group = (!is_transactional && !ends_with("uniqueGroupId", "true")).then(|| {
             text("groupId")
@@ -206,6 +218,7 @@ impl Members<'_> {
         let transactional_id = self.member_setting("producerTransactionalId", "transactional.id", |value| {
             Some(constant_text(self.file, value)).filter(|id| is_transactional && !id.is_empty())
         });
+
         AnnotatedClient {
             role: ClientKind::Producer,
             class: class.name.to_string(),
@@ -229,26 +242,33 @@ impl Members<'_> {
         let start = annotation.arguments.first().map(|first| first.value.span.start);
         let start = start.or_else(|| file.occurrences(&annotation.name).last());
         let at = FileSpan { source: file.source.clone(), span: Span::at(start.unwrap_or_default()) };
+
         if role == ClientKind::Producer {
-            let lacks_id = annotation.argument("transactionalId").is_none();
-            let caveats =
-                lacks_id.then(|| MICRONAUT.for_code("@KafkaClient without transactionalId", None, &at));
-            return caveats.unwrap_or_default();
+            if annotation.argument("transactionalId").is_some() {
+                return Vec::new();
+            }
+            return MICRONAUT.for_code("@KafkaClient without transactionalId", None, &at);
         }
+
         let text = |member| annotation.argument(member).map(|value| file.source.text(value.span));
         let strategy =
             annotation.argument("offsetStrategy").map_or(Some("AUTO"), |value| Some(&**value.last_name()?));
+
         let mut caveats = Vec::new();
         if text("batch").as_deref() != Some("true") {
             caveats.extend(MICRONAUT.for_code("@KafkaListener.offsetStrategy", strategy, &at));
             let has_strategy =
                 text("errorStrategy").is_some_and(|text| text.contains("RE") && !text.contains("NONE"));
-            let default = MICRONAUT.for_code("the default errorStrategy", None, &at).into_iter();
-            let remedy = Some("errorStrategy in @KafkaListener".to_owned());
-            caveats.extend(
-                default.filter(|_| !has_strategy).map(|caveat| Caveat { remedy: remedy.clone(), ..caveat }),
-            );
+            if !has_strategy {
+                for caveat in MICRONAUT.for_code("the default errorStrategy", None, &at) {
+                    caveats.push(Caveat {
+                        remedy: Some("errorStrategy in @KafkaListener".to_owned()),
+                        ..caveat
+                    });
+                }
+            }
         }
+
         let is_blocking = |method: &Function| method.modifiers.annotation(&["Blocking"]).is_some();
         for method in listeners.filter(|method| strategy != Some("DISABLED") && !is_blocking(method)) {
             caveats.extend(listener_caveats(&MICRONAUT, self.module, file, class, method));

@@ -1,4 +1,10 @@
 //! Converts the evaluator's results for a module into layered clients.
+//!
+//! The input is a module's source files, which [`scan`] evaluates. The output is the clients that the code
+//! constructs, and a gap for each site that could not be checked. Start with [`assembler`], which runs the steps.
+//!
+//! Code also affects the clients that a framework builds from configuration files. [`beans`] summarises how the
+//! code uses the framework, and [`spring`] applies that summary to those clients.
 
 mod accounting;
 mod adjust;

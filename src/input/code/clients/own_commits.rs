@@ -91,24 +91,26 @@ pub(super) fn own_commit(code: &CodeClient, file: &SourceFile, module: &Module<'
         return None;
     }
     let methods = ConsumerMethods::of(code.target)?;
+
     let root = module_of(file.path.parent()?, module.files);
     let search = || {
         let sources = root.map_or_else(|| vec![file], |root| module_sources(root, file, module));
         find_commits(code.target, methods, &sources, module)
     };
-    let found = module.files.cached(&root.unwrap_or(&file.path).join(code.target.library), search);
+    let commits = module.files.cached(&root.unwrap_or(&file.path).join(code.target.library), search);
     let (.., commit) =
-        found.0.iter().find(|(site, caller, _)| *site == code.site && *caller == code.entry_point)?;
+        commits.0.iter().find(|(site, caller, _)| *site == code.site && *caller == code.entry_point)?;
     Some(commit.clone())
 }
 
 /// Returns the production code of the build module at `root` that can call the code of `file`.
 fn module_sources<'a>(root: &Path, file: &SourceFile, module: &'a Module<'_>) -> Vec<&'a SourceFile> {
-    let own = &file.front_end.dialect;
-    let all = module.build().files_in_kafka_modules(module.files);
-    all.filter(|other| !other.is_test && other.path.starts_with(root))
+    let dialect = &file.front_end.dialect;
+    let build_files = module.build().files_in_kafka_modules(module.files);
+    build_files
+        .filter(|other| !other.is_test && other.path.starts_with(root))
         .filter(|other| {
-            other.front_end.dialect.name == own.name || other.front_end.dialect.is_jvm && own.is_jvm
+            other.front_end.dialect.name == dialect.name || (other.front_end.dialect.is_jvm && dialect.is_jvm)
         })
         .filter(|other| {
             other.path.parent().and_then(|directory| module_of(directory, module.files)) == Some(root)
@@ -126,44 +128,52 @@ fn find_commits(
     let roots = sorted_unique(directories.map(|directory| source_root(directory, module.files)));
     let evaluations: Vec<_> =
         roots.into_iter().map(|root| Evaluations::for_root(root, module.files)).collect();
+
     let is_peer = |other: &ClientTarget| other.client_library == target.client_library && is_consumer(other);
     let is_complete = !sources.iter().any(|file| file.source.contains_any(&FRAMEWORK_CONSUMERS));
     let mut consumers = Consumers { sources, methods, all: Vec::new(), is_complete };
     let files = evaluations.iter().flat_map(|root| &root.0);
-    for file in files.filter(|file| sources.iter().any(|own| own.source.name() == file.source.name())) {
+    for file in
+        files.filter(|file| sources.iter().any(|searched| searched.source.name() == file.source.name()))
+    {
         consumers.all.extend(file.evaluation.clients.iter().filter(|client| is_peer(client.target)));
         consumers.is_complete &= file.evaluation.exceeded.is_none()
             && !file.evaluation.unreached.iter().any(|(other, _)| is_peer(other));
     }
     // A map that was not traced to a construction may configure a consumer that a library creates.
     consumers.all.retain(|client| !client.is_inferred() || client.writes().any(may_disable_auto_commit));
-    let mut found = Vec::new();
+
+    let mut commits = Vec::new();
     for &file in sources.iter().filter(|file| file.source.contains_any(methods.commits)) {
         let scopes = file.unit().map(|unit| Scope::all(unit)).unwrap_or_default();
         for scope in &scopes {
             for expression in scope.expressions() {
                 let place = CodePlace { file, scope, expression };
                 let Some(owners) = consumers.committed_at(place, &scopes) else { continue };
+
                 let is_ambiguous = owners.iter().any(|owner| owner.site != owners[0].site);
-                let variant = match target.client_library.family() {
-                    _ if is_ambiguous => "several",
-                    Family::KafkaGo => "fetch",
-                    Family::FranzGo => "option",
-                    _ => "default",
+                let variant = if is_ambiguous {
+                    "several"
+                } else {
+                    match target.client_library.family() {
+                        Family::KafkaGo => "fetch",
+                        Family::FranzGo => "option",
+                        _ => "default",
+                    }
                 };
                 let commit = LateCommit {
                     at: FileSpan { source: file.source.clone(), span: expression.span },
                     variant,
                     shows_loss: false,
                 };
-                let first = owners.iter().filter(|owner| owner.site == owners[0].site);
-                found.extend(
-                    first.map(|owner| (owner.site.clone(), owner.entry_point.clone(), commit.clone())),
-                );
+
+                for owner in owners.iter().filter(|owner| owner.site == owners[0].site) {
+                    commits.push((owner.site.clone(), owner.entry_point.clone(), commit.clone()));
+                }
             }
         }
     }
-    ModuleCommits(found)
+    ModuleCommits(commits)
 }
 
 /// The consumers of one library in a build module.
@@ -183,6 +193,7 @@ impl<'a> Consumers<'a> {
         let variable = call.receiver?;
         let source = &place.file.source;
         let name = variable.last_name()?;
+
         let mut owners = self.all.clone();
         owners.retain(|client| place.scope.holds_client(variable, client, source, scopes));
         let is_held = !owners.is_empty();
@@ -195,20 +206,22 @@ impl<'a> Consumers<'a> {
             }
             owners.clone_from(&self.all);
         }
+
         // The rule judges a single consumer by its effective settings, which include the files that it loads.
         if owners.len() > 1 && !owners.iter().all(|owner| commits_automatically(owner)) {
             return None;
         }
+
         let polling = if is_held { &[place.file] } else { self.sources };
         // A helper may get the module's only consumer under another name.
-        let alias = owners
-            .first()
-            .filter(|_| owners.len() == 1)
-            .and_then(|only| only.variable.as_deref())
-            .map(Name::from);
+        let alias = match owners[..] {
+            [only] => only.variable.as_deref().map(Name::from),
+            _ => None,
+        };
         if !polling.iter().any(|file| alias.iter().chain([name]).any(|name| self.is_polled_in(file, name))) {
             return None;
         }
+
         let has_switch = owners.iter().any(|owner| self.has_switch(owner));
         let context = CommitContext { sources: self.sources, polls: self.methods.polls, has_switch };
         if owners.iter().any(|owner| has_group(owner)) {
@@ -224,14 +237,14 @@ impl<'a> Consumers<'a> {
             self.all.iter().flat_map(|client| &client.variable).flat_map(|path| path.split('.'));
         !method.eq_ignore_ascii_case("commit")
             || name.to_lowercase().ends_with("consumer")
-            || assigned.any(|own| own == name)
+            || assigned.any(|part| part == name)
     }
 
     /// Whether a variable is assigned the result of a function from outside the module, which was not read.
     fn comes_from_library(&self, name: &Name, scopes: &[Scope<'_>]) -> bool {
         let declares = |file: &SourceFile, function: &str| {
             let mut classes = file.unit().into_iter().flat_map(|unit| unit.all_classes());
-            classes.any(|class| class.functions.iter().any(|own| *own.name == *function))
+            classes.any(|class| class.functions.iter().any(|declared| *declared.name == *function))
         };
         scopes.iter().flat_map(|scope| scope.values_of(name)).any(|value| {
             let Some(call) = Call::all(value).next() else { return false };
@@ -242,8 +255,11 @@ impl<'a> Consumers<'a> {
     }
 
     fn is_polled_in(&self, file: &SourceFile, name: &Name) -> bool {
-        let unit = file.mentions(name, |_| true).then(|| file.unit()).flatten();
-        let code = unit.into_iter().flat_map(|unit| unit.all_classes()).flat_map(|class| class.expressions());
+        if !file.mentions(name, |_| true) {
+            return false;
+        }
+        let code =
+            file.unit().into_iter().flat_map(|unit| unit.all_classes()).flat_map(|class| class.expressions());
         code.flat_map(Expr::descendants).any(|part| self.methods.polls(part, name))
     }
 

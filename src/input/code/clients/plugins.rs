@@ -46,6 +46,7 @@ fn implements(module: &Module<'_>, class: &str, interface: &str) -> bool {
         let Some(path) = pending.pop() else { break };
         let (package, name) = path.rsplit_once('.').unwrap_or(("", &path));
         let name = name.replace('$', ".");
+
         let elsewhere = module.external_files_in_package(package);
         let local = module.files_in_package(package).iter().map(|index| &module.sources[*index]);
         let files = local.chain(elsewhere.iter().filter_map(|id| module.build().file(*id, module.files)));
@@ -54,6 +55,7 @@ fn implements(module: &Module<'_>, class: &str, interface: &str) -> bool {
             Some((unit, unit.classes.iter().find(|class| *class.name == *name)?))
         });
         let Some((unit, class)) = declared else { continue };
+
         for parent in &class.parents {
             if parent.ends_with(interface) {
                 return true;

@@ -69,17 +69,15 @@ pub(super) fn late_commit(code: &CodeClient, file: &SourceFile) -> Option<LateCo
     if may_switch_modes(code, file) {
         return None;
     }
+
     let scopes = Scope::all(file.unit()?);
     scopes.iter().find_map(|scope| {
         let mut loops = scope.expressions().filter_map(PollLoop::of);
-        loops.find_map(|found| {
-            let variant = if is_java { found.java_variant(scope)? } else { "timer" };
-            let at = FileSpan { source: file.source.clone(), span: found.commit.span };
-            scope.holds_client(found.commit.receiver?, code, &file.source, &scopes).then_some(LateCommit {
-                at,
-                variant,
-                shows_loss: true,
-            })
+        loops.find_map(|poll_loop| {
+            let variant = if is_java { poll_loop.java_variant(scope)? } else { "timer" };
+            let at = FileSpan { source: file.source.clone(), span: poll_loop.commit.span };
+            let is_on_client = scope.holds_client(poll_loop.commit.receiver?, code, &file.source, &scopes);
+            is_on_client.then_some(LateCommit { at, variant, shows_loss: true })
         })
     })
 }
@@ -129,25 +127,29 @@ struct PollLoop<'a> {
 impl<'a> PollLoop<'a> {
     fn of(expression: &'a Expr) -> Option<Self> {
         let ExprKind::Loop(_, _, body) = &expression.kind else { return None };
-        let own = parts_where(body, |part| !matches!(part.kind, ExprKind::Loop(..)));
-        let collections = own.iter().filter_map(|part| match &part.kind {
+        let direct_parts = parts_where(body, |part| !matches!(part.kind, ExprKind::Loop(..)));
+        let collections = direct_parts.iter().filter_map(|part| match &part.kind {
             ExprKind::Loop(_, collection, _) => Some(collection.descendants()),
             _ => None,
         });
-        let mut calls = own.iter().copied().chain(collections.flatten()).filter_map(Call::of);
+        let mut calls = direct_parts.iter().copied().chain(collections.flatten()).filter_map(Call::of);
         let poll = calls.find(|call| call.receiver.is_some() && POLLS.contains(&call.name))?;
+
         let commits = regular_parts(body).into_iter().filter_map(Call::of);
         let commit =
             commits.filter(|call| call.is_on(poll.receiver, COMMITS)).max_by_key(|call| call.span.start)?;
+
         let records = Records::of(body, &poll, &commit);
         let is_processing = |call: &Call<'_>| {
-            let is_iteration = call.name == "forEach" && call.receiver.is_some_and(|all| records.are_in(all));
+            let is_iteration =
+                call.name == "forEach" && call.receiver.is_some_and(|batch| records.are_in(batch));
             !INERT.contains(&&*call.name.to_ascii_lowercase())
                 && !call.is_on(poll.receiver, &[call.name])
                 && !commit.span.contains(call.span.start)
                 && (is_iteration || call.arguments.iter().any(|argument| records.are_in(argument)))
         };
         let processing: Vec<_> = Call::all(body).filter(is_processing).collect();
+
         let is_between =
             |call: &Call<'_>| poll.span.end <= call.span.end && call.span.start < commit.span.start;
         (!processing.is_empty() && processing.iter().all(is_between)).then_some(Self {
@@ -172,7 +174,7 @@ impl<'a> PollLoop<'a> {
             Call::of(size).is_some_and(|size| {
                 let name = size.receiver.and_then(Expr::last_name);
                 let is_declared =
-                    |part: &Expr| matches!(&part.kind, ExprKind::Let(own, _) if Some(own) == name);
+                    |part: &Expr| matches!(&part.kind, ExprKind::Let(declared, _) if Some(declared) == name);
                 size.name == "size"
                     && self.processing.iter().any(|call| call.is_on(size.receiver, &["add", "addAll"]))
                     && !self.body.descendants().any(is_declared)
@@ -184,6 +186,7 @@ impl<'a> PollLoop<'a> {
             }
             _ => false,
         };
+
         self.body.descendants().any(|part| match &part.kind {
             ExprKind::If(condition, then, _) => {
                 then.span.contains(self.commit.span.start) && condition.descendants().any(is_threshold)
@@ -204,6 +207,7 @@ impl<'a> PollLoop<'a> {
             ["get", "join", "take", "acquire", "pause", "isdone"].contains(&&*name) || name.contains("wait")
         };
         let is_timeout = |argument: &Expr| Call::of(argument).is_some_and(|call| call.name.starts_with("of"));
+
         self.commit.name == "commitSync"
             && self.commit.arguments.first().is_some_and(|argument| !is_timeout(argument))
             && self.processing.iter().any(|call| {
@@ -224,23 +228,27 @@ impl<'a> PollLoop<'a> {
             if !self.processing.iter().any(|call| body.span.contains(call.span.start)) {
                 continue;
             }
+
             let cleanup = || handlers.iter().chain([&**finally]).flat_map(Call::all);
             let is_in_loop = self.body.span.contains(part.span.start);
-            if is_in_loop && !handlers.iter().all(leaves_loop)
+            let may_continue_loop = is_in_loop && !handlers.iter().all(leaves_loop);
+            if may_continue_loop
                 || cleanup().any(|call| call.is_on(consumer, COMMITS) || call.is_on(consumer, &["seek"]))
             {
                 return false;
             }
+
             // The resources of a `try` precede its block.
             let resources = if let ExprKind::Block(parts) = &body.kind { &parts[..] } else { &[] };
             let is_resource = |resource: &Expr| match &resource.kind {
                 ExprKind::Let(name, _) => consumer.and_then(Expr::last_name) == Some(name),
                 _ => consumer.is_some_and(|consumer| is_same_variable(resource, consumer)),
             };
-            is_closed |= !is_in_loop
-                && body.span.contains(inside)
-                && (scope.has_resources && resources.iter().any(is_resource)
-                    || Call::all(finally).any(|call| call.is_on(consumer, &["close"])));
+            if !is_in_loop && body.span.contains(inside) {
+                let is_auto_closed = scope.has_resources && resources.iter().any(is_resource);
+                is_closed |=
+                    is_auto_closed || Call::all(finally).any(|call| call.is_on(consumer, &["close"]));
+            }
         }
         is_closed
     }
@@ -255,8 +263,9 @@ struct Records<'a> {
 impl<'a> Records<'a> {
     fn of(body: &'a Expr, poll: &Call<'a>, commit: &Call<'a>) -> Self {
         // The variable of Go's type switch is not bound to its subject.
-        let committed = commit.arguments.iter().filter(|_| commit.name == "CommitMessage");
-        let variables = committed.filter_map(|message| Some(&**message.last_name()?)).collect();
+        let committed = if commit.name == "CommitMessage" { &commit.arguments[..] } else { &[] };
+        let variables = committed.iter().filter_map(|message| Some(&**message.last_name()?)).collect();
+
         let mut records = Self { poll: poll.span, variables };
         for part in parts_where(body, |_| true) {
             let (names, value) = match &part.kind {

@@ -64,9 +64,12 @@ fn late_write_problem(code: &CodeClient, write: &Write) -> Option<Problem> {
 }
 
 fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
-    let (call, steps) =
-        code.defaults.as_ref().filter(|_| code.target.library == KAFKA && code.open_reason().is_none())?;
+    let (call, steps) = code.defaults.as_ref()?;
+    if code.target.library != KAFKA || code.open_reason().is_some() {
+        return None;
+    }
     let client = code.target.role.client()?;
+
     let is_lost = |write: &&Write| {
         KeyId::named(&write.key).is_some_and(|key| key.is_known_to(client))
             && code.writes().all(|explicit| explicit.key != write.key)
@@ -74,6 +77,7 @@ fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
     let lost: Vec<&Write> = steps.iter().filter_map(ConfigStep::as_write).filter(is_lost).collect();
     let mut keys: Vec<String> = lost.iter().map(|write| write.key.to_string()).collect();
     keys.dedup();
+
     let is_fully_read = steps.iter().all(|step| step.as_write().is_some());
     let variant = match keys.len() {
         0 if is_fully_read => return None,
@@ -101,6 +105,7 @@ fn wrong_type_problem(target: &ClientTarget, write: &Write, client: &LayeredClie
     let (expected, releases) = find_type_mismatch(target, write)?;
     let winner = client.settings().rfind(|setting| *setting.key == *write.key)?;
     winner.location().filter(|at| at.value_span == write.place.value)?;
+
     let actual = match write.value.runtime_type.as_ref()? {
         RuntimeType::Other(name) => name.to_string(),
         other => format!("{other:?}"),
@@ -115,17 +120,24 @@ fn wrong_type_problem(target: &ClientTarget, write: &Write, client: &LayeredClie
         Type::List => "a List or a comma-separated String",
         Type::Class => "a Class or its name",
     };
+
     let problem =
         write.problem(rule_id::VALUE_OF_WRONG_TYPE).with_arg("given", actual).with_arg("accepted", accepted);
     let mut problem = problem.with_exception("ConfigException").with_releases(releases);
-    problem.exception.take_if(|_| client.may_override(&write.key));
+    if client.may_override(&write.key) {
+        problem.exception = None;
+    }
     Some(problem)
 }
 
 /// Checks a written value against its key's type. On a mismatch, returns the expected type and the releases
 /// that reject the value.
 pub(super) fn find_type_mismatch(target: &ClientTarget, write: &Write) -> Option<(Type, VersionSet)> {
-    let actual = write.value.runtime_type.as_ref().filter(|_| preserves_value_types(target))?;
+    if !preserves_value_types(target) {
+        return None;
+    }
+    let actual = write.value.runtime_type.as_ref()?;
+
     let (client, key) = match (target.role.client(), write.key.split_once('.')) {
         (Some(client), _) => (client, &*write.key),
         (None, Some(("producer", key))) => (kafka::Client::Producer, key),
@@ -137,6 +149,7 @@ pub(super) fn find_type_mismatch(target: &ClientTarget, write: &Write) -> Option
             return Some((*kind, releases!("0.11.0.0"..)));
         }
     };
+
     let rejecting = KeyId::named(key)?
         .definitions(client)
         .iter()

@@ -46,12 +46,14 @@ impl PropertyReads {
             if !file.source.contains_any(&NAME_PARTS) {
                 continue;
             }
+
             let text = without_comments(file.source.file_name(), file.source.bytes());
             let mentions = NAME_PARTS.iter().flat_map(|part| text.match_indices(part));
             let names: Vec<String> = mentions
                 .filter_map(|(at, _)| quoted_name(&text, at))
                 .map(|name| relaxed_name(&text[name]))
                 .collect();
+
             if !names.is_empty() && BINDERS.iter().any(|binder| file.mentions(binder, |_| true)) {
                 let classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
                 reads.bound.extend(classes.flat_map(|class| bound_names(class)));
@@ -90,9 +92,10 @@ pub(super) fn drop_read_stray_keys(clients: &mut [LayeredClient], root: &Path, f
         let names = SpringNames::of(search_root(root, files), files);
         let key = relaxed_name(key);
         let is_named =
-            |dot: usize| names.0.contains(&key[..=dot]) || binds_prefixes && names.0.contains(&key[..dot]);
+            |dot: usize| names.0.contains(&key[..=dot]) || (binds_prefixes && names.0.contains(&key[..dot]));
         names.0.contains(&key) || key.match_indices('.').skip(1).any(|(dot, _)| is_named(dot))
     };
+
     for client in clients {
         client.problems.retain(|problem| {
             problem.rule != rule_id::KEY_UNKNOWN_TO_SPRING
@@ -118,12 +121,12 @@ impl SpringNames {
             let mut names = HashSet::default();
             let is_main =
                 |directory: &PathBuf| directory.ancestors().any(|above| above.ends_with(MAIN_SOURCES));
-            for entries in
-                Walk::new(build, files, |_| true).filter(is_main).map(|directory| files.list(&directory))
-            {
+            for directory in Walk::new(build, files, |_| true).filter(is_main) {
+                let entries = files.list(&directory);
                 let readers = entries.iter().filter(|entry| {
                     is_source_code(entry.name()) || entry.path.extension().is_some_and(|end| end == "xml")
                 });
+
                 let sources = readers.filter_map(|entry| files.scan(&entry.path).ok());
                 for source in sources.filter(|source| source.contains_any(&["spring."])) {
                     let text = without_comments(source.file_name(), source.bytes());
@@ -164,11 +167,13 @@ fn members_below_prefix<'t>(before: &'t str, after: &'t str) -> Option<Vec<&'t s
         return None;
     }
     let (later, declaration) = after.split_once(')')?;
+
     if !BINDERS.contains(&simple_name(annotation.trim())) {
         let is_prefix = earlier.trim_end_matches([' ', '=']).ends_with("prefix");
         let strings = earlier.split('"').skip(1).step_by(2).chain(later.split('"').skip(2).step_by(2));
         return is_prefix.then(|| strings.collect());
     }
+
     let words = |text: &'t str| {
         text.split(|char: char| !char.is_ascii_alphanumeric()).filter(|word| !word.is_empty())
     };
@@ -185,6 +190,7 @@ fn bound_names(class: &ClassDef) -> Vec<String> {
     let Some(ExprKind::Literal(LiteralValue::Text(prefix))) = prefix.map(|prefix| &prefix.kind) else {
         return Vec::new();
     };
+
     let fields = class.fields.iter().map(|field| (&*field.name, &field.modifiers));
     let methods = class.functions.iter().map(|function| (&*function.name, &function.modifiers));
     let mut members = Vec::new();

@@ -38,8 +38,9 @@ impl<'a> WriteReceivers<'a> {
         let mut index = Self(HashMap::default());
         for &client in clients {
             for write in client.writes() {
-                let is_same =
-                    |known: &CodeClient| known.site == client.site && known.target.role == client.target.role;
+                let is_same = |indexed: &CodeClient| {
+                    indexed.site == client.site && indexed.target.role == client.target.role
+                };
                 if !index.get(write).any(is_same) {
                     index.0.entry(write.place.key.span).or_default().push((write, client));
                 }
@@ -50,7 +51,7 @@ impl<'a> WriteReceivers<'a> {
 
     fn get(&self, write: &Write) -> impl Iterator<Item = &'a CodeClient> + Clone {
         let candidates = self.0.get(&write.place.key.span).into_iter().flatten();
-        candidates.filter(|(known, _)| known.place == write.place).map(|(_, client)| *client)
+        candidates.filter(|(indexed, _)| indexed.place == write.place).map(|(_, client)| *client)
     }
 }
 
@@ -58,7 +59,7 @@ impl<'a> WriteReceivers<'a> {
 pub(super) fn mark_shared_settings(
     client: &mut LayeredClient,
     code: &CodeClient,
-    all: &WriteReceivers<'_>,
+    write_receivers: &WriteReceivers<'_>,
     module: &Module<'_>,
 ) {
     let role = code.target.role;
@@ -71,10 +72,11 @@ pub(super) fn mark_shared_settings(
     {
         return;
     }
+
     let is_for_role =
         |key: &str| KeyId::named(key).zip(role.client()).is_some_and(|(key, role)| key.is_known_to(role));
     let is_shared = |write: &Write| {
-        let receivers = all.get(write);
+        let receivers = write_receivers.get(write);
         let sites: HashSet<_> =
             receivers.clone().map(|other| (other.site.source.name(), other.site.span)).collect();
         // The function that builds the map has more callers than the known clients account for.
@@ -86,6 +88,7 @@ pub(super) fn mark_shared_settings(
         receivers.clone().any(|other| other.target.role != role)
             || enclosing_function(module, &write.place.key).is_some_and(has_other_caller)
     };
+
     let foreign = code.writes().filter(|write| !is_for_role(&write.key));
     let shared: HashSet<&str> =
         foreign.filter(|write| code.is_map_shared || is_shared(write)).map(|write| &*write.key).collect();
@@ -98,18 +101,18 @@ pub(super) fn mark_shared_settings(
 
 /// Whether a producer gets a consumer's map, or the reverse. A map that is shared on purpose has keys for both.
 fn has_only_opposite_keys(code: &CodeClient) -> bool {
-    let (own, opposite) = match code.target.role.client() {
+    let (actual, opposite) = match code.target.role.client() {
         Some(Client::Producer) => (Client::Producer, Client::Consumer),
         Some(Client::Consumer) => (Client::Consumer, Client::Producer),
         _ => return false,
     };
-    let has_key_only_for = |one, other| {
+    let has_key_only_for = |reader, other| {
         let written = code.writes().filter(|write| write.place.key_form != KeyForm::Library);
         written
             .filter_map(|write| KeyId::named(&write.key))
-            .any(|key| key.is_known_to(one) && !key.is_known_to(other))
+            .any(|key| key.is_known_to(reader) && !key.is_known_to(other))
     };
-    has_key_only_for(opposite, own) && !has_key_only_for(own, opposite)
+    has_key_only_for(opposite, actual) && !has_key_only_for(actual, opposite)
 }
 
 /// Returns the innermost named function around a location.
@@ -121,5 +124,5 @@ fn enclosing_function<'m>(module: &'m Module<'_>, at: &Location) -> Option<(&'m 
         let body = function.body.as_ref()?.span;
         (body.start <= at.span.start && at.span.end <= body.end).then_some((body.start, (class, function)))
     });
-    enclosing.max_by_key(|(start, _)| *start).map(|(_, found)| found)
+    enclosing.max_by_key(|(start, _)| *start).map(|(_, innermost)| innermost)
 }

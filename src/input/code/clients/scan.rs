@@ -32,26 +32,28 @@ pub(super) struct ScannedFile<'a> {
 }
 
 impl ScannedFile<'_> {
-    /// Records which profiles give `client` the settings of `code`. `all` omits the repeats of the first scenario.
+    /// Records which profiles give `client` the settings of `code`. `evaluations` omits the repeats of the
+    /// first scenario.
     pub(super) fn record_profiles(
         &self,
         client: &mut LayeredClient,
         code: &CodeClient,
-        all: &[ScannedFile<'_>],
+        evaluations: &[ScannedFile<'_>],
     ) {
-        let Some((application, own)) = &self.application else { return };
+        let Some((application, scenario)) = &self.application else { return };
         let environments = application.scenarios.iter().map(|scenario| &scenario.environment);
         client.profiles.unmentioned =
-            environments.clone().filter_map(|one| one.unmentioned_profile.clone()).collect();
-        if *own > 0 && client.metadata.profile.is_some() {
+            environments.clone().filter_map(|environment| environment.unmentioned_profile.clone()).collect();
+        if *scenario > 0 && client.metadata.profile.is_some() {
             return;
         }
+
         let is_same = |other: &CodeClient| {
             other.site == code.site
                 && other.entry_point == code.entry_point
                 && other.call_number == code.call_number
         };
-        let versions: Vec<usize> = all
+        let scenarios_with_client: Vec<usize> = evaluations
             .iter()
             .filter(|other| {
                 other.file.source.name() == self.file.source.name()
@@ -59,8 +61,10 @@ impl ScannedFile<'_> {
             })
             .filter_map(|other| Some(other.application.as_ref()?.1))
             .collect();
+
         for (index, environment) in environments.enumerate() {
-            let gives = *own == if versions.contains(&index) { index } else { 0 };
+            let evaluated_as = if scenarios_with_client.contains(&index) { index } else { 0 };
+            let gives = evaluated_as == *scenario;
             client.profiles.evaluated.extend(environment.profiles.iter().map(|name| (name.clone(), gives)));
         }
     }
@@ -119,21 +123,23 @@ pub(super) fn scan<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
 fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
     let is_enabled =
         |file: &SourceFile| module.files.project().inputs(&file.path).contains(InputKind::SourceCode);
-    let mut all = Vec::new();
     let marked: Vec<&SourceFile> =
         module.sources.iter().filter(|file| file.has_marker && is_enabled(file)).collect();
     parse_all(&marked);
+
+    let mut scanned = Vec::new();
     for file in marked {
         let Some(first) = scan_file(module, file, None, 0) else { continue };
         let scenarios = first.application.as_ref().map_or(0, |(application, _)| application.scenarios.len());
         let mut others: Vec<_> =
             (1..scenarios).filter_map(|scenario| scan_file(module, file, None, scenario)).collect();
+
         let is_repeat = |client: &CodeClient| {
             first
                 .evaluation
                 .clients
                 .iter()
-                .any(|known| known.site == client.site && known.steps == client.steps)
+                .any(|earlier| earlier.site == client.site && earlier.steps == client.steps)
         };
         for other in &mut others {
             // The branches of a call stay together, because their row describes all of them.
@@ -143,10 +149,11 @@ fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
             });
             other.evaluation.clients = changed.flatten().cloned().collect();
         }
-        all.push(first);
-        all.extend(others);
+
+        scanned.push(first);
+        scanned.extend(others);
     }
-    all
+    scanned
 }
 
 /// Returns the evaluations of a module in one scenario of an environment. Files that read nothing from outside
@@ -156,8 +163,8 @@ pub(super) fn scan_in<'a>(
     environment: &ModuleEnvironment,
     scenario: usize,
 ) -> Vec<ScannedFile<'a>> {
-    let mut all = scan(module);
-    all.dedup_by(|next, first| std::ptr::eq(next.file, first.file));
+    let mut base = scan(module);
+    base.dedup_by(|next, first| std::ptr::eq(next.file, first.file));
     let rescan = |scanned: ScannedFile<'a>| {
         if scanned.answers.is_empty()
             && !scanned.evaluation.clients.iter().any(CodeClient::uses_spring_properties)
@@ -166,7 +173,7 @@ pub(super) fn scan_in<'a>(
         }
         scan_file(module, scanned.file, Some(environment), scenario)
     };
-    all.into_iter().filter_map(rescan).collect()
+    base.into_iter().filter_map(rescan).collect()
 }
 
 fn scan_file<'a>(
@@ -184,13 +191,14 @@ fn scan_file<'a>(
     });
     let answers = RefCell::new(Answers::new());
     let answer = |query: Query| {
-        let found = lookup?.answer(&query);
-        answers.borrow_mut().insert(query, found.as_ref().map(|found| found.text.clone()));
-        found
+        let value = lookup?.answer(&query);
+        answers.borrow_mut().insert(query, value.as_ref().map(|value| value.text.clone()));
+        value
     };
     let interpolate =
         |template: &str, uses_defaults| answer(Query::Property { template: template.into(), uses_defaults });
     let variable = |name: &str| answer(Query::Variable(name.into()));
+
     let view = ModuleView {
         module,
         file,
@@ -201,8 +209,12 @@ fn scan_file<'a>(
     let evaluation = evaluate(file.unit()?, scenario, &view);
     let consulted = view.consulted.into_inner().into_values().collect();
     let answers = Arc::new(answers.take());
+
     let is_linked = answers.keys().any(|query| matches!(query, Query::Property { .. }))
         || evaluation.clients.iter().any(CodeClient::uses_spring_properties);
-    let application = lookup.filter(|_| is_linked).and_then(|lookup| Some((lookup.application()?, scenario)));
+    let application = match lookup {
+        Some(lookup) if is_linked => lookup.application().map(|application| (application, scenario)),
+        _ => None,
+    };
     Some(ScannedFile { file, evaluation, application, consulted, answers })
 }

@@ -21,20 +21,20 @@ pub(super) struct Scope<'a> {
 
 impl<'a> Scope<'a> {
     pub(super) fn all(unit: &'a CompilationUnit) -> Vec<Self> {
-        let mut all = Vec::new();
+        let mut scopes = Vec::new();
         let has_resources = unit.dialect.name == "java";
         for class in unit.all_classes() {
-            let methods = class.functions.iter().map(|one| (one, qualify(&class.name, &one.name)));
-            for (function, entry_point) in
-                methods.chain(class.constructors.iter().map(|one| (one, class.name.clone())))
-            {
+            let methods = class.functions.iter().map(|method| (method, qualify(&class.name, &method.name)));
+            let constructors = class.constructors.iter().map(|constructor| (constructor, class.name.clone()));
+            for (function, entry_point) in methods.chain(constructors) {
                 let code = Vec::from_iter(&function.body);
-                all.push(Self { class, function: Some(function), entry_point, code, has_resources });
+                scopes.push(Self { class, function: Some(function), entry_point, code, has_resources });
             }
+
             let code = class.initializer.iter().chain(&class.static_initializer).collect();
-            all.push(Self { class, function: None, entry_point: class.name.clone(), code, has_resources });
+            scopes.push(Self { class, function: None, entry_point: class.name.clone(), code, has_resources });
         }
-        all
+        scopes
     }
 
     pub(super) fn expressions(&self) -> impl Iterator<Item = &'a Expr> {
@@ -63,13 +63,16 @@ impl<'a> Scope<'a> {
         variable: &Expr,
         client: &CodeClient,
         file: &Source,
-        all: &[Self],
+        scopes: &[Self],
     ) -> bool {
         let Some(name) = variable_name(variable) else { return false };
         let is_plain = matches!(variable.kind, ExprKind::Name(_));
-        let takes_it =
-            |function: &&Function| is_plain && function.parameters.iter().any(|one| one.name == *name);
-        let declares = |part: &Expr| matches!(&part.kind, ExprKind::Let(own, _) if own == name);
+        let takes_it = |function: &&Function| {
+            is_plain && function.parameters.iter().any(|parameter| parameter.name == *name)
+        };
+        let declares = |part: &Expr| matches!(&part.kind, ExprKind::Let(declared, _) if declared == name);
+
+        // Find the scopes that may assign the variable.
         let owners: Vec<&Self> = if let Some(function) = self.function.filter(takes_it) {
             let passes = |part: &Expr| match &part.kind {
                 ExprKind::Call(callee, arguments) => {
@@ -78,28 +81,33 @@ impl<'a> Scope<'a> {
                 }
                 _ => false,
             };
-            all.iter().filter(|scope| scope.expressions().any(passes)).collect()
+            scopes.iter().filter(|scope| scope.expressions().any(passes)).collect()
         } else if is_plain && self.expressions().any(declares) {
             vec![self]
         } else {
             let shares = |scope: &&Self| {
-                (std::ptr::eq(scope.class, self.class) || is_plain && scope.class.name.is_empty())
-                    && !(is_plain && scope.expressions().any(declares))
+                let is_visible =
+                    std::ptr::eq(scope.class, self.class) || (is_plain && scope.class.name.is_empty());
+                is_visible && !(is_plain && scope.expressions().any(declares))
             };
-            all.iter().filter(shares).collect()
+            scopes.iter().filter(shares).collect()
         };
+
         let mut values =
             owners.iter().flat_map(|scope| scope.values_of(name).map(move |value| (scope, value)));
         let (Some((scope, value)), None) = (values.next(), values.next()) else { return false };
+
         let outermost = client.variable.as_deref().and_then(|path| path.split('.').next());
-        client.site.source.name() == file.name() && value.span.contains(client.site.span.start)
-            || scope.entry_point == client.entry_point && outermost == Some(name)
+        let is_constructed_in_value =
+            client.site.source.name() == file.name() && value.span.contains(client.site.span.start);
+        let is_variable_of_client = scope.entry_point == client.entry_point && outermost == Some(name);
+        is_constructed_in_value || is_variable_of_client
     }
 
     /// Returns the values that this scope assigns to `name`, except null and those of mere declarations.
     pub(super) fn values_of(&self, name: &Name) -> impl Iterator<Item = &'a Expr> {
         let values = self.expressions().filter_map(move |part| match &part.kind {
-            ExprKind::Let(own, value) if own == name => Some(&**value),
+            ExprKind::Let(declared, value) if declared == name => Some(&**value),
             ExprKind::Assign(place, value) if variable_name(place) == Some(name) => Some(&**value),
             _ => None,
         });

@@ -51,11 +51,13 @@ impl Assembler for ApplicationsWithCode {
         let Some(module) = module_root(root, files) else { return Applications.assemble(root, files) };
         let code = module_clients(&module, files);
         let usage = &code.usage;
+
         // Tests have code of their own, and a single file may be for another application.
         let is_main = files.file_system().is_directory(root) && !root.ends_with("test/resources");
         let declared = if is_main { &usage.wiring.declared } else { &RequestedClients::default() };
         let mut assembly =
             Applications::assemble_with_code_clients(root, files, &usage.micronaut.clients, declared);
+
         if usage.wiring.application.is_some() && usage.hooks.property_sources.iter().any(|path| path == root)
         {
             for client in assembly.clients.iter_mut().filter(|client| client.name.is_none()) {
@@ -64,6 +66,7 @@ impl Assembler for ApplicationsWithCode {
                     client.metadata.reader.is_some_and(|role| usage.wiring.declared.uses(role).is_some());
             }
         }
+
         if !usage.wiring.replaced.contains(&Role::Consumer)
             && !assembly.clients.iter().any(is_listener_consumer)
             && declared.uses(ClientKind::Consumer) != Some(false)
@@ -79,6 +82,7 @@ impl Assembler for ApplicationsWithCode {
             });
             assembly.gaps.extend(unchecked);
         }
+
         apply_code(&mut assembly.clients, &code, &module, files);
         assembly
     }

@@ -24,7 +24,11 @@ const INDIRECT_USES: [&str; 10] = [
 
 /// Whether no listener reads a topic that the module sends to. Returns `None` unless all topics are known.
 pub(super) fn are_disjoint(module: &Module<'_>) -> Option<bool> {
-    let listeners = Some(jvm_files_mentioning(module, LISTENER)).filter(|files| !files.is_empty())?;
+    let listeners = jvm_files_mentioning(module, LISTENER);
+    if listeners.is_empty() {
+        return None;
+    }
+
     let mut written = Vec::new();
     for file in jvm_files_mentioning(module, SEND) {
         for at in file.occurrences(SEND) {
@@ -36,6 +40,7 @@ pub(super) fn are_disjoint(module: &Module<'_>) -> Option<bool> {
     {
         return None;
     }
+
     let mut read = Vec::new();
     for file in listeners {
         let annotations = listener_annotations(file);
@@ -47,6 +52,7 @@ pub(super) fn are_disjoint(module: &Module<'_>) -> Option<bool> {
             read.extend(topics.into_iter().map(|topic| constant_text(file, topic)));
         }
     }
+
     let are_known = !read.is_empty() && read.iter().all(|topic| topic.bytes().all(is_topic_byte));
     are_known.then(|| read.iter().all(|topic| !written.contains(&topic.as_bytes())))
 }

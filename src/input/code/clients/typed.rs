@@ -34,23 +34,26 @@ pub(super) fn clients_by_role(
     let mut facts =
         vec![LayerSetting::from_framework("constructor", constructor.into(), "the code calls it")];
     if code.target.role == Role::Consumer && !library.calls.is_empty() {
-        let found = library.calls.iter().flat_map(|group| find_used_call_patterns(group, module));
-        let names: Vec<&str> = found.map(|text| text.trim_matches(['.', '('])).collect();
+        let patterns = library.calls.iter().flat_map(|group| find_used_call_patterns(group, module));
+        let names: Vec<&str> = patterns.map(|text| text.trim_matches(['.', '('])).collect();
         facts.push(LayerSetting::from_framework(
             "calls",
             names.join(", ").as_str().into(),
             "found in the code",
         ));
     }
-    let is_struct = code.target.role == Role::Producer && has_struct_client(library, module, code);
-    let assigned = library.keys().filter(|key| is_struct && is_role_specific(*key, kafka::Client::Producer));
-    facts.extend(assigned.filter(|key| may_be_assigned_elsewhere(key.name(), code, module)).map(|key| {
-        LayerSetting {
-            explicit: Explicit::Conditional,
-            ..LayerSetting::from_framework(key.name(), LayerValue::Unknown, "other code may assign it")
+
+    if code.target.role == Role::Producer && has_struct_client(library, module, code) {
+        let fields = library.keys().filter(|key| is_role_specific(*key, kafka::Client::Producer));
+        for key in fields.filter(|key| may_be_assigned_elsewhere(key.name(), code, module)) {
+            facts.push(LayerSetting {
+                explicit: Explicit::Conditional,
+                ..LayerSetting::from_framework(key.name(), LayerValue::Unknown, "other code may assign it")
+            });
         }
-    }));
+    }
     client.layers.push(ClientLayer::new(facts));
+
     if code.target.role != Role::Shared {
         return vec![client];
     }
@@ -75,9 +78,9 @@ fn may_be_used_to_produce(code: &CodeClient, module: &Module<'_>) -> bool {
     let has_access = |file: &SourceFile| {
         !file.source.contains_any(&["kgo.NewClient("])
             || file.source.contains_any(&[" *kgo.Client,", " *kgo.Client)"])
-            || module
-                .file(&code.site.source)
-                .is_none_or(|own| own.path == file.path || refers_to(file, own) || refers_to(own, file))
+            || module.file(&code.site.source).is_none_or(|creator| {
+                creator.path == file.path || refers_to(file, creator) || refers_to(creator, file)
+            })
     };
     let mut files = module.sources.iter().chain(module.build().files_in_kafka_modules(module.files));
     files.any(|file| is_go_code(file) && file.source.contains_any(&PRODUCING) && has_access(file))
@@ -112,15 +115,17 @@ fn find_used_call_patterns(group: &[&'static str], module: &Module<'_>) -> Vec<&
     let found_in = |files: &[&SourceFile]| {
         group.iter().copied().filter(|text| files.iter().any(|file| has(file, text))).collect::<Vec<_>>()
     };
+
     let build: Vec<&SourceFile> =
         module.build().files_in_kafka_modules(module.files).filter(|file| is_go_code(file)).collect();
     let package = |file: &SourceFile| file.path.parent().map(Path::to_owned);
     let owners = build.iter().filter(|file| CONSUMING.iter().any(|text| has(file, text)));
     let owners: Vec<_> = owners.map(|file| package(file)).collect();
     let others = build.iter().copied().filter(|file| !owners.contains(&package(file)));
-    let found =
-        found_in(&module.sources.iter().filter(|file| is_go_code(file)).chain(others).collect::<Vec<_>>());
-    if found.is_empty() { found_in(&build) } else { found }
+
+    let preferred: Vec<_> = module.sources.iter().filter(|file| is_go_code(file)).chain(others).collect();
+    let patterns = found_in(&preferred);
+    if patterns.is_empty() { found_in(&build) } else { patterns }
 }
 
 /// Whether any Go code in the build may assign `field` in a way that the client's known settings do not

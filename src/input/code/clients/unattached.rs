@@ -54,6 +54,7 @@ fn build_client(
         || unit.dialect.targets.iter().filter(|target| target.paths.is_empty() && target.role == role);
     let target =
         targets().find(|target| libraries.contains(&target.client_library)).or_else(|| targets().next())?;
+
     let writes = sites.iter().filter_map(|site| write_for_site(unit, site, target)).map(ConfigStep::Set);
     Some(CodeClient {
         target,

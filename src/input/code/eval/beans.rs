@@ -71,7 +71,10 @@ impl Machine<'_> {
     /// Returns the producer factory that Spring injects: Spring Boot's if the module has none, or the
     /// module's only one if the current class defines it.
     pub(super) fn injected_factory(&mut self, value: &SymbolicValue, at: &Location) -> Option<SymbolicValue> {
-        matches!(value, SymbolicValue::Unknown(symbol) if symbol.is_bean).then_some(())?;
+        if !matches!(value, SymbolicValue::Unknown(symbol) if symbol.is_bean) {
+            return None;
+        }
+
         let units = self.resolver.environment.files_mentioning("Bean", "DefaultKafkaProducerFactory")?;
         let mut beans = Vec::new();
         for class in units.iter().flat_map(ClassRef::all_in_unit) {
@@ -81,6 +84,7 @@ impl Machine<'_> {
                 functions.map(|function| Method { class: class.clone(), function: function.clone() }),
             );
         }
+
         if beans.is_empty() {
             // A library or a customizer may still change it.
             let map = self.new_map();
@@ -88,6 +92,7 @@ impl Machine<'_> {
             self.mark_open(map, OpenReason::InjectedFactory, at);
             return Some(SymbolicValue::Map(map));
         }
+
         let [bean] = &beans[..] else { return None };
         let is_injected = self.context.stack.len() == 1
             && bean.class == self.frame.class
@@ -95,7 +100,11 @@ impl Machine<'_> {
                 self.context.stack.contains(&Arc::as_ptr(function))
                     && function.modifiers.annotation(&["Bean"]).is_some()
             });
-        let this = is_injected.then(|| self.frame.this.clone())?;
+        if !is_injected {
+            return None;
+        }
+
+        let this = self.frame.this.clone();
         Some(self.run_unconditionally(Frame::new(bean.class.clone(), this.clone()), |machine| {
             machine.without_recording(|machine| machine.invoke(bean, &this, None, None, at))
         }))

@@ -39,6 +39,7 @@ impl Machine<'_> {
                 return vec![path];
             }
         }
+
         // A candidate that narrower ones cover adds nothing.
         let mut branches = candidates.clone();
         branches.retain(|wide| {
@@ -61,6 +62,7 @@ impl Machine<'_> {
     ) -> Vec<ConfigStep> {
         let possible: Vec<_> =
             operations.iter().filter(|(guard, _)| self.guards.overlap(branch, *guard)).collect();
+
         let mut steps = Vec::new();
         for (guard, operation) in &possible {
             let is_certain = self.guards.implies(branch, *guard);
@@ -85,6 +87,7 @@ impl Machine<'_> {
                 Operation::Clear => continue,
             });
         }
+
         self.mark_optional_id(&mut steps, branch, &possible);
         steps
     }
@@ -105,7 +108,11 @@ impl Machine<'_> {
             }
             _ => false,
         });
-        for step in steps.iter_mut().filter(|_| is_optional) {
+        if !is_optional {
+            return;
+        }
+
+        for step in steps {
             if let ConfigStep::Set(Write { key, value, .. }) = step
                 && is_transactional_id(key)
                 && value.known_text().is_none()
@@ -123,11 +130,11 @@ impl Machine<'_> {
         branch: Guard,
         key: &Name,
         place: &WritePlace,
-        all: &[&(Guard, Operation)],
+        operations: &[&(Guard, Operation)],
     ) -> Write {
         let mut set_on = Guard::NEVER;
         let mut texts = Vec::new();
-        for (guard, operation) in all {
+        for (guard, operation) in operations {
             if let Operation::Write(other, Some(value), _) = operation
                 && other == key
             {
@@ -158,6 +165,7 @@ impl Machine<'_> {
             SymbolicValue::Duration(millis) if !self.dialect().is_jvm => format_go_duration(*millis),
             _ => value.to_java_string(),
         };
+
         let definition = if place.is_value_literal { None } else { self.definition_of(&key, value) };
         Write {
             key,
@@ -178,7 +186,7 @@ impl Machine<'_> {
         // The value is compared as text, because code may trim or parse it on the way.
         let written = value.to_java_string();
         let lines = self.heap.file_values.iter().filter(|(name, (text, _))| {
-            let is_same_string = value.known_text().is_some_and(|own| own.as_ptr() == text.as_ptr());
+            let is_same_string = value.known_text().is_some_and(|string| string.as_ptr() == text.as_ptr());
             is_same_string || (name.ends_with(key) && text.trim_ascii() == written)
         });
         lines.min_by_key(|(name, _)| *name).map(|(_, (_, at))| at.clone())

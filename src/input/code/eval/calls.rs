@@ -28,6 +28,7 @@ impl Machine<'_> {
             _ => self.eval(callee),
         };
         let operands = &self.eval_arguments(arguments);
+
         let name = &callee.last_name().cloned().unwrap_or_else(|| "invoke".into());
         let is_chained = matches!(callee.kind, ExprKind::Member(..))
             && callee.span != span
@@ -38,6 +39,7 @@ impl Machine<'_> {
             span.start
         };
         let call = Call { name, operands, location: &self.locate(Span::new(start, span.end)) };
+
         match &callee.kind {
             ExprKind::Name(_) => self.call_unqualified(call),
             ExprKind::This => self.call_constructor(&self.frame.class.clone(), &receiver, call),
@@ -67,7 +69,9 @@ impl Machine<'_> {
     }
 
     fn call_unqualified(&mut self, call: Call<'_>) -> SymbolicValue {
-        if let Some(cell) = self.frame.variable(call.name).filter(|_| self.dialect().name != "java") {
+        if self.dialect().name != "java"
+            && let Some(cell) = self.frame.variable(call.name)
+        {
             let function = self.load(cell);
             // A value that cannot be called does not hide a function of the same name.
             if matches!(function, SymbolicValue::Closure(_)) || self.implicit_owner(call.name, true).is_none()
@@ -75,6 +79,7 @@ impl Machine<'_> {
                 return self.call_value(&function, call);
             }
         }
+
         let receivers = self.frame.receivers.clone();
         if let Some(receiver) = receivers.iter().rev().find(|receiver| self.has_method(receiver, call)) {
             if !matches!(receiver, SymbolicValue::Map(_)) {
@@ -83,11 +88,13 @@ impl Machine<'_> {
             }
             return self.map_alternatives(receiver, |machine, receiver| machine.call_method(receiver, call));
         }
-        if let Some(owner) =
-            self.implicit_owner(call.name, true).filter(|owner| !self.is_constructor_call(owner, call))
+
+        if let Some(owner) = self.implicit_owner(call.name, true)
+            && !self.is_constructor_call(&owner, call)
         {
             return self.call_method(&owner, call);
         }
+
         let global = self.resolver.resolve(&self.frame.class, call.name);
         if let Global::External(path) = &global {
             if let Some(result) = self.call_library(path, call) {
@@ -133,6 +140,7 @@ impl Machine<'_> {
             "containsKey",
             "forEach",
         ];
+
         let is_builder_method = matches!(receiver, SymbolicValue::Map(map) if self.heap.maps[*map].builder.as_ref().is_some_and(|builder| {
             call.name.starts_with("set") || builder.target.methods.iter().any(|(name, _)| **name == **call.name)
         }));
@@ -173,7 +181,8 @@ impl Machine<'_> {
     pub(super) fn call_method(&mut self, receiver: &SymbolicValue, call: Call<'_>) -> SymbolicValue {
         let derives = || self.dialect().deriving_methods.iter().any(|(name, _)| **name == **call.name);
         let is_start = matches!(receiver, SymbolicValue::External(_));
-        if (self.dialect().job_methods.contains(&&**call.name) || !is_start && derives())
+        let configures_job = self.dialect().job_methods.contains(&&**call.name) || (!is_start && derives());
+        if configures_job
             && !matches!(receiver, SymbolicValue::Map(map) if self.heap.maps[*map].builder.is_some())
             && !self.context.is_muted
             && !self.is_exhausted()
@@ -181,9 +190,11 @@ impl Machine<'_> {
             let calls = self.call_records(call);
             self.output.job_calls.extend(calls.into_iter().map(|(_, call)| (self.path, call)));
         }
+
         if matches!(receiver, SymbolicValue::Struct(_) | SymbolicValue::Pointer(_)) {
             return self.call_struct_method(receiver, call);
         }
+
         let receiver = &self
             .construct_implicit_settings(receiver, call)
             .unwrap_or_else(|| self.track_external_map(receiver, call));
@@ -194,12 +205,14 @@ impl Machine<'_> {
         {
             return result;
         }
+
         // An extension may share its name with the member that it calls.
-        if let Some((method, this)) =
-            self.find_extension(call).filter(|(method, _)| self.extension_applies(method, receiver, call))
+        if let Some((method, this)) = self.find_extension(call)
+            && self.extension_applies(&method, receiver, call)
         {
             return self.invoke(&method, &this, Some(receiver), Some(call.operands), call.location);
         }
+
         let result =
             match receiver {
                 SymbolicValue::Map(map) => self.call_map_method(*map, call),
@@ -259,11 +272,13 @@ impl Machine<'_> {
         if candidates.is_empty() {
             return self.call_field(receiver, call).or_else(|| self.call_generated(receiver, call));
         }
+
         // In Python, a variable may replace a function.
         let is_python = class.unit.dialect.is_python();
         if is_python && self.declaring_class(receiver, call.name).is_some() {
             return Some(self.skip_call(receiver, call.operands, call.location));
         }
+
         // Python's `Base.method(self, …)`.
         if let (SymbolicValue::Static(_), [method], [this, operands @ ..]) =
             (receiver, &candidates[..], call.operands)
@@ -272,6 +287,7 @@ impl Machine<'_> {
         {
             return Some(self.invoke(method, &this.value, None, Some(operands), call.location));
         }
+
         // A subclass cannot override a private method.
         let lexical = Self::methods_named(std::slice::from_ref(&self.frame.class), call.name);
         let private = self
@@ -280,26 +296,31 @@ impl Machine<'_> {
         let Some(method) = private.or_else(|| self.select_overload(candidates, call.operands)) else {
             return Some(self.skip_call(receiver, call.operands, call.location));
         };
+
         let modifiers = &method.function.modifiers;
-        let is_virtual = !(modifiers.is_static && !is_python
-            || modifiers.is_private
-            || modifiers.is_final
-            || self.has_exact_class(receiver));
+        let is_bound_statically =
+            (modifiers.is_static && !is_python) || modifiers.is_private || modifiers.is_final;
+        let is_virtual = !is_bound_statically && !self.has_exact_class(receiver);
         let is_hook = || {
-            class.modifiers.is_abstract && self.resolver.subclasses(&class).is_none_or(|all| all.is_empty())
+            class.modifiers.is_abstract
+                && self.resolver.subclasses(&class).is_none_or(|subclasses| subclasses.is_empty())
         };
         if is_virtual && (is_hook() || self.resolver.is_overridden(&class, &method.function.name)) {
             let unknown = self.skip_call(receiver, call.operands, call.location);
             return Some(self.call_implementations(&class, &method, call).unwrap_or(unknown));
         }
-        let this = match receiver {
-            _ if !modifiers.is_static => receiver.clone(),
-            _ if !is_python => SymbolicValue::Static(method.class.clone()),
+
+        let may_have_subclasses =
+            || self.resolver.subclasses(&class).is_none_or(|subclasses| !subclasses.is_empty());
+        let this = if !modifiers.is_static {
+            receiver.clone()
+        } else if !is_python {
+            SymbolicValue::Static(method.class.clone())
+        } else if is_virtual && may_have_subclasses() {
             // A class method gets the class of the object, which may be any subclass.
-            _ if is_virtual && self.resolver.subclasses(&class).is_none_or(|all| !all.is_empty()) => {
-                receiver.clone()
-            }
-            _ => SymbolicValue::Static(class),
+            receiver.clone()
+        } else {
+            SymbolicValue::Static(class)
         };
         let shared = self.eval_map_bean(&method, &this, call.location);
         Some(shared.unwrap_or_else(|| self.invoke(&method, &this, None, Some(call.operands), call.location)))
@@ -314,15 +335,19 @@ impl Machine<'_> {
         call: Call<'_>,
     ) -> Option<SymbolicValue> {
         const MAX_IMPLEMENTATIONS: usize = 4;
-        declared
-            .function
-            .return_type
-            .as_ref()
-            .filter(|name| name.ends_with("Map") || simple_name(name) == "Properties")?;
+
+        let return_type = declared.function.return_type.as_ref()?;
+        if !return_type.ends_with("Map") && simple_name(return_type) != "Properties" {
+            return None;
+        }
+
         let mut classes = self.resolver.subclasses(class)?;
         classes.push(class.clone());
         classes.retain(|class| !class.modifiers.is_abstract);
-        (1..=MAX_IMPLEMENTATIONS).contains(&classes.len()).then_some(())?;
+        if !(1..=MAX_IMPLEMENTATIONS).contains(&classes.len()) {
+            return None;
+        }
+
         let cases = self.exclusive_cases(classes.len()).into_iter().zip(classes);
         Some(self.fork(cases, |machine, class| {
             let candidates = Self::methods_named(&machine.resolver.lineage(&class), call.name);
@@ -334,6 +359,7 @@ impl Machine<'_> {
             } else {
                 SymbolicValue::Instance(machine.injected_instance(&class, None))
             };
+
             let result = machine.invoke(&method, &this, None, Some(call.operands), call.location);
             for (guard, value) in machine.alternatives(&result) {
                 if let SymbolicValue::Map(map) = value {
@@ -362,11 +388,14 @@ impl Machine<'_> {
             .iter()
             .flat_map(|class| &class.fields)
             .find(|field| field.name == *call.name || is_getter(&field.name))?;
+
         let value = self.read_field(receiver, &field.name, call.location)?;
-        match class.unit.dialect.name {
-            "java" => call.operands.is_empty().then_some(value),
-            _ if field.name == *call.name => Some(self.call_value(&value, call)),
-            _ => Some(value),
+        if class.unit.dialect.name == "java" {
+            call.operands.is_empty().then_some(value)
+        } else if field.name == *call.name {
+            Some(self.call_value(&value, call))
+        } else {
+            Some(value)
         }
     }
 
@@ -415,6 +444,8 @@ impl Machine<'_> {
         let [Operand { value: SymbolicValue::Closure(block), .. }] = *call.operands else { return None };
         let at = call.location;
         let subject = [Operand::non_literal(receiver.clone(), call.location)];
+        let has_scope_functions = self.dialect().has_implicit_calls;
+
         let result = match &**call.name {
             "forEach" | "foreach" => {
                 let function = self.heap.closures[block].function.clone();
@@ -426,23 +457,18 @@ impl Machine<'_> {
                 })
             }
             INITIALIZE => self.call_closure(block, Some(receiver), Some(&[]), at),
-            _ if !self.dialect().has_implicit_calls => return None,
-            "apply" | "run" if self.dialect().name == "kotlin" => {
+            "apply" | "run" if has_scope_functions && self.dialect().name == "kotlin" => {
                 self.call_closure(block, Some(receiver), Some(&[]), at)
             }
-            "also" | "let" | "use" | "tap" | "pipe" => {
-                let takes_subject = {
-                    let function = &self.heap.closures[block].function;
-                    function.rest.is_some() || !function.parameters.is_empty()
-                };
+            "also" | "let" | "use" | "tap" | "pipe" if has_scope_functions => {
+                let function = &self.heap.closures[block].function;
+                let takes_subject = function.rest.is_some() || !function.parameters.is_empty();
                 self.call_closure(block, None, Some(&subject[..usize::from(takes_subject)]), at)
             }
             _ => return None,
         };
-        Some(if matches!(&**call.name, "apply" | "also" | "tap" | INITIALIZE) {
-            receiver.clone()
-        } else {
-            result
-        })
+
+        let returns_receiver = matches!(&**call.name, "apply" | "also" | "tap" | INITIALIZE);
+        Some(if returns_receiver { receiver.clone() } else { result })
     }
 }

@@ -18,11 +18,13 @@ impl Machine<'_> {
         if let Some(library) = target.typed {
             return self.construct_go_client(target, library, call);
         }
+
         let (positional, keywords): (Vec<_>, Vec<_>) = call
             .operands
             .iter()
             .map(|operand| Operand { value: self.dereference(&operand.value), ..operand.clone() })
             .partition(|operand| matches!(operand.passing, Passing::Positional | Passing::Spread));
+
         let map = self.new_map();
         let mut source_map = None;
         let mut retained = None;
@@ -44,7 +46,7 @@ impl Machine<'_> {
                 let is_map = |value: &SymbolicValue| {
                     self.alternatives(value)
                         .iter()
-                        .any(|(_, one)| matches!(self.resolve_external_map(one), SymbolicValue::Map(_)))
+                        .any(|(_, case)| matches!(self.resolve_external_map(case), SymbolicValue::Map(_)))
                 };
                 retained = Some(call.values().into_iter().find(is_map).unwrap_or(SymbolicValue::Null));
                 self.add_option(map, call);
@@ -72,6 +74,7 @@ impl Machine<'_> {
                 self.merge(map, &overrides.value, &overrides.location);
             }
         }
+
         for (key, value) in target.initial {
             self.write(
                 map,
@@ -80,13 +83,16 @@ impl Machine<'_> {
                 &call.library_write_location(),
             );
         }
-        match keywords.first() {
-            _ if matches!(target.configuration, Configuration::First | Configuration::Methods) => {}
-            Some(named) if self.dialect().is_jvm => {
-                self.mark_open(map, OpenReason::UnknownMap, &named.location);
+
+        if !matches!(target.configuration, Configuration::First | Configuration::Methods) {
+            match keywords.first() {
+                Some(named) if self.dialect().is_jvm => {
+                    self.mark_open(map, OpenReason::UnknownMap, &named.location);
+                }
+                _ => self.merge_all(map, &keywords),
             }
-            _ => self.merge_all(map, &keywords),
         }
+
         let copied = source_map.map(|source_map| (source_map, self.heap.maps[source_map].log.len()));
         self.heap.maps[map].builder =
             Some(Builder { retained, copied, ..self.new_builder(target, call.location) });
@@ -135,10 +141,12 @@ impl Machine<'_> {
                 self.add_step(map, ConfigStep::Supplied(key, object.location.clone()));
             }
         }
+
         if let SymbolicValue::Map(source_map) = configuration.value {
             self.heap.maps[map].defaults = self.heap.maps[source_map].defaults.clone();
             return Some(source_map);
         }
+
         for (guard, value) in self.alternatives(&configuration.value) {
             if matches!(value, SymbolicValue::Map(source_map) if self.heap.maps[source_map].defaults.is_some())
             {
@@ -170,6 +178,7 @@ impl Machine<'_> {
             let pending = if self.context.is_muted { Guard::NEVER } else { self.path };
             self.heap.maps[map].builder = Some(Builder { pending, is_passed_on: false, ..builder });
         }
+
         match (effect, call.operands) {
             (Some(Effect::Build), _) => return Some(self.build(map)),
             (Some(Effect::Read), _) => {
@@ -265,11 +274,13 @@ impl Machine<'_> {
             .clone()
             .map(|(at, defaults)| (self.properties_defaults(&defaults, &at), at));
         let branches = self.branches_with_defaults(&mut operations);
+
         let inputs = self.input_locations(map);
         let variable = self.heap.maps[map].builder.as_ref().and_then(|builder| builder.variable.clone());
         let unset = self.symbols.defaults_guard;
         let defaulted =
             unset.filter(|unset| branches.iter().any(|branch| self.guards.overlap(*branch, *unset)));
+
         let client = |branch: &Guard| CodeClient {
             variable: variable.clone(),
             call_number: map,
@@ -319,6 +330,7 @@ impl Machine<'_> {
             if self.path == Guard::NEVER || !is_used {
                 continue;
             }
+
             if let Some(retained) = &builder.retained {
                 self.merge(map, retained, &builder.site);
             }
@@ -327,10 +339,12 @@ impl Machine<'_> {
             }
             self.build(map);
         }
+
         self.finish_struct_clients(returns);
         self.mark_mutually_exclusive_clients();
         self.record_instances();
         self.record_certain_job_calls();
+
         let constructions = std::mem::take(&mut self.output.constructions);
         constructions.into_iter().flat_map(|construction| self.attach_late_writes(construction)).collect()
     }
@@ -354,7 +368,8 @@ impl Machine<'_> {
     fn record_certain_job_calls(&mut self) {
         let calls = &self.output.job_calls;
         let guards = &mut self.guards;
-        let sinks = self.output.constructions.iter().filter(|one| one.builder.target.is_job_sink());
+        let constructions = self.output.constructions.iter();
+        let sinks = constructions.filter(|construction| construction.builder.target.is_job_sink());
         let statements = calls.iter().filter(|(_, call)| call.sql_statement().is_some());
         let paths = sinks.map(|sink| sink.path).chain(statements.map(|(path, _)| *path));
         self.output.certain_job_calls = paths.reduce(|a, b| guards.or(a, b)).map(|writes| {
@@ -383,33 +398,34 @@ impl Machine<'_> {
     fn attach_late_writes(&mut self, construction: ClientConstruction) -> Vec<CodeClient> {
         let ClientConstruction { mut clients, path, builder } = construction;
         let Some((map, copied)) = builder.copied else { return clients };
+
         let object = &self.heap.maps[map];
         let is_shared = !object.escapes.is_empty() || object.is_stored;
         for client in &mut clients {
             client.is_map_shared = is_shared;
         }
+
         let is_unread = object.last_read.is_some_and(|(_, length)| length == copied) && !is_shared;
         let is_lost = is_unread && !builder.is_in_loop && !self.is_exhausted();
         for (guard, operation) in &object.log[copied..] {
             let is_after = self.guards.implies(*guard, path);
             for client in &mut clients {
-                match operation {
+                if builder.is_deferred && !is_after {
                     // A callback may run after this write.
-                    _ if builder.is_deferred && !is_after => {
-                        client.steps.push(ConfigStep::Open(OpenReason::Escaped, builder.site.clone()));
+                    client.steps.push(ConfigStep::Open(OpenReason::Escaped, builder.site.clone()));
+                } else if is_lost
+                    && is_after
+                    && let Operation::Write(key, Some(value), place) = operation
+                {
+                    let is_repeat = object.log[..copied].iter().any(|(_, earlier)| match earlier {
+                        Operation::Write(earlier_key, old, at) => {
+                            earlier_key == key && (at == place || old.as_ref() == Some(value))
+                        }
+                        _ => false,
+                    });
+                    if !is_repeat {
+                        client.late_writes.push(self.finalize_write(key, value, place));
                     }
-                    Operation::Write(key, Some(value), place) if is_lost && is_after => {
-                        let is_repeat = object.log[..copied].iter().any(|(_, earlier)| match earlier {
-                            Operation::Write(same, old, at) => {
-                                same == key && (at == place || old.as_ref() == Some(value))
-                            }
-                            _ => false,
-                        });
-                        client
-                            .late_writes
-                            .extend((!is_repeat).then(|| self.finalize_write(key, value, place)));
-                    }
-                    _ => {}
                 }
             }
         }

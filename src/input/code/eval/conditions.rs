@@ -50,10 +50,10 @@ impl Machine<'_> {
         value: &SymbolicValue,
         test: impl Fn(&mut Self, &SymbolicValue) -> Guard,
     ) -> Guard {
-        self.alternatives(value).into_iter().fold(Guard::NEVER, |all, (guard, value)| {
+        self.alternatives(value).into_iter().fold(Guard::NEVER, |paths, (guard, value)| {
             let is_true = test(self, &value);
             let is_true = self.guards.and(guard, is_true);
-            self.guards.or(all, is_true)
+            self.guards.or(paths, is_true)
         })
     }
 
@@ -110,9 +110,13 @@ impl Machine<'_> {
         for constant in others {
             self.compare_unknown(subject.clone(), &SymbolicValue::Enum(constant.clone()), symbol.is_hidden);
         }
+
+        // The last constant gets all remaining paths.
         let outcomes = self.symbols.comparisons.entry(subject).or_default();
         let rest = outcomes.iter().fold(Guard::ALWAYS, |rest, (_, other)| self.guards.and(rest, !*other));
-        outcomes.extend((rest != Guard::NEVER).then(|| (last.to_string(), rest)));
+        if rest != Guard::NEVER {
+            outcomes.push((last.to_string(), rest));
+        }
     }
 
     /// Returns the condition under which an unknown value equals `other`. The conditions for different
@@ -127,10 +131,12 @@ impl Machine<'_> {
             (_, Some(constant)) => (subject, constant),
             (_, None) => return self.guards.new_condition(is_hidden),
         };
+
         let outcomes = self.symbols.comparisons.entry(subject).or_default();
-        if let Some((_, known)) = outcomes.iter().find(|(known, _)| *known == constant) {
-            return *known;
+        if let Some((_, outcome)) = outcomes.iter().find(|(compared, _)| *compared == constant) {
+            return *outcome;
         }
+
         let fresh = self.guards.new_condition(is_hidden);
         let outcome = outcomes.iter().fold(fresh, |outcome, (_, other)| self.guards.and(outcome, !*other));
         outcomes.push((constant, outcome));
@@ -142,35 +148,40 @@ impl Machine<'_> {
     pub(super) fn symbolic_result(&mut self, operation: &str, inputs: &[SymbolicValue]) -> SymbolicValue {
         const STATEFUL: &[&str] =
             &["next", "hasNext", "read", "poll", "take", "random", "getAnd", "increment"];
-        const INPUTS: &[&str] = &["get", "Get", "Lookup"];
-        let inputs: &[SymbolicValue] =
-            &inputs.iter().map(|input| self.without_default(input)).collect::<Vec<_>>();
-        let is_constant = |input: &SymbolicValue| !matches!(input, SymbolicValue::Unknown(_));
-        let is_hidden = match inputs.first() {
-            // A function of constants is a constant, unless it reads the environment.
-            Some(SymbolicValue::External(_)) if inputs.len() > 1 && inputs.iter().all(is_constant) => {
-                !INPUTS.iter().any(|prefix| operation.starts_with(prefix))
-            }
-            Some(
-                SymbolicValue::Text(_)
-                | SymbolicValue::Enum(_)
-                | SymbolicValue::List(_)
-                | SymbolicValue::Map(_)
-                | SymbolicValue::Choice(_),
-            ) => true,
-            _ => {
-                inputs.iter().any(|input| matches!(input, SymbolicValue::Unknown(symbol) if symbol.is_hidden))
-            }
-        };
+
+        let inputs: Vec<_> = inputs.iter().map(|input| self.without_default(input)).collect();
+        let is_hidden = has_hidden_result(operation, &inputs);
         let fresh = SymbolicValue::Unknown(
             Symbol { is_hidden, is_non_null: never_returns_null(operation), ..self.new_symbol() }.into(),
         );
-        match inputs.iter().map(identity_key).collect::<Option<Vec<_>>>() {
-            Some(inputs) if !STATEFUL.iter().any(|prefix| operation.starts_with(prefix)) => {
-                self.symbols.results.entry((operation.into(), inputs)).or_insert(fresh).clone()
-            }
-            _ => fresh,
+
+        let Some(input_keys) = inputs.iter().map(identity_key).collect::<Option<Vec<_>>>() else {
+            return fresh;
+        };
+        if STATEFUL.iter().any(|prefix| operation.starts_with(prefix)) {
+            return fresh;
         }
+        self.symbols.results.entry((operation.into(), input_keys)).or_insert(fresh).clone()
+    }
+}
+
+fn has_hidden_result(operation: &str, inputs: &[SymbolicValue]) -> bool {
+    const ENVIRONMENT_READS: &[&str] = &["get", "Get", "Lookup"];
+
+    let is_constant = |input: &SymbolicValue| !matches!(input, SymbolicValue::Unknown(_));
+    match inputs.first() {
+        // A function of constants is a constant, unless it reads the environment.
+        Some(SymbolicValue::External(_)) if inputs.len() > 1 && inputs.iter().all(is_constant) => {
+            !ENVIRONMENT_READS.iter().any(|prefix| operation.starts_with(prefix))
+        }
+        Some(
+            SymbolicValue::Text(_)
+            | SymbolicValue::Enum(_)
+            | SymbolicValue::List(_)
+            | SymbolicValue::Map(_)
+            | SymbolicValue::Choice(_),
+        ) => true,
+        _ => inputs.iter().any(|input| matches!(input, SymbolicValue::Unknown(symbol) if symbol.is_hidden)),
     }
 }
 

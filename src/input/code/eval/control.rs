@@ -75,7 +75,7 @@ impl Machine<'_> {
 
     pub(super) fn eval_exit(&mut self, label: &Name, value: &Expr) -> SymbolicValue {
         let value = self.eval(value);
-        match self.frame.labels.iter().rev().find(|(known, _)| known == label) {
+        match self.frame.labels.iter().rev().find(|(name, _)| name == label) {
             Some((_, index)) => self.heap.exits[*index].push((self.path, value)),
             // A jump to an unknown label makes the rest of the code impossible to analyse.
             None => self.fuel = 0,
@@ -125,6 +125,7 @@ impl Machine<'_> {
             } else {
                 None
             };
+
             let is_done = match (collection, items) {
                 (_, Some(items)) if items.len() <= MAX_UNROLLED => {
                     for (index, item) in (0..).zip(items) {
@@ -148,6 +149,7 @@ impl Machine<'_> {
                     false
                 }
             };
+
             if !is_done {
                 machine.eval_repeated(body, at, &mut |machine| {
                     let element = Operand::non_literal(machine.unknown(), at);
@@ -253,9 +255,12 @@ impl Machine<'_> {
 
     /// Marks an earlier map operation as uncertain: it may not have happened, and its value is unknown.
     fn invalidate_operation(&mut self, map: usize, index: usize, at: &Location) {
+        if self.heap.maps[map].builder.is_some() {
+            return;
+        }
+
         let (guard, operation) = self.heap.maps[map].log[index].clone();
         match operation {
-            _ if self.heap.maps[map].builder.is_some() => {}
             Operation::Write(key, _, place) => {
                 let value = self.unknown();
                 let is_set = self.guards.new_condition(true);
@@ -278,12 +283,14 @@ impl Machine<'_> {
         let at = &self.locate(body.span);
         let mutations = self.mutations_since(start);
         let completed = self.path;
+
         let mut succeeds = entry;
         let mut results = Vec::new();
         for handler in handlers {
             let is_caught = self.guards.new_free_condition();
             self.path = self.guards.and(succeeds, is_caught);
             succeeds = self.guards.and(succeeds, !is_caught);
+
             self.cancel_exits();
             for mutation in &mutations {
                 match *mutation {
@@ -292,11 +299,15 @@ impl Machine<'_> {
                     Mutation::Map(..) => {}
                 }
             }
+
             let value = self.eval(handler);
             results.push((self.path, value));
         }
+
         results.push((self.guards.and(completed, succeeds), value));
         let value = self.join(results);
+
+        // `finally` also runs on the paths that jumped out or threw.
         let exit = std::mem::replace(&mut self.path, entry);
         self.eval(finally);
         self.path = self.guards.and(self.path, exit);

@@ -53,10 +53,12 @@ impl Machine<'_> {
         let has_text =
             defaults.iter().all(|(_, value)| matches!(value, SymbolicValue::Text(text) if !text.is_empty()));
         let unknown = if has_text { unknown.non_null() } else { unknown };
+
         defaults.retain(|(_, value)| is_plain(value));
         if defaults.is_empty() {
             return unknown;
         }
+
         let unset = self.defaults_guard();
         let defaults = defaults.into_iter().map(|(guard, value)| (self.guards.and(guard, unset), value));
         let cases = [(self.path, unknown)].into_iter().chain(defaults).collect();
@@ -130,11 +132,14 @@ impl Machine<'_> {
 
     /// Returns `value` without its default alternative, as if the deployment set everything.
     pub(super) fn without_default(&mut self, value: &SymbolicValue) -> SymbolicValue {
-        let (SymbolicValue::Choice(all), Some(unset)) = (value, self.symbols.defaults_guard) else {
+        let (SymbolicValue::Choice(cases), Some(unset)) = (value, self.symbols.defaults_guard) else {
             return value.clone();
         };
-        let mut others = all.iter().filter(|(guard, _)| !self.guards.implies(*guard, unset));
-        others.next().filter(|_| others.next().is_none()).map_or(value, |(_, only)| only).clone()
+        let mut others = cases.iter().filter(|(guard, _)| !self.guards.implies(*guard, unset));
+        match (others.next(), others.next()) {
+            (Some((_, only)), None) => only.clone(),
+            _ => value.clone(),
+        }
     }
 
     /// Adds the default to the result of a library look-up whose last argument is a default, such as
@@ -148,6 +153,7 @@ impl Machine<'_> {
         if let Some(value) = self.deployed_variable(&result, receiver, call) {
             return value;
         }
+
         // The second argument may also be a key in a section, as in Python's `ConfigParser.get`.
         let is_value = |value: &SymbolicValue| {
             value.known_text().is_none_or(|text| {
@@ -157,7 +163,7 @@ impl Machine<'_> {
                     || text.ends_with("committed")
             })
         };
-        let variable = self.context.fixes_defaults.then(|| self.variable_read_by(receiver, call)).flatten();
+        let variable = if self.context.fixes_defaults { self.variable_read_by(receiver, call) } else { None };
         let default = match (&**call.name, call.operands) {
             ("getenv" | "getOrDefault" | "getOrElse" | "requireNonNullElse" | "Or", [_, default])
             | ("orElse" | "getOrElse", [default]) => default,
@@ -169,8 +175,12 @@ impl Machine<'_> {
             {
                 default
             }
-            _ => return variable.into_iter().fold(result, |result, name| self.read_variable(result, name)),
+            _ => {
+                let Some(variable) = variable else { return result };
+                return self.read_variable(result, variable);
+            }
         };
+
         if variable.is_some_and(|name| self.is_fixed_variable(&name, &default.value)) {
             return default.value.clone();
         }
@@ -220,11 +230,14 @@ impl Machine<'_> {
         kind: Option<&RuntimeType>,
         at: &Location,
     ) -> SymbolicValue {
-        let Some(mut found) = self.resolver.environment.interpolate(template, true) else { return unknown };
-        found.definition = found
-            .definition
-            .or_else(|| template.ends_with(&format!(":{}}}", found.text)).then(|| at.clone()));
-        match kind.and_then(|kind| self.convert_property(&found, kind)) {
+        let Some(mut property) = self.resolver.environment.interpolate(template, true) else {
+            return unknown;
+        };
+        if property.definition.is_none() && template.ends_with(&format!(":{}}}", property.text)) {
+            property.definition = Some(at.clone());
+        }
+
+        match kind.and_then(|kind| self.convert_property(&property, kind)) {
             Some(default)
                 if self.context.fixes_defaults
                     && placeholder::names(template)
@@ -240,11 +253,11 @@ impl Machine<'_> {
     /// Converts a resolved property to the type that it is injected as.
     pub(super) fn convert_property(
         &mut self,
-        found: &Interpolated,
+        property: &Interpolated,
         kind: &RuntimeType,
     ) -> Option<SymbolicValue> {
-        let value = parse_typed_value(&found.text, kind)?;
-        Some(match &found.definition {
+        let value = parse_typed_value(&property.text, kind)?;
+        Some(match &property.definition {
             Some(at) => self.record_definition(value, at),
             None => value,
         })
@@ -259,23 +272,27 @@ impl Machine<'_> {
         class: &ClassRef,
         name: &Name,
     ) -> SymbolicValue {
-        let is_injected = self.heap.injected.values().any(|known| *known == instance);
-        let prefix = self
-            .heap
-            .prefixes
-            .get(&instance)
-            .cloned()
-            .or_else(|| is_injected.then(|| self.configuration_properties_prefix(class))?);
+        let is_injected = self.heap.injected.values().any(|injected| *injected == instance);
+        let prefix = match self.heap.prefixes.get(&instance) {
+            Some(prefix) => Some(prefix.clone()),
+            None if is_injected => self.configuration_properties_prefix(class),
+            None => None,
+        };
         let property = prefix.map(|prefix| format!("{prefix}.{}", kebab_case(name)));
+
+        // The properties of a nested object start with the name of its field.
         if let Some(property) = &property
             && let Some(nested) = self.instance_of(&value)
         {
             self.heap.prefixes.insert(nested, property.clone());
             return value;
         }
-        if !matches!(value, SymbolicValue::Unknown(_)) || !is_injected && property.is_none() {
+
+        let may_be_populated = is_injected || property.is_some();
+        if !matches!(value, SymbolicValue::Unknown(_)) || !may_be_populated {
             return value;
         }
+
         let expression = initial_expression(class, name, property.is_some());
         let initial = expression.map(|expression| self.eval_in_class(class, expression));
         let Some(property) = property else {
@@ -288,9 +305,11 @@ impl Machine<'_> {
                 _ => value,
             };
         };
+
         if self.context.fixes_defaults && !self.has_no_assignment(class, name, false) {
             return value;
         }
+
         let declared =
             class.field(name).and_then(|field| runtime_type_from_name(field.declared_type.as_ref()?));
         let kind = declared.or_else(|| initial.as_ref()?.runtime_type());
@@ -341,11 +360,12 @@ impl Machine<'_> {
             ExprKind::Assign(place, value) if place.last_name() == Some(name) => {
                 counts_parameters
                     || value.last_name() != Some(name)
-                    || !class.constructors.iter().any(|own| Arc::ptr_eq(own, function))
+                    || !class.constructors.iter().any(|constructor| Arc::ptr_eq(constructor, function))
             }
             ExprKind::Call(callee, _) => callee.last_name() == Some(&setter),
             _ => false,
         };
+
         let search = || {
             let users = |word: &Name| self.resolver.files_using(class, Some(word));
             let Modifiers { is_private, is_final, .. } = class.field(name)?.modifiers;
@@ -355,6 +375,7 @@ impl Machine<'_> {
                 vec![class.unit.clone()],
             ]
             .concat();
+
             let classes = units.iter().flat_map(|unit| unit.all_classes());
             let functions = classes.flat_map(|class| class.functions.iter().chain(&class.constructors));
             Some(functions.filter(|function| function.name != setter).any(|function| {
@@ -371,6 +392,7 @@ impl Machine<'_> {
         let path = self.path;
         let defaulted = self.guards.and(path, unset);
         let configured = self.guards.and(path, !unset);
+
         let mut has_default =
             configured == Guard::NEVER || self.default_decides_a_write(operations, defaulted);
         for (guard, operation) in operations.iter_mut() {
@@ -378,24 +400,26 @@ impl Machine<'_> {
             if matches!(value, SymbolicValue::Unknown(_)) || !self.guards.overlap(*guard, defaulted) {
                 continue;
             }
+
             let otherwise = self.guards.and(*guard, configured);
             if is_delivery_key(key) && !key.contains("transactional") {
-                has_default |= otherwise == Guard::NEVER
-                    || self.guards.implies(defaulted, *guard)
+                let mut is_certain_only_by_default = || {
+                    self.guards.implies(defaulted, *guard)
                         && self.guards.eliminate_hidden_conditions(otherwise) != otherwise
-                        && !self.guards.implies(configured, *guard);
+                        && !self.guards.implies(configured, *guard)
+                };
+                has_default |= otherwise == Guard::NEVER || is_certain_only_by_default();
             } else if otherwise == Guard::NEVER {
                 *value =
                     if *value == SymbolicValue::Null { self.unknown() } else { self.unknown().non_null() };
             }
         }
+
+        // The defaults get their own branches if they determine a delivery setting, or if there is no other path.
+        let sides: &[Guard] = if has_default { &[defaulted, configured] } else { &[configured] };
         let mut branches = Vec::new();
-        for side in [defaulted, configured]
-            .into_iter()
-            .skip(usize::from(!has_default))
-            .filter(|side| *side != Guard::NEVER)
-        {
-            self.path = side;
+        for side in sides.iter().filter(|side| **side != Guard::NEVER) {
+            self.path = *side;
             branches.extend(self.branches(operations));
         }
         self.path = path;
@@ -455,12 +479,15 @@ fn initial_expression<'c>(class: &'c ClassRef, name: &Name, is_bound: bool) -> O
         ExprKind::Assign(place, value) if place.last_name() == Some(name) => Some(&**value),
         _ => None,
     });
-    let parameters = class.constructors.iter().filter(|_| is_bound).flat_map(|function| &function.parameters);
+
+    let constructors = if is_bound { &class.constructors[..] } else { &[] };
+    let parameters = constructors.iter().flat_map(|function| &function.parameters);
     let parameters = parameters.filter(|parameter| parameter.name == *name);
     let defaults = parameters.filter_map(|parameter| {
         let annotated = parameter.modifiers.annotation(&["DefaultValue"]);
         annotated.and_then(|annotation| annotation.argument("value")).or(parameter.default.as_ref())
     });
+
     let is_constant = |part: &Expr| {
         matches!(
             part.kind,

@@ -25,13 +25,17 @@ impl Machine<'_> {
             }
         };
         let reads_variable = matches!(&**call.name, "getenv" | "Getenv")
-            || matches!(&**call.name, "get" | "getOrDefault" | "getOrElse") && is_environment();
-        let name = call.operands.first().filter(|_| reads_variable)?.value.known_text()?;
-        let found = self.resolver.environment.variable(name)?;
-        if found.text.contains(HOLE) {
+            || (matches!(&**call.name, "get" | "getOrDefault" | "getOrElse") && is_environment());
+        if !reads_variable {
+            return None;
+        }
+
+        let name = call.operands.first()?.value.known_text()?;
+        let variable = self.resolver.environment.variable(name)?;
+        if variable.text.contains(HOLE) {
             Some(unknown.clone())
         } else {
-            self.convert_property(&found, &RuntimeType::String)
+            self.convert_property(&variable, &RuntimeType::String)
         }
     }
 }

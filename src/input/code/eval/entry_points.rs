@@ -68,48 +68,52 @@ pub(super) enum EntryPointKind {
 
 pub(super) fn entry_points(resolver: &Resolver<'_>, class: &ClassRef) -> Vec<EntryPoint> {
     let lineage = resolver.lineage(class);
-    let mut all = vec![
-        EntryPoint::new(class, EntryPointKind::Statics),
-        EntryPoint::new(class, EntryPointKind::Constructor),
-    ];
+    let mut statics = EntryPoint::new(class, EntryPointKind::Statics);
+    let mut constructor = EntryPoint::new(class, EntryPointKind::Constructor);
+    let mut methods = Vec::new();
+
     for (index, owner) in lineage.iter().enumerate() {
         for function in &owner.functions {
             let is_inherited = !function.modifiers.is_static
                 && !lineage[..index].iter().any(|class| class.declares(&function.name));
             if is_setup_method(function) {
-                all[usize::from(!function.modifiers.is_static)].scan_function(resolver, owner, function);
-            } else if index == 0 || is_inherited {
-                let mut entry = EntryPoint::new(
-                    class,
-                    EntryPointKind::Method(Method { class: owner.clone(), function: function.clone() }),
-                );
+                let entry = if function.modifiers.is_static { &mut statics } else { &mut constructor };
                 entry.scan_function(resolver, owner, function);
-                all.push(entry);
+            } else if index == 0 || is_inherited {
+                let method = Method { class: owner.clone(), function: function.clone() };
+                let mut entry = EntryPoint::new(class, EntryPointKind::Method(method));
+                entry.scan_function(resolver, owner, function);
+                methods.push(entry);
             }
         }
-        all[1].scan(resolver, owner, owner.initializer.iter());
+
+        constructor.scan(resolver, owner, owner.initializer.iter());
         for function in &owner.constructors {
-            all[1].scan_function(resolver, owner, function);
+            constructor.scan_function(resolver, owner, function);
         }
-        all[1].is_client |= resolver.client_parent(owner).is_some();
+        constructor.is_client |= resolver.client_parent(owner).is_some();
     }
-    all[0].scan(resolver, class, class.static_initializer.iter());
+
+    statics.scan(resolver, class, class.static_initializer.iter());
     for field in &class.fields {
-        all[usize::from(!field.modifiers.is_static)].scan(resolver, class, field.default.iter());
+        let entry = if field.modifiers.is_static { &mut statics } else { &mut constructor };
+        entry.scan(resolver, class, field.default.iter());
     }
-    all
+
+    [statics, constructor].into_iter().chain(methods).collect()
 }
 
 /// Returns the entry points that configure a client or call one that does, callers first.
-pub(super) fn select_relevant(all: Vec<EntryPoint>) -> Vec<EntryPoint> {
+pub(super) fn select_relevant(entries: Vec<EntryPoint>) -> Vec<EntryPoint> {
     const MAX_CALLER_LEVELS: usize = 6;
 
     let (mut chosen, mut rest): (Vec<_>, Vec<_>) =
-        all.into_iter().partition(EntryPoint::may_configure_client);
+        entries.into_iter().partition(EntryPoint::may_configure_client);
     for _ in 0..MAX_CALLER_LEVELS {
         let names: HashSet<Name> = chosen.iter().filter_map(EntryPoint::callable_name).collect();
         chosen.extend(rest.extract_if(.., |entry| !entry.mentions.is_disjoint(&names)));
     }
+
     let called: HashSet<Name> = chosen.iter().flat_map(|entry| &entry.mentions).cloned().collect();
     chosen.sort_by_key(|entry| {
         let is_called = entry.callable_name().is_some_and(|name| called.contains(&name));
@@ -151,11 +155,15 @@ impl EntryPoint {
                 }
                 ExprKind::Call(callee, arguments) => {
                     self.calls.extend(callee.last_name().cloned());
-                    callees.extend(has_function_values.then_some(std::ptr::from_ref(&**callee)));
-                    self.function_values
-                        .extend(callee.last_name().filter(|_| is_method_reference(arguments)).cloned());
+                    if has_function_values {
+                        callees.insert(std::ptr::from_ref(&**callee));
+                    }
+                    if is_method_reference(arguments) {
+                        self.function_values.extend(callee.last_name().cloned());
+                    }
                     self.writes_setting |=
                         arguments.iter().any(|argument| scope.unit.is_keyword_site(argument));
+
                     let site = || Location { source: scope.unit.source.clone(), span: part.span };
                     // A template without overrides only uses its factory.
                     let is_site = |target: &&ClientTarget| {
@@ -164,6 +172,7 @@ impl EntryPoint {
                     };
                     let target = resolve_client_target(resolver, scope, callee).filter(is_site);
                     self.sites.extend(target.map(|target| (target, site())));
+
                     if !callee.last_name().is_some_and(|name| only_reads_arguments(name) || &**name == "cast")
                     {
                         values.extend(arguments.iter().map(|argument| &argument.value));
@@ -215,15 +224,9 @@ impl EntryPoint {
     /// Whether the entry point may create a client, or build settings from which another file creates one.
     pub(super) fn may_configure_client(&self) -> bool {
         let mentions = |names: &[&str]| names.iter().any(|name| self.mentions.contains(*name));
-        self.is_client
-            || self.writes_setting
-            || !self.sites.is_empty()
-            || !self.references.is_empty()
-            || self.class.unit.job_methods().any(|name| self.mentions.contains(name))
-            || mentions(&["bootstrap.servers", "BOOTSTRAP_SERVERS_CONFIG", COPY_FACTORY])
-            || mentions(&["ProducerSettings", "ConsumerSettings"])
-            || mentions(&["kafka"]) && mentions(&["format", "ConfigMap"])
-            || mentions(&["ProducerConfig", "ConsumerConfig", "StreamsConfig"])
+        let selects_kafka = || mentions(&["kafka"]) && mentions(&["format", "ConfigMap"]);
+        let sets_key_by_constant = || {
+            mentions(&["ProducerConfig", "ConsumerConfig", "StreamsConfig"])
                 && mentions(&[
                     "put",
                     "set",
@@ -234,6 +237,17 @@ impl EntryPoint {
                     "producerProperty",
                     "consumerProperty",
                 ])
+        };
+
+        self.is_client
+            || self.writes_setting
+            || !self.sites.is_empty()
+            || !self.references.is_empty()
+            || self.class.unit.job_methods().any(|name| self.mentions.contains(name))
+            || mentions(&["bootstrap.servers", "BOOTSTRAP_SERVERS_CONFIG", COPY_FACTORY])
+            || mentions(&["ProducerSettings", "ConsumerSettings"])
+            || selects_kafka()
+            || sets_key_by_constant()
     }
 
     /// Whether other files can pass arguments to the entry point.
@@ -245,9 +259,10 @@ impl EntryPoint {
     /// arguments.
     pub(super) fn has_constructor_arguments(&self) -> bool {
         let EntryPointKind::Method(Method { function, .. }) = &self.kind else { return false };
-        let has_state = function.receiver.is_some()
-            || !function.modifiers.is_static
-                && self.class.constructors.iter().any(|function| has_parameters(function));
+        let constructor_has_parameters =
+            || self.class.constructors.iter().any(|constructor| has_parameters(constructor));
+        let has_state =
+            function.receiver.is_some() || (!function.modifiers.is_static && constructor_has_parameters());
         has_state && !function.modifiers.is_private
     }
 

@@ -31,12 +31,17 @@ impl Machine<'_> {
                     SymbolicValue::Closure(closure) => machine.escape_closure(*closure, at),
                     SymbolicValue::Struct(object) => machine.escape_struct(*object, at),
                     SymbolicValue::Pointer(cell) => machine.escape_cell(*cell, at),
-                    SymbolicValue::Pair(pair) => pair.iter().for_each(|part| machine.escape(&part.value, at)),
-                    SymbolicValue::List(list) => machine.heap.lists[*list]
-                        .take()
-                        .iter()
-                        .flatten()
-                        .for_each(|item| machine.escape(item, at)),
+                    SymbolicValue::Pair(pair) => {
+                        for part in pair.iter() {
+                            machine.escape(&part.value, at);
+                        }
+                    }
+                    SymbolicValue::List(list) => {
+                        let elements = machine.heap.lists[*list].take().unwrap_or_default();
+                        for element in &elements {
+                            machine.escape(element, at);
+                        }
+                    }
                     _ => {}
                 }
                 SymbolicValue::Null
@@ -103,12 +108,14 @@ impl Machine<'_> {
         if std::mem::replace(&mut self.heap.closures[closure].has_escaped, true) {
             return;
         }
+
         let start = self.heap.trail.len();
         let maps = self.heap.maps.len();
         let cells = self.heap.cells.len();
         let was_deferred = std::mem::replace(&mut self.context.is_deferred, true);
         self.run_callback(closure, at);
         self.context.is_deferred = was_deferred;
+
         for index in start..self.heap.trail.len() {
             match self.heap.trail[index] {
                 Mutation::Map(map, _) if map < maps || self.heap.maps[map].is_stored => {

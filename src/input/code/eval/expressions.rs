@@ -88,7 +88,8 @@ impl Machine<'_> {
                 self.new_list(items)
             }
             ExprKind::Binary(operator, left, right) => {
-                let (left, right) = (self.eval(left), self.eval(right));
+                let left = self.eval(left);
+                let right = self.eval(right);
                 self.map_alternatives(&left, |machine, left| {
                     machine.map_alternatives(&right, |machine, right| {
                         machine.eval_binary(*operator, left, right, at)
@@ -180,6 +181,7 @@ impl Machine<'_> {
             None => globals.collect(),
         };
         self.fuel = self.fuel.saturating_sub(names.len() / 8);
+
         for name in names {
             let Some(binding) = self.resolver.import_binding(&scope, import, &name) else { continue };
             let value = match binding {
@@ -368,6 +370,7 @@ impl Machine<'_> {
                 return;
             }
         };
+
         let location = &self.locate(place.span);
         self.map_alternatives(&owner, |machine, owner| {
             if let Some(cell) = machine.struct_field(owner, name) {

@@ -51,6 +51,7 @@ impl Machine<'_> {
         if let Some(constant) = self.constant_field(owner, name) {
             return Some(constant);
         }
+
         let slot = self.field_slot(owner, name)?;
         let object = &self.heap.instances[slot.instance];
         if slot.is_static
@@ -70,10 +71,12 @@ impl Machine<'_> {
             }
             return Some(if has_default { self.with_default(unknown, &value) } else { unknown });
         }
+
         let is_reachable = if object.is_initialized { object.is_shared } else { object.has_escaped };
         if !is_reachable || self.heap.cells[slot.cell].is_current {
             return Some(self.load(slot.cell));
         }
+
         let is_known = !matches!(self.heap.cells[slot.cell].value, SymbolicValue::Unknown(_));
         let is_reassigned = is_known && !slot.is_final && !slot.is_injected && {
             let writers = self.usage.writers(self.resolver, &slot.class, name);
@@ -84,6 +87,7 @@ impl Machine<'_> {
                 machine.invalidate_cell(slot.cell, at);
             });
         }
+
         let value = self.load(slot.cell);
         self.expose_through_field(&value, &slot.class, name, at);
         let may_be_filled = slot.class.unit.dialect.is_jvm && !slot.is_static && !slot.is_injected;
@@ -110,6 +114,14 @@ impl Machine<'_> {
             }
             _ => false,
         };
+        // A file may import the object without naming its class.
+        let has_no_assignment = || {
+            self.resolver.callers(class, name).is_some_and(|units| {
+                let classes = units.iter().flat_map(|unit| unit.all_classes());
+                !classes.flat_map(|class| class.expressions()).flat_map(Expr::descendants).any(assigns)
+            })
+        };
+
         self.has_exact_class(owner)
             && !self.may_be_constructor_argument(owner, &"_env_file".into())
             && self.class_of(owner).is_some_and(|actual| {
@@ -119,8 +131,7 @@ impl Machine<'_> {
                     .all(|class| class.constructors.is_empty() && !class.unit.source.contains_any(HOOKS))
             })
             && self.usage.writers(self.resolver, class, name).iter().all(|writer| !writer.assigns)
-// A file may import the object without naming its class.
-&& self.resolver.callers(class, name).is_some_and(|units| !units.iter().flat_map(|unit| unit.all_classes()).flat_map(|class| class.expressions()).flat_map(Expr::descendants).any(assigns))
+            && has_no_assignment()
     }
 
     /// Whether the generated constructor of `owner` may have received a value for the field `name`.
@@ -157,9 +168,9 @@ impl Machine<'_> {
                     if !self.heap.maps[map].is_immutable && self.heap.maps[map].builder.is_none() =>
                 {
                     let writers = writers();
-                    let known = &mut self.heap.maps[map].writers;
-                    if !known.iter().any(|(known, _)| Rc::ptr_eq(known, &writers)) {
-                        known.push((writers, at.clone()));
+                    let recorded = &mut self.heap.maps[map].writers;
+                    if !recorded.iter().any(|(others, _)| Rc::ptr_eq(others, &writers)) {
+                        recorded.push((writers, at.clone()));
                     }
                 }
                 SymbolicValue::Instance(instance) => self.heap.instances[instance].is_shared = true,
@@ -192,6 +203,7 @@ impl Machine<'_> {
         if self.load(slot.cell) == operand.value {
             return Some(());
         }
+
         // Python adds an attribute to the object or subclass, which hides that of the class.
         if slot.is_static
             && slot.class.unit.dialect.is_python()
@@ -199,12 +211,15 @@ impl Machine<'_> {
         {
             self.untrack_cell(slot.cell, &operand.location);
         }
+
         let is_initialized = self.heap.instances[slot.instance].is_initialized;
         // Injection comes after initialization, and only unreadable code seems to assign a final field.
-        if if is_initialized { slot.is_final } else { slot.is_injected && !slot.is_final } {
+        let is_ignored = if is_initialized { slot.is_final } else { slot.is_injected && !slot.is_final };
+        if is_ignored {
             self.escape(&operand.value, &operand.location);
             return Some(());
         }
+
         // The other paths keep the old value, which must be up to date.
         self.read_field(owner, name, &operand.location);
         self.store(slot.cell, &operand.value);
@@ -220,9 +235,11 @@ impl Machine<'_> {
     /// Makes the fields of an object unknown after a library creates or receives it, since reflection can
     /// assign them.
     pub(super) fn invalidate_fields(&mut self, owner: &SymbolicValue, at: &Location) {
-        let Some(class) = self.class_of(owner).filter(|_| !matches!(owner, SymbolicValue::Unknown(_))) else {
+        let Some(class) = self.class_of(owner) else { return };
+        if matches!(owner, SymbolicValue::Unknown(_)) {
             return;
-        };
+        }
+
         let is_python = class.unit.dialect.is_python();
         for class in self.resolver.lineage(&class).iter() {
             let is_assignable =
@@ -270,21 +287,23 @@ impl Machine<'_> {
         let field = class.field(name)?;
         let instance =
             if field.modifiers.is_static { self.static_instance(&class) } else { self.instance_of(owner)? };
-        let known = self.heap.instances[instance]
+
+        let existing = self.heap.instances[instance]
             .fields
             .iter()
-            .find(|(declaring, known, _)| *declaring == class && known == name);
+            .find(|(declaring, field_name, _)| *declaring == class && field_name == name);
         let is_injected = field
             .modifiers
             .annotations
             .iter()
             .any(|annotation| !NON_INJECTING_ANNOTATIONS.contains(&&*annotation.name));
-        let cell = match known {
+        let cell = match existing {
             Some((.., cell)) => *cell,
             None => self.run_unconditionally(Frame::new(class.clone(), owner.clone()), |machine| {
                 machine.new_field(instance, field, is_injected)
             }),
         };
+
         let Modifiers { is_static, is_final, .. } = field.modifiers;
         Some(FieldSlot { instance, class, cell, is_static, is_final, is_injected })
     }
@@ -298,32 +317,36 @@ impl Machine<'_> {
             class.unit.dialect.name != "java"
                 && class.field(name).is_some_and(|field| !field.modifiers.is_private)
         };
-        let lexical =
-            self.resolver.field_owner(&self.frame.class, name).filter(|found| lineage.contains(found));
-        if let Some(lexical) = lexical.filter(|found| !is_virtual(found)) {
+
+        if let Some(lexical) = self.resolver.field_owner(&self.frame.class, name)
+            && lineage.contains(&lexical)
+            && !is_virtual(&lexical)
+        {
             return Some(lexical);
         }
-        let found = self.resolver.field_owner(&class, name)?;
+
+        let declaring = self.resolver.field_owner(&class, name)?;
         // A property hides the fields that it overrides, and in Python all attributes of the object.
-        let is_attribute = class.unit.dialect.is_python() && !found.field(name)?.modifiers.is_static;
+        let is_attribute = class.unit.dialect.is_python() && !declaring.field(name)?.modifiers.is_static;
         let hides_field = |function: &Function| match &*function.name {
             "__getattribute__" | "__setattr__" => true,
             function_name => {
                 *function_name == **name && function.parameters.is_empty() && function.receiver.is_none()
             }
         };
-        let nearer = lineage.iter().take_while(|class| is_attribute || **class != found);
-        let may_differ = is_virtual(&found)
-            && (nearer.flat_map(|class| &class.functions).any(|function| hides_field(function))
-                || !self.has_exact_class(owner) && self.resolver.is_overridden(&class, name));
-        (!may_differ).then_some(found)
+        let nearer = lineage.iter().take_while(|class| is_attribute || **class != declaring);
+        let mut nearer_functions = nearer.flat_map(|class| &class.functions);
+        let may_be_overridden = || !self.has_exact_class(owner) && self.resolver.is_overridden(&class, name);
+        let may_differ = is_virtual(&declaring)
+            && (nearer_functions.any(|function| hides_field(function)) || may_be_overridden());
+        (!may_differ).then_some(declaring)
     }
 
     fn new_field(&mut self, instance: usize, field: &Field, is_injected: bool) -> usize {
         let initial = self.injected_value(field);
         let cell = self.new_cell(initial, field.declared_type.clone());
         self.heap.instances[instance].fields.push((self.frame.class.clone(), field.name.clone(), cell));
-        if let Some(default) = field.default.as_ref().filter(|_| !is_injected) {
+        if !is_injected && let Some(default) = &field.default {
             let value = self.eval_assigned(Some(&field.name), default).value;
             self.store(cell, &value);
             self.mark_maps_as_stored(&value);
@@ -346,20 +369,23 @@ impl Machine<'_> {
     }
 
     fn property_value(&mut self, field: &Field, unknown: &SymbolicValue) -> Option<SymbolicValue> {
-        let annotation = field
-            .modifiers
-            .annotation(&["Value", "ConfigProperty"])
-            .filter(|_| !field.modifiers.is_static)?;
+        if field.modifiers.is_static {
+            return None;
+        }
+
+        let annotation = field.modifiers.annotation(&["Value", "ConfigProperty"])?;
         let mut argument = |name| annotation.argument(name).map(|expr| self.eval(expr).known_text().cloned());
         let template = match (argument("value"), argument("defaultValue")) {
             (Some(template), _) => template?.to_string(),
             (None, Some(default)) => format!("${{{}:{}}}", argument("name")??, default?),
             (None, None) => format!("${{{}}}", argument("name")??),
         };
+
         let kind = runtime_type_from_name(field.declared_type.as_ref()?)?;
-        if let Some(found) = self.resolver.environment.interpolate(&template, false) {
-            return self.convert_property(&found, &kind);
+        if let Some(property) = self.resolver.environment.interpolate(&template, false) {
+            return self.convert_property(&property, &kind);
         }
+
         let at = self.locate(annotation.arguments.last()?.value.span);
         // Injection fails without the property, unless it has a default or is an expression.
         let unknown = if template.contains([':', '#']) { unknown.clone() } else { unknown.non_null() };

@@ -69,6 +69,7 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
     if entry_points.is_empty() {
         return Evaluation::default();
     }
+
     let (usage, evaluation) = Default::default();
     let names = RelevantNames::new(unit, entry_points.iter().filter_map(EntryPoint::callable_name).collect());
     let fuel = Fuel {
@@ -79,6 +80,7 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
     };
     let passed = entry_points.iter().flat_map(|entry| &entry.function_values).cloned().collect();
     let mut file = FileRun { unit, resolver, usage, names, passed, evaluation, fuel, limits_reached: 0 };
+
     let mut covered = HashSet::default();
     let mut started = HashSet::default();
     for entry in &entry_points {
@@ -94,12 +96,14 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
         {
             continue;
         }
-        let known = file.evaluation.clients.len();
+
+        let first_new = file.evaluation.clients.len();
         let is_limited = file.limits_reached > limits_reached;
         covered.extend(file.run_with_callers(entry, if is_covered { 0 } else { MAX_CALLER_DEPTH }));
-        mark_unread_callers(&mut file.evaluation.clients[known..], is_limited);
+        mark_unread_callers(&mut file.evaluation.clients[first_new..], is_limited);
         started.extend(entry.functions().iter().map(Arc::as_ptr));
     }
+
     let sites: Vec<_> = entry_points.iter().flat_map(|entry| &entry.sites).collect();
     // A class that is used as a value is called somewhere under another name.
     let is_called = |target| {
@@ -114,6 +118,7 @@ pub(crate) fn evaluate(unit: &Arc<CompilationUnit>, environment: &dyn EvalEnviro
     let unreached =
         unreached.filter(|(_, site)| site.source.name() == unit.source.name() && !file.is_reached(site));
     let unreached = unreached.cloned().collect();
+
     let exceeded = (file.evaluation.clients.len() > CLIENT_LIMIT.max).then_some(CLIENT_LIMIT);
     Evaluation { unreached, exceeded, ..file.evaluation }
 }
@@ -160,43 +165,40 @@ impl FileRun<'_> {
                 mark_hypothetical(&mut clients, &real);
             }
         }
-        clients.extend(is_local.then(|| machine.infer_clients(self.unit, returns)).into_iter().flatten());
-        let keywords = keyword_sites(self.unit, &machine.output.keywords);
-        let known = &self.evaluation.clients;
-        clients.retain(|client| !is_shallow || known.iter().all(|other| other.site != client.site));
-        clients.iter_mut().for_each(record_arguments);
-        // A shallow run skips the functions that may have built the map.
-        for step in clients.iter_mut().filter(|_| is_shallow).flat_map(|client| &mut client.steps) {
-            if let ConfigStep::Open(reason @ OpenReason::UnknownMap, _) = step {
-                *reason = OpenReason::TooComplex;
-            }
+
+        if is_local {
+            clients.extend(machine.infer_clients(self.unit, returns));
         }
-        let mut found = Vec::new();
+        for client in &mut clients {
+            record_arguments(client);
+        }
+        if is_shallow {
+            clients.retain(|client| self.evaluation.clients.iter().all(|other| other.site != client.site));
+            // A shallow run skips the functions that may have built the map.
+            mark_unknown_maps_too_complex(&mut clients);
+        }
+
+        // Keep the clients that this file constructs or configures.
+        let keywords = keyword_sites(self.unit, &machine.output.keywords);
+        let mut file_clients = Vec::new();
         for client in clients {
             let received =
                 keywords.iter().filter(|site| client.may_be_configured_by(site, &self.unit.source));
             let received: Vec<_> =
                 received.map(|site| Location { source: self.unit.source.clone(), span: site.span }).collect();
-            let is_from_file = |at: &Location| at.source.name() == self.unit.source.name();
-            let has_local_write = || {
-                client.steps.iter().any(|step| match step {
-                    ConfigStep::Open(_, at) => {
-                        client.target.lifecycle == Lifecycle::Immutable && is_from_file(at)
-                    }
-                    _ => step.as_write().is_some_and(|write| is_from_file(&write.place.key)),
-                })
-            };
-            if is_from_file(&client.site) || is_local && (!received.is_empty() || has_local_write()) {
+            let is_constructed_here = client.site.source.name() == self.unit.source.name();
+            let is_configured_here = || !received.is_empty() || has_write_in(&client, self.unit);
+            if is_constructed_here || (is_local && is_configured_here()) {
                 self.evaluation.keywords.extend(received);
-                let client = CodeClient {
+                file_clients.push(CodeClient {
                     entry_point: entry.name(),
                     expects_failure: entry.expects_failure(),
                     ..client
-                };
-                found.push(client);
+                });
             }
         }
-        add_calls(&mut self.evaluation.clients, &found);
+        add_calls(&mut self.evaluation.clients, &file_clients);
+
         *fuel = fuel.saturating_sub(budget - machine.fuel + machine.guards.cost());
         let is_exhausted = machine.is_exhausted();
         let EvalOutput { job_calls, certain_job_calls, covered, .. } = machine.output;
@@ -204,12 +206,16 @@ impl FileRun<'_> {
             self.limits_reached += 1;
             return HashSet::default();
         }
+
         self.evaluation.jobs.extend(certain_job_calls);
-        for (_, call) in job_calls.into_iter().filter(|_| !is_shallow) {
-            if is_local && !self.evaluation.job_calls.contains(&call) {
-                self.evaluation.job_calls.push(call);
+        if is_local && !is_shallow {
+            for (_, call) in job_calls {
+                if !self.evaluation.job_calls.contains(&call) {
+                    self.evaluation.job_calls.push(call);
+                }
             }
         }
+
         if is_exhausted && !is_shallow && entry.may_configure_client() {
             self.run(entry, true);
         }
@@ -219,8 +225,9 @@ impl FileRun<'_> {
     /// Runs an entry point. If its clients depend on its arguments, replaces them with the clients found by
     /// running its callers.
     fn run_with_callers(&mut self, entry: &EntryPoint, levels: usize) -> HashSet<*const Function> {
-        let known = self.evaluation.clients.len();
+        let first_new = self.evaluation.clients.len();
         let covered = self.run(entry, false);
+
         let may_depend = entry.takes_arguments()
             || entry.has_constructor_arguments()
             || !self.inherited_constructors(entry).is_empty();
@@ -228,28 +235,32 @@ impl FileRun<'_> {
             && entry.takes_arguments()
             && !Arc::ptr_eq(&entry.class.unit, self.unit)
             && entry.callable_name().as_deref() != Some("main");
-        mark_unread_callers(&mut self.evaluation.clients[known..], is_too_deep);
-        if levels == 0 || !may_depend || !self.evaluation.clients[known..].iter().any(is_incomplete) {
-            if levels > 0 && self.evaluation.clients[known..].iter().any(|one| one.target.is_job_sink()) {
-                self.find_instances(entry, known);
+        mark_unread_callers(&mut self.evaluation.clients[first_new..], is_too_deep);
+
+        let new_clients = &self.evaluation.clients[first_new..];
+        if levels == 0 || !may_depend || !new_clients.iter().any(is_incomplete) {
+            if levels > 0 && new_clients.iter().any(|client| client.target.is_job_sink()) {
+                self.find_instances(entry, first_new);
             }
             return covered;
         }
-        let mut direct = self.evaluation.clients.split_off(known);
+
+        let mut direct = self.evaluation.clients.split_off(first_new);
         let limits_reached = self.limits_reached;
-        // A framework may call it too.
         let callers = self.run_external_callers(entry, levels);
         let has_no_caller =
             callers == Some(0) && self.limits_reached == limits_reached && is_plain_api(entry);
         for client in &mut direct {
             client.has_no_caller = has_no_caller;
         }
+        mark_unread_callers(&mut direct, self.limits_reached > limits_reached);
+
+        // A framework may call a bean method too, so the callers in the build do not replace its clients.
         let is_replaced = callers.is_some_and(|callers| callers > 0)
             && entry
                 .functions()
                 .iter()
                 .all(|function| function.modifiers.annotation(&["Bean", "Produces"]).is_none());
-        mark_unread_callers(&mut direct, self.limits_reached > limits_reached);
         let is_repeated = |client: &CodeClient| {
             // A caller of several functions has added its clients when the first of them ran.
             let others = self.evaluation.clients.iter().filter(|other| other.site == client.site);
@@ -258,6 +269,7 @@ impl FileRun<'_> {
                     .writes()
                     .all(|write| others.clone().any(|other| other.inputs.contains(&write.place.key)))
         };
+
         // The branch that uses the parameters' defaults is dropped along with the branch in which they are
         // unknown.
         let replaced: Vec<Location> = direct
@@ -269,21 +281,22 @@ impl FileRun<'_> {
             .into_iter()
             .filter(|client| !(replaced.contains(&client.site) && is_repeated(client)))
             .collect();
-        let from_callers = self.evaluation.clients.split_off(known);
+
+        let from_callers = self.evaluation.clients.split_off(first_new);
         add_calls(&mut self.evaluation.clients, &[kept, from_callers].concat());
         covered
     }
 
     /// Runs the callers of an entry point only to learn whether one job builds its sinks, from `first` on, repeatedly.
     fn find_instances(&mut self, entry: &EntryPoint, first: usize) {
-        let own = self.evaluation.clients.split_off(first);
+        let direct = self.evaluation.clients.split_off(first);
         let limits_reached = self.limits_reached;
         // This search has its own budget, so that it does not take the callers away from the file's other clients.
         std::mem::swap(&mut self.fuel.callers, &mut self.fuel.instances);
         self.run_external_callers(entry, 1);
         std::mem::swap(&mut self.fuel.callers, &mut self.fuel.instances);
         let from_callers = self.evaluation.clients.split_off(first);
-        self.evaluation.clients.extend(own);
+        self.evaluation.clients.extend(direct);
         self.limits_reached = limits_reached;
         adopt_instances(&mut self.evaluation.clients, &from_callers);
     }
@@ -302,10 +315,12 @@ impl FileRun<'_> {
         self.limits_reached += usize::from(units.is_none());
         let mut units = units?;
         self.names.functions.insert(name.clone());
+
         // The callers in the evaluated file have run already, except those of another file's constructor.
         let is_foreign_constructor =
             matches!(entry.kind, EntryPointKind::Constructor) && !Arc::ptr_eq(&entry.class.unit, self.unit);
         units.retain(|unit| is_foreign_constructor || !Arc::ptr_eq(unit, self.unit));
+
         // Many Python scripts declare the same name, such as `main`.
         let has_namesake = |unit: &CompilationUnit| {
             unit.dialect.is_python()
@@ -319,15 +334,18 @@ impl FileRun<'_> {
                     .all(|import| import.alias.is_some() && simple_name(&import.path) != &*name)
         };
         units.retain(|unit| !has_namesake(unit));
+
         let is_renamed = |import: &Import| {
             simple_name(&import.path) == &*name && import.alias.as_ref().is_some_and(|alias| *alias != name)
         };
         let mut is_followed =
             !self.passed.contains(&name) && !units.iter().flat_map(|unit| &unit.imports).any(is_renamed);
+
         let overloads = entry.class.functions.iter().filter(|function| function.name == name);
         let inherited = self.inherited_constructors(entry);
         let functions: Vec<_> =
             overloads.chain(entry.functions()).chain(&inherited).map(Arc::as_ptr).collect();
+
         let classes = units.iter().flat_map(ClassRef::all_in_unit);
         let mut callers: Vec<_> = classes.flat_map(|class| entry_points(resolver, &class)).collect();
         // Outside the JVM, a function can be passed on by its name.
@@ -335,6 +353,7 @@ impl FileRun<'_> {
             let names = if self.unit.dialect.is_jvm { &caller.calls } else { &caller.mentions };
             names.contains(&name) || caller.calls_as_super(entry, resolver)
         });
+
         for caller in &callers {
             let levels = levels - usize::from(!caller.calls_as_super(entry, resolver));
             is_followed &=
@@ -350,7 +369,10 @@ impl FileRun<'_> {
             && matches!(entry.kind, EntryPointKind::Constructor)
             && entry.functions().is_empty();
         let lineage = self.resolver.lineage(&entry.class);
-        lineage.iter().filter(|_| inherits).flat_map(|class| &class.constructors).cloned().collect()
+        if !inherits {
+            return Vec::new();
+        }
+        lineage.iter().flat_map(|class| &class.constructors).cloned().collect()
     }
 }
 
@@ -363,6 +385,23 @@ fn record_arguments(client: &mut CodeClient) {
             *reason = OpenReason::UnknownMap;
         }
     }
+}
+
+fn mark_unknown_maps_too_complex(clients: &mut [CodeClient]) {
+    for step in clients.iter_mut().flat_map(|client| &mut client.steps) {
+        if let ConfigStep::Open(reason @ OpenReason::UnknownMap, _) = step {
+            *reason = OpenReason::TooComplex;
+        }
+    }
+}
+
+/// Whether `unit` sets a key of the client, or adds unknown keys to its immutable settings.
+fn has_write_in(client: &CodeClient, unit: &CompilationUnit) -> bool {
+    let is_in_unit = |at: &Location| at.source.name() == unit.source.name();
+    client.steps.iter().any(|step| match step {
+        ConfigStep::Open(_, at) => client.target.lifecycle == Lifecycle::Immutable && is_in_unit(at),
+        _ => step.as_write().is_some_and(|write| is_in_unit(&write.place.key)),
+    })
 }
 
 /// Whether only a direct call from another file can reach an entry point. A framework calls annotated code with the
@@ -400,21 +439,21 @@ fn is_incomplete(client: &CodeClient) -> bool {
 /// Copies the instances of clients that are dropped to the first known client of the same construction.
 fn adopt_instances(clients: &mut [CodeClient], dropped: &[CodeClient]) {
     for other in dropped.iter().filter(|other| !other.instances.is_empty()) {
-        if let Some(known) =
-            clients.iter_mut().find(|known| known.site == other.site && known.instances.is_empty())
+        if let Some(client) =
+            clients.iter_mut().find(|client| client.site == other.site && client.instances.is_empty())
         {
-            known.instances.clone_from(&other.instances);
+            client.instances.clone_from(&other.instances);
         }
     }
 }
 
 /// Adds the distinct branches of each call in `new`, unless all of them are known or the limit has been exceeded.
 fn add_calls(clients: &mut Vec<CodeClient>, new: &[CodeClient]) {
-    let is_among = |client: &CodeClient, all: &[CodeClient]| {
-        all.iter().any(|known| {
-            known.site == client.site
-                && known.steps == client.steps
-                && known.expects_failure == client.expects_failure
+    let is_among = |client: &CodeClient, others: &[CodeClient]| {
+        others.iter().any(|other| {
+            other.site == client.site
+                && other.steps == client.steps
+                && other.expects_failure == client.expects_failure
         })
     };
     for branches in new.chunk_by(CodeClient::is_same_call) {
@@ -436,17 +475,14 @@ impl Machine<'_> {
     fn run(&mut self, entry: &EntryPoint) -> Guard {
         let class = &entry.class;
         self.context.entry_function = entry.functions().first().map(Arc::as_ptr);
-        let at = &self.locate(
-            entry
-                .functions()
-                .first()
-                .and_then(|function| function.body.as_ref())
-                .map_or(Span::default(), |body| body.span),
-        );
+        let body = entry.functions().first().and_then(|function| function.body.as_ref());
+        let at = &self.locate(body.map_or(Span::default(), |body| body.span));
+
         if let EntryPointKind::Method(method) = &entry.kind {
-            let receiver = method.function.receiver.as_ref();
-            let go_type = receiver.filter(|_| self.dialect().name == "go");
-            let this = if let Some(name) = go_type {
+            // Go's receiver is `this`. Elsewhere, a declared receiver is that of an extension function.
+            let is_go = self.dialect().name == "go";
+            let receiver_type = method.function.receiver.as_ref();
+            let this = if is_go && let Some(name) = receiver_type {
                 self.unknown_receiver(name)
             } else if method.function.modifiers.is_static {
                 SymbolicValue::Static(class.clone())
@@ -454,7 +490,8 @@ impl Machine<'_> {
                 SymbolicValue::Instance(self.injected_instance(class, None))
             };
             let receiver =
-                receiver.filter(|_| go_type.is_none()).map(|name| self.unknown_of_type(Some(name)));
+                if is_go { None } else { receiver_type.map(|name| self.unknown_of_type(Some(name))) };
+
             let result = self.invoke(method, &this, receiver.as_ref(), None, at);
             self.escape(&result, at);
         } else {
@@ -473,6 +510,8 @@ impl Machine<'_> {
             }
         }
         let returns = self.path;
+
+        // Unknown code may still call the closures that have not run.
         for closure in 0..self.heap.closures.len() {
             if !self.heap.closures[closure].has_run {
                 self.path = self.heap.closures[closure].created_on;

@@ -84,13 +84,14 @@ impl Guards {
 
     /// Returns the formula that is true if `guard` is true for some outcome of the hidden conditions.
     pub(super) fn eliminate_hidden_conditions(&mut self, guard: Guard) -> Guard {
-        if let Some(known) = self.projections.get(&guard) {
-            return *known;
+        if let Some(cached) = self.projections.get(&guard) {
+            return *cached;
         }
         let condition = self.decisions[guard.0 / 2].condition;
         if condition == 0 || self.is_exhausted() {
             return guard;
         }
+
         let (then, otherwise) = self.cofactors(guard, condition);
         let then = self.eliminate_hidden_conditions(then);
         let otherwise = self.eliminate_hidden_conditions(otherwise);
@@ -111,14 +112,15 @@ impl Guards {
         if a == Guard::NEVER || a == !b || self.is_exhausted() {
             return Guard::NEVER;
         }
-        if let Some(known) = self.conjunctions.get(&(a, b)) {
-            return *known;
+        if let Some(cached) = self.conjunctions.get(&(a, b)) {
+            return *cached;
         }
+
         let condition = self.decisions[a.0 / 2].condition.max(self.decisions[b.0 / 2].condition);
-        let a_arms = self.cofactors(a, condition);
-        let b_arms = self.cofactors(b, condition);
-        let then = self.and(a_arms.0, b_arms.0);
-        let otherwise = self.and(a_arms.1, b_arms.1);
+        let (a_then, a_otherwise) = self.cofactors(a, condition);
+        let (b_then, b_otherwise) = self.cofactors(b, condition);
+        let then = self.and(a_then, b_then);
+        let otherwise = self.and(a_otherwise, b_otherwise);
         let both = self.make_node(condition, then, otherwise);
         self.conjunctions.insert((a, b), both);
         both
@@ -139,11 +141,12 @@ impl Guards {
     /// Returns `guard` simplified for `condition` being true, and for it being false.
     fn cofactors(&self, guard: Guard, condition: usize) -> (Guard, Guard) {
         let decision = self.decisions[guard.0 / 2];
-        match guard.0 & 1 {
-            _ if decision.condition != condition => (guard, guard),
-            0 => (decision.then, decision.otherwise),
-            _ => (!decision.then, !decision.otherwise),
+        if decision.condition != condition {
+            return (guard, guard);
         }
+
+        let is_negated = guard.0 & 1 == 1;
+        if is_negated { (!decision.then, !decision.otherwise) } else { (decision.then, decision.otherwise) }
     }
 
     fn make_node(&mut self, condition: usize, then: Guard, otherwise: Guard) -> Guard {

@@ -54,11 +54,12 @@ impl Resolver<'_> {
     }
 
     fn lineage_to_depth(&self, class: &ClassRef, depth: usize) -> Rc<[ClassRef]> {
-        if let Some(known) = self.lineages.borrow().get(class) {
-            return known.clone();
+        if let Some(cached) = self.lineages.borrow().get(class) {
+            return cached.clone();
         }
         // A class may inherit from itself in code that does not compile.
         self.lineages.borrow_mut().insert(class.clone(), Rc::new([class.clone()]));
+
         let dialect = class.unit.dialect;
         // In Python, an unknown base may hide any member of the bases after it.
         let visible = class
@@ -70,6 +71,7 @@ impl Resolver<'_> {
         if dialect.name == "scala" {
             parents.reverse();
         }
+
         let mut orders: Vec<_> =
             parents.iter().map(|parent| self.lineage_to_depth(parent, depth - 1).to_vec()).collect();
         let mut inherited = if dialect.is_python() {
@@ -79,6 +81,7 @@ impl Resolver<'_> {
             dedup_keeping_last(&orders.concat())
         };
         inherited.retain(|other| other != class);
+
         let lineage: Rc<[_]> = [class.clone()].into_iter().chain(inherited).take(MAX_RELATIVES).collect();
         self.lineages.borrow_mut().insert(class.clone(), lineage.clone());
         lineage
@@ -102,10 +105,13 @@ impl Resolver<'_> {
             if subclasses.iter().any(adds_member) {
                 return Some(true);
             }
+
+            // An anonymous class may override the member too.
             for parent in subclasses.iter().chain([class]) {
                 let name = simple_name(&parent.name);
                 let units = self.files_using(parent, None)?;
-                if units.iter().chain([&parent.unit]).flat_map(|unit| &unit.anonymous).any(|other| {
+                let mut anonymous = units.iter().chain([&parent.unit]).flat_map(|unit| &unit.anonymous);
+                if anonymous.any(|other| {
                     other.parents.iter().any(|parent| **parent == *name)
                         && (other.parents.len() > 1 || other.members.contains(member))
                 }) {
@@ -114,6 +120,7 @@ impl Resolver<'_> {
             }
             Some(false)
         };
+
         let key = (class.clone(), member.clone());
         *self.overridden.borrow_mut().entry(key).or_insert_with(|| search().unwrap_or(true))
     }
@@ -124,7 +131,7 @@ impl Resolver<'_> {
         let mut units = self.environment.files_mentioning(ANY_OBJECT, method)?;
         for owner in self.lineage(class).iter().filter(|owner| *owner == class || owner.declares(method)) {
             for unit in self.files_using(owner, Some(method))? {
-                if !units.iter().any(|known| Arc::ptr_eq(known, &unit)) {
+                if !units.iter().any(|listed| Arc::ptr_eq(listed, &unit)) {
                     units.push(unit);
                 }
             }

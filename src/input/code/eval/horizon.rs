@@ -81,22 +81,22 @@ impl Horizon {
             }
             ExprKind::Call(callee, arguments) => {
                 matches!(callee.kind, ExprKind::This | ExprKind::Super)
-                    || arguments.iter().any(|one| unit.is_keyword_site(one))
+                    || arguments.iter().any(|argument| unit.is_keyword_site(argument))
             }
             ExprKind::Struct(name, fields) => {
                 names.library.contains(simple_name(name))
-                    || fields.iter().flatten().any(|one| unit.is_keyword_site(one))
+                    || fields.iter().flatten().any(|field| unit.is_keyword_site(field))
             }
             _ => false,
         };
         if configures {
             self.end = self.end.max(end + 1);
         }
+
         let enclosing = match expr.kind {
-            _ if is_in_loop => (end, true),
             ExprKind::Loop(..) => (end, true),
-            ExprKind::Block(_) | ExprKind::Exit(..) => (0, false),
-            _ => (end, false),
+            ExprKind::Block(_) | ExprKind::Exit(..) if !is_in_loop => (0, false),
+            _ => (end, is_in_loop),
         };
         expr.for_each_child(&mut |child| self.scan(child, enclosing, unit, names));
     }
@@ -110,7 +110,9 @@ impl Machine<'_> {
         unit: &CompilationUnit,
     ) -> Rc<Horizon> {
         let mut horizon = Horizon::default();
-        code.into_iter().for_each(|expr| horizon.scan(expr, (0, false), unit, self.names));
+        for expr in code {
+            horizon.scan(expr, (0, false), unit, self.names);
+        }
         horizon.into()
     }
 
@@ -129,7 +131,7 @@ impl Machine<'_> {
                 .heap
                 .configurations
                 .iter()
-                .flat_map(|one| &one.client)
+                .flat_map(|configuration| &configuration.client)
                 .any(|client| client.pending != Guard::NEVER)
     }
 
@@ -142,7 +144,7 @@ impl Machine<'_> {
             | SymbolicValue::External(_)
             | SymbolicValue::Pair(_) => true,
             SymbolicValue::Unknown(symbol) => self.heap.external_maps.contains_key(&symbol.id),
-            SymbolicValue::Choice(all) => all.iter().any(|(_, one)| self.may_hold_settings(one)),
+            SymbolicValue::Choice(cases) => cases.iter().any(|(_, case)| self.may_hold_settings(case)),
             SymbolicValue::List(list) => self.heap.lists[*list]
                 .iter()
                 .flatten()

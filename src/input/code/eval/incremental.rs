@@ -79,12 +79,14 @@ pub(crate) fn evaluate(
     let Some(cached) = cache().map(|cache| cache.evaluations.get(&key()).cloned()) else {
         return file_run::evaluate(unit, environment);
     };
+
     if let Some(cached) = cached
         && Arc::ptr_eq(&cached.unit, unit)
         && cached.queries.iter().all(|(query, result)| query.execute(environment) == *result)
     {
         return cached.evaluation.clone();
     }
+
     let recorder = Recorder { environment, seen: RefCell::default(), queries: RefCell::default() };
     let evaluation = file_run::evaluate(unit, &recorder);
     if let Some(mut cache) = cache() {

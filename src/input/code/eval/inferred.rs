@@ -34,6 +34,7 @@ impl Machine<'_> {
             {
                 continue;
             }
+
             let writes: Vec<(Guard, &Name, &Location)> = object
                 .log
                 .iter()
@@ -42,15 +43,18 @@ impl Machine<'_> {
                     _ => None,
                 })
                 .collect();
+
             // A map that only a private field holds, and that names no broker, cannot reach a client.
             let has_address = writes.iter().any(|(_, key, _)| &***key == BOOTSTRAP_SERVERS);
             if object.is_private && object.escapes.is_empty() && !object.is_immutable && !has_address {
                 continue;
             }
+
             let local = writes
                 .iter()
                 .filter(|(_, _, at)| at.source.name() == unit.source.name() && unit.has_site(at.span));
             let Some((_, _, site)) = local.min_by_key(|(_, key, _)| !is_delivery_key(key)) else { continue };
+
             let uses_constant = site.source.text(site.span).contains("Config");
             let role = infer_role(&writes.iter().map(|(_, key, _)| &***key).collect(), uses_constant);
             let mut targets = unit.dialect.targets.iter();
@@ -58,6 +62,7 @@ impl Machine<'_> {
             else {
                 continue;
             };
+
             let site = Location::clone(site);
             let exists =
                 writes.iter().fold(Guard::NEVER, |exists, (guard, ..)| self.guards.or(exists, *guard));
@@ -81,6 +86,7 @@ impl Machine<'_> {
             if !seen.insert(next) {
                 continue;
             }
+
             let object = &self.heap.maps[next];
             self.fuel = self.fuel.saturating_sub(object.log.len() / 16);
             pending.extend(&object.sources);
@@ -93,6 +99,7 @@ impl Machine<'_> {
                 _ => None,
             }));
         }
+
         keys.sort_by(|a, b| (a.span, a.source.name()).cmp(&(b.span, b.source.name())));
         keys.dedup();
         keys.into()
@@ -102,18 +109,21 @@ impl Machine<'_> {
 /// Returns the role that most of the keys belong to. `uses_constant` is true if the code refers to a key
 /// through one of Kafka's constants.
 fn infer_role(keys: &BTreeSet<&str>, uses_constant: bool) -> Option<Role> {
-    let known = || keys.iter().filter_map(|key| KeyId::named(key));
+    let kafka_keys = || keys.iter().filter_map(|key| KeyId::named(key));
     let count_exclusive =
-        |client, other| known().filter(|key| key.is_known_to(client) && !key.is_known_to(other)).count();
+        |client, other| kafka_keys().filter(|key| key.is_known_to(client) && !key.is_known_to(other)).count();
+
     let is_connect = keys.contains(CONNECTOR_CLASS) || keys.contains("key.converter");
-    if is_connect || !uses_constant && !known().any(|key| key.name().contains('.')) {
+    let looks_like_kafka = || uses_constant || kafka_keys().any(|key| key.name().contains('.'));
+    if is_connect || !looks_like_kafka() {
         return None;
     }
-    if keys.contains("application.id") && keys.contains(BOOTSTRAP_SERVERS)
-        || keys.contains("processing.guarantee")
-    {
+
+    let has_required_streams_keys = keys.contains("application.id") && keys.contains(BOOTSTRAP_SERVERS);
+    if has_required_streams_keys || keys.contains("processing.guarantee") {
         return Some(Role::Streams);
     }
+
     match count_exclusive(Client::Producer, Client::Consumer)
         .cmp(&count_exclusive(Client::Consumer, Client::Producer))
     {

@@ -61,15 +61,18 @@ impl Machine<'_> {
     /// a field otherwise.
     pub(super) fn implicit_owner(&mut self, name: &Name, is_call: bool) -> Option<SymbolicValue> {
         let resolver = self.resolver;
+
+        // Java has separate namespaces for fields and methods.
         let is_java = self.dialect().name == "java";
-        // Returns whether the member is static, if the class has it. Java has separate namespaces for fields
-        // and methods.
+        let may_be_field = !(is_java && is_call);
+        let may_be_function = is_call || (!is_java && !name.starts_with(char::is_uppercase));
+
+        // Returns whether the member is static, if the class has it.
         let find = |class: &ClassRef| {
             resolver.lineage(class).iter().find_map(|class| {
-                let field = class.field(name).filter(|_| !(is_java && is_call)).map(|field| &field.modifiers);
-                let functions = class.functions.iter().filter(|function| {
-                    function.name == *name && (is_call || !is_java && !name.starts_with(char::is_uppercase))
-                });
+                let field = if may_be_field { class.field(name).map(|field| &field.modifiers) } else { None };
+                let functions =
+                    class.functions.iter().filter(|function| may_be_function && function.name == *name);
                 let members = functions.map(|function| &function.modifiers).chain(field);
                 members
                     .map(|member| member.is_static)
@@ -77,12 +80,14 @@ impl Machine<'_> {
                     .or(class.enum_constants.contains(name).then_some(true))
             })
         };
+
         let mut receivers = self.frame.receivers.iter().rev();
         if let Some(receiver) =
             receivers.find(|receiver| self.class_of(receiver).as_ref().and_then(find).is_some())
         {
             return Some(receiver.clone());
         }
+
         // Outside the JVM, members are named through `self`, except in the body of the class.
         let mut scopes = self.frame.class.enclosing_classes().filter(|class| {
             class.unit.dialect.is_jvm
@@ -130,8 +135,8 @@ impl Machine<'_> {
     }
 
     pub(super) fn static_instance(&mut self, class: &ClassRef) -> usize {
-        let known = self.heap.statics.get(class).copied();
-        known.unwrap_or_else(|| self.without_recording(|machine| machine.initialize_statics(class)))
+        let existing = self.heap.statics.get(class).copied();
+        existing.unwrap_or_else(|| self.without_recording(|machine| machine.initialize_statics(class)))
     }
 
     pub(super) fn initialize_statics(&mut self, class: &ClassRef) -> usize {
@@ -157,8 +162,8 @@ impl Machine<'_> {
     /// Returns the cached instance of `class` that models an injected object, whose constructor call and
     /// arguments are unknown.
     pub(super) fn injected_instance(&mut self, class: &ClassRef, symbol: Option<usize>) -> usize {
-        let known = self.heap.injected.get(&(class.clone(), symbol)).copied();
-        known.unwrap_or_else(|| {
+        let existing = self.heap.injected.get(&(class.clone(), symbol)).copied();
+        existing.unwrap_or_else(|| {
             self.without_recording(|machine| machine.create_injected_instance(class, symbol))
         })
     }
@@ -291,37 +296,41 @@ impl Machine<'_> {
             .iter()
             .take_while(|class| class.constructors.is_empty())
             .any(|class| class.modifiers.has_unknown_decorator());
-        if let Some(constructor) =
-            self.select_overload(constructors.clone(), call.operands).filter(|_| !is_hidden)
+        if let Some(constructor) = self.select_overload(constructors.clone(), call.operands)
+            && !is_hidden
         {
             return self.invoke(&constructor, this, None, Some(call.operands), call.location);
         }
+
         let client = self.resolver.lineage(class).iter().find_map(|class| self.resolver.client_parent(class));
-        match client {
-            _ if !constructors.is_empty() => self.skip_call(this, call.operands, call.location),
-            Some(target) => self.construct_superclass(target, call),
-            None => {
-                if self.resolver.may_generate_attributes(class) {
-                    self.mark_shared(this, call.location);
-                    if let SymbolicValue::Instance(instance) = this
-                        && self.heap.instances[*instance].is_exact
-                    {
-                        self.heap.instances[*instance].generated_arguments =
-                            call.operands.iter().map(|operand| operand.passing.clone()).collect();
-                    }
-                }
-                self.escape_to_unknown(&call.values(), call.location)
+        if !constructors.is_empty() {
+            return self.skip_call(this, call.operands, call.location);
+        }
+        if let Some(target) = client {
+            return self.construct_superclass(target, call);
+        }
+
+        if self.resolver.may_generate_attributes(class) {
+            self.mark_shared(this, call.location);
+            if let SymbolicValue::Instance(instance) = this
+                && self.heap.instances[*instance].is_exact
+            {
+                self.heap.instances[*instance].generated_arguments =
+                    call.operands.iter().map(|operand| operand.passing.clone()).collect();
             }
         }
+        self.escape_to_unknown(&call.values(), call.location)
     }
 
     /// Returns the classes in which `super` looks for a member.
     pub(super) fn superclasses(&self) -> Vec<ClassRef> {
         let current = &self.frame.class;
         // In Python and Scala, the lookup order depends on the object's run-time class.
-        let actual =
-            self.class_of(&self.frame.this).filter(|_| matches!(self.dialect().name, "python" | "scala"));
-        let lineage = actual.map(|class| self.resolver.lineage(&class)).filter(|all| all.contains(current));
+        let lineage = match (self.class_of(&self.frame.this), self.dialect().name) {
+            (Some(actual), "python" | "scala") => Some(self.resolver.lineage(&actual)),
+            _ => None,
+        };
+        let lineage = lineage.filter(|lineage| lineage.contains(current));
         let lineage = lineage.unwrap_or_else(|| self.resolver.lineage(current));
         lineage.iter().skip_while(|class| *class != current).skip(1).cloned().collect()
     }

@@ -57,8 +57,8 @@ impl Machine<'_> {
                 || function.body.as_ref().is_some_and(|body| class.unit.has_site(body.span))
                 || class.constructors.iter().any(|constructor| Arc::ptr_eq(constructor, function))
         };
-        class.unit.dialect.is_python() && function.modifiers.has_unknown_decorator()
-            || self.context.is_shallow && !is_needed()
+        let may_be_replaced = class.unit.dialect.is_python() && function.modifiers.has_unknown_decorator();
+        may_be_replaced || (self.context.is_shallow && !is_needed())
     }
 
     pub(super) fn call_closure(
@@ -71,16 +71,21 @@ impl Machine<'_> {
         self.heap.closures[closure].has_run = true;
         let function = self.heap.closures[closure].function.clone();
         let mut frame = self.closure_frame(closure, at);
+
         // The lambda destructures its argument, or uses it as an implicit receiver.
-        let is_mismatch = |operands: &&[Operand]| {
+        let is_mismatch = operands.is_some_and(|operands| {
             function.name.is_empty()
                 && function.rest.is_none()
                 && !operands.is_empty()
                 && operands.len() != function.parameters.len()
-        };
-        let mismatched = operands.filter(is_mismatch);
-        mismatched.into_iter().flatten().for_each(|operand| self.escape(&operand.value, at));
-        let operands = operands.filter(|_| mismatched.is_none());
+        });
+        if is_mismatch {
+            for operand in operands.unwrap_or_default() {
+                self.escape(&operand.value, at);
+            }
+        }
+        let operands = if is_mismatch { None } else { operands };
+
         frame.receivers.extend(receiver.cloned());
         let label = if function.name.is_empty() { "" } else { RETURN };
         self.in_frame(frame, |machine| {
@@ -103,9 +108,9 @@ impl Machine<'_> {
     ) -> SymbolicValue {
         let id = Arc::as_ptr(function);
         let stack = &self.context.stack;
-        let Some(body) =
-            function.body.as_ref().filter(|_| stack.len() < MAX_CALL_DEPTH && !stack.contains(&id))
-        else {
+        let is_too_deep = stack.len() >= MAX_CALL_DEPTH || stack.contains(&id);
+        let body = if is_too_deep { None } else { function.body.as_ref() };
+        let Some(body) = body else {
             let mut reachable = self.frame.receivers.clone();
             reachable
                 .extend(self.frame.variables.iter().map(|(_, cell)| self.heap.cells[*cell].value.clone()));
@@ -116,17 +121,21 @@ impl Machine<'_> {
             }
             return result;
         };
+
         self.context.stack.push(id);
         self.context.entered.insert(id);
         if !self.context.is_muted {
             self.output.covered.insert(id);
         }
+
+        // Any argument may be a key that the function sets to the next argument.
         let origins = self.context.key_origins.len();
         for pair in operands.unwrap_or_default().windows(2) {
             self.context.key_origins.extend(
                 pair[0].value.known_text().map(|key| (key.clone(), pair[0].write_location(&pair[1]))),
             );
         }
+
         self.bind_parameters(function, operands);
         let result = self.eval(body);
         self.context.key_origins.truncate(origins);
@@ -158,13 +167,15 @@ impl Machine<'_> {
         if &**call.name == "setValue" {
             self.escape_entries(call.location);
         }
+
         let is_static_merge = &**call.name == "putAll" && call.operands.len() > 1;
         let only_reads =
-            only_reads_arguments(call.name) && !is_static_merge || self.is_kafka_library(receiver);
+            (only_reads_arguments(call.name) && !is_static_merge) || self.is_kafka_library(receiver);
         // A constructor and a getter leave the maps that they are not given alone.
         if !only_reads && !call.name.starts_with(char::is_uppercase) && !call.name.starts_with("get") {
             self.reopen_external_maps(None, call.location);
         }
+
         let was_filling = std::mem::replace(&mut self.context.is_filling, may_fill_arguments(call.name));
         for input in &inputs {
             match &self.resolve_external_map(input) {
@@ -187,12 +198,16 @@ impl Machine<'_> {
             }
         }
         self.context.is_filling = was_filling;
-        for operand in call.operands.iter().filter(|_| !only_reads) {
-            self.map_alternatives(&operand.value, |machine, object| {
-                machine.invalidate_fields(object, call.location);
-                SymbolicValue::Null
-            });
+
+        if !only_reads {
+            for operand in call.operands {
+                self.map_alternatives(&operand.value, |machine, object| {
+                    machine.invalidate_fields(object, call.location);
+                    SymbolicValue::Null
+                });
+            }
         }
+
         let result = self.symbolic_result(call.name, &inputs);
         if let (SymbolicValue::Unknown(symbol), OpenReason::TooComplex) =
             (&result, self.open_reason_for(receiver))

@@ -34,10 +34,10 @@ impl Machine<'_> {
                 SymbolicValue::Number(i32::MAX.into(), Width::Int)
             }
             (_, "Long.MAX_VALUE" | "Long.MaxValue") => SymbolicValue::Number(i64::MAX, Width::Long),
-            _ if &*path == "time.Millisecond" => SymbolicValue::Duration(1),
-            _ if &*path == "time.Second" => SymbolicValue::Duration(1000),
-            _ if &*path == "time.Minute" => SymbolicValue::Duration(60_000),
-            _ if &*path == "time.Hour" => SymbolicValue::Duration(3_600_000),
+            (_, "time.Millisecond") => SymbolicValue::Duration(1),
+            (_, "time.Second") => SymbolicValue::Duration(1000),
+            (_, "time.Minute") => SymbolicValue::Duration(60_000),
+            (_, "time.Hour") => SymbolicValue::Duration(3_600_000),
             (_, "Boolean.TRUE") => SymbolicValue::Boolean(true),
             (_, "Boolean.FALSE") => SymbolicValue::Boolean(false),
             (_, "Map.empty") => SymbolicValue::Map(self.new_map()),
@@ -54,7 +54,7 @@ impl Machine<'_> {
         let name = path.strip_prefix("fs2.kafka.").or_else(|| {
             self.frame.class.unit.imports.iter().any(|import| &*import.path == "fs2.kafka").then_some(path)
         })?;
-        FS2_CONSTANTS.iter().find(|(known, _)| *known == name).map(|(_, text)| *text)
+        FS2_CONSTANTS.iter().find(|(constant, _)| *constant == name).map(|(_, text)| *text)
     }
 
     /// Constructs a settings object when a method is called directly on its class, as in
@@ -65,8 +65,11 @@ impl Machine<'_> {
         call: Call<'_>,
     ) -> Option<SymbolicValue> {
         let SymbolicValue::External(path) = receiver else { return None };
-        let target =
-            find_client_target(&self.frame.class.unit, path).filter(|_| call.name.starts_with("with"))?;
+        if !call.name.starts_with("with") {
+            return None;
+        }
+
+        let target = find_client_target(&self.frame.class.unit, path)?;
         Some(self.construct(target, Call { operands: &[], ..call }))
     }
 
@@ -157,8 +160,13 @@ impl Machine<'_> {
                 call.location,
             );
         }
-        let name = Some(short_name(path)).filter(|_| self.dialect().is_jvm)?;
-        self.create_map(name, path.contains("mutable.") && !path.contains("immutable."), call)
+        if !self.dialect().is_jvm {
+            return None;
+        }
+
+        let name = short_name(path);
+        let is_mutable = path.contains("mutable.") && !path.contains("immutable.");
+        self.create_map(name, is_mutable, call)
             .or_else(|| self.call_standard_library(name, call))
             .or_else(|| self.call_precondition(name, call))
             .or_else(|| self.call_kafka_helper(name, call))
@@ -218,6 +226,7 @@ impl Machine<'_> {
                     .or_else(|| self.call_well_known_method(receiver, call));
             }
         };
+
         if !self.is_bean_of_type(receiver, &KAFKA_PROPERTIES) {
             return None;
         }

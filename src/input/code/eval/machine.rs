@@ -332,7 +332,7 @@ impl Frame {
     }
 
     pub(super) fn variable(&self, name: &str) -> Option<usize> {
-        self.variables.iter().rev().find(|(known, _)| **known == *name).map(|(_, cell)| *cell)
+        self.variables.iter().rev().find(|(declared, _)| **declared == *name).map(|(_, cell)| *cell)
     }
 }
 
@@ -348,6 +348,7 @@ impl<'a> Machine<'a> {
             horizon: Some(Rc::default()),
             ..Frame::new(class.clone(), SymbolicValue::Static(class.clone()))
         };
+
         let (heap, symbols, context, output) = Default::default();
         Self {
             resolver,
@@ -431,8 +432,8 @@ impl<'a> Machine<'a> {
     /// Returns the alternatives of `value` that are possible on the current path, each with its guard
     /// narrowed to that path.
     pub(super) fn alternatives(&mut self, value: &SymbolicValue) -> Vec<(Guard, SymbolicValue)> {
-        let SymbolicValue::Choice(all) = value else { return vec![(self.path, value.clone())] };
-        let narrowed = all.iter().map(|(guard, value)| (self.guards.and(*guard, self.path), value.clone()));
+        let SymbolicValue::Choice(cases) = value else { return vec![(self.path, value.clone())] };
+        let narrowed = cases.iter().map(|(guard, value)| (self.guards.and(*guard, self.path), value.clone()));
         narrowed.filter(|(guard, _)| *guard != Guard::NEVER).collect()
     }
 
@@ -471,14 +472,16 @@ impl<'a> Machine<'a> {
         mut run: impl FnMut(&mut Self, &SymbolicValue) -> SymbolicValue,
     ) -> SymbolicValue {
         match value {
-            SymbolicValue::Choice(all) => self.fork(all.iter().map(|(guard, value)| (*guard, value)), run),
+            SymbolicValue::Choice(cases) => {
+                self.fork(cases.iter().map(|(guard, value)| (*guard, value)), run)
+            }
             single => run(self, single),
         }
     }
 
     /// Merges the paths in `results` into the current path, and returns their combined value.
     pub(super) fn join(&mut self, results: Vec<(Guard, SymbolicValue)>) -> SymbolicValue {
-        self.path = results.iter().fold(Guard::NEVER, |all, (guard, _)| self.guards.or(all, *guard));
+        self.path = results.iter().fold(Guard::NEVER, |paths, (guard, _)| self.guards.or(paths, *guard));
         self.merge_values(results)
     }
 
@@ -490,6 +493,8 @@ impl<'a> Machine<'a> {
         {
             return first.clone();
         }
+
+        // Each case gets the paths that no later case has taken. Equal values share one alternative.
         let path = self.path;
         let mut free = Guard::ALWAYS;
         let mut merged: Vec<(Guard, SymbolicValue)> = Vec::new();
@@ -497,14 +502,15 @@ impl<'a> Machine<'a> {
             self.path = self.guards.and(guard, free);
             free = self.guards.and(free, !guard);
             for (guard, value) in self.alternatives(&value) {
-                match merged.iter_mut().find(|(_, known)| *known == value) {
-                    Some((known, _)) => *known = self.guards.or(*known, guard),
+                match merged.iter_mut().find(|(_, other)| *other == value) {
+                    Some((paths, _)) => *paths = self.guards.or(*paths, guard),
                     None if guard != Guard::NEVER => merged.insert(0, (guard, value)),
                     None => {}
                 }
             }
         }
         self.fuel = self.fuel.saturating_sub(merged.len() / 2);
+
         self.path = !free;
         let value = match merged.len() {
             0 => SymbolicValue::Null,

@@ -72,8 +72,8 @@ impl Machine<'_> {
 
     /// Returns the condition under which `key` is absent from the map.
     fn absent_guard(&mut self, map: usize, key: &SymbolicValue) -> Guard {
-        let found = self.get(map, key, Lookup::Presence);
-        let mut absent = self.null_guard(&found);
+        let value = self.get(map, key, Lookup::Presence);
+        let mut absent = self.null_guard(&value);
         for (guard, operation) in self.contents(map) {
             if matches!(&operation, Operation::Write(logged_key, Some(SymbolicValue::Unknown(_)), _) if Some(logged_key) == key.known_text())
             {
@@ -122,20 +122,29 @@ impl Machine<'_> {
     fn copy_or_view_map(&mut self, map: usize, call: Call<'_>) -> Option<SymbolicValue> {
         let name = &**call.name;
         if VIEWS.contains(&name) {
-            self.heap.viewed_maps.extend(name.starts_with("entr").then_some(map));
+            if name.starts_with("entr") {
+                self.heap.viewed_maps.push(map);
+            }
             return Some(SymbolicValue::Map(map));
         }
+
         let is_copy = COPIES.contains(&name) && call.operands.is_empty();
         if !is_copy && !matches!(name, "plus" | "minus" | "updated") {
             return None;
         }
+
         let copy = self.map_from_operands(&[Operand::non_literal(SymbolicValue::Map(map), call.location)]);
         match (name, call.operands) {
             ("clone", _) => self.heap.maps[copy].defaults = self.heap.maps[map].defaults.clone(),
             ("updated", [key, value]) => self.put(copy, key, Some(value)),
-            ("minus", keys) => keys.iter().for_each(|key| self.put(copy, key, None)),
+            ("minus", keys) => {
+                for key in keys {
+                    self.put(copy, key, None);
+                }
+            }
             (_, parts) => self.merge_all(copy, parts),
         }
+
         self.heap.maps[copy].is_immutable =
             !matches!(name, "clone" | "copy" | "toMutableMap" | "toProperties" | "toSortedMap" | "originals")
                 && (is_copy || self.heap.maps[map].is_immutable);
@@ -146,7 +155,7 @@ impl Machine<'_> {
         let name = &**call.name;
         // In Scala, `get` returns an `Option` or the value, depending on the kind of map.
         let is_lookup = matches!(name, "getProperty" | "getOrDefault" | "getValue")
-            || name == "get" && self.dialect().name != "scala";
+            || (name == "get" && self.dialect().name != "scala");
         match call.operands {
             [key] if name == "containsKey" => {
                 let is_absent = self.absent_guard(map, &key.value);
@@ -155,27 +164,30 @@ impl Machine<'_> {
             }
             [key, fallback @ ..] if is_lookup => {
                 let lookup = if fallback.is_empty() { Lookup::Value } else { Lookup::ValueOrDefault };
-                let mut found = self.get(map, &key.value, lookup);
+                let mut stored = self.get(map, &key.value, lookup);
                 if name == "getProperty" {
-                    found = self
-                        .map_alternatives(&found, |machine, found| machine.get_property_result(map, found));
+                    stored = self
+                        .map_alternatives(&stored, |machine, value| machine.get_property_result(map, value));
                 }
+
                 let fallback = match fallback.first() {
                     Some(fallback) => fallback.value.clone(),
                     // Go returns the zero value of a type that is not tracked.
                     None if self.dialect().name == "go" => {
                         self.symbolic_result(name, &[SymbolicValue::Map(map)])
                     }
-                    None => return Some(found),
+                    None => return Some(stored),
                 };
+
                 // All defaults share one guard, so the loaded value hides what a deployment puts in the fallback.
                 // Writing that result back may therefore change the map.
                 let is_plain = !matches!(fallback, SymbolicValue::Choice(_));
-                let key = key.value.known_text().filter(|_| is_plain);
+                let key = if is_plain { key.value.known_text() } else { None };
                 let state = &mut self.heap.maps[map];
-                state.last_lookup = key.map(|key| (key.clone(), state.log.len(), found.clone()));
-                Some(self.map_alternatives(&found, |_, found| {
-                    if *found == SymbolicValue::Null { &fallback } else { found }.clone()
+                state.last_lookup = key.map(|key| (key.clone(), state.log.len(), stored.clone()));
+
+                Some(self.map_alternatives(&stored, |_, value| {
+                    if *value == SymbolicValue::Null { fallback.clone() } else { value.clone() }
                 }))
             }
             _ if QUERIES.contains(&name) => {
@@ -189,9 +201,9 @@ impl Machine<'_> {
 
     /// Returns the result of `Properties.getProperty` for a stored value. That method skips non-string values
     /// and falls back on the defaults.
-    fn get_property_result(&mut self, map: usize, found: &SymbolicValue) -> SymbolicValue {
-        match found.runtime_type() {
-            Some(RuntimeType::String) => found.clone(),
+    fn get_property_result(&mut self, map: usize, stored: &SymbolicValue) -> SymbolicValue {
+        match stored.runtime_type() {
+            Some(RuntimeType::String) => stored.clone(),
             Some(_) if self.heap.maps[map].defaults.is_none() => SymbolicValue::Null,
             _ => self.symbolic_result("getProperty", &[SymbolicValue::Map(map)]),
         }

@@ -61,6 +61,7 @@ impl Machine<'_> {
                 .known_text()
                 .is_some_and(|key| key.contains('.') || matches!(&**key, "acks" | "retries"))
         };
+
         if let SymbolicValue::Unknown(symbol) = value
             && is_write
             && is_key(&call.operands[0])
@@ -73,6 +74,7 @@ impl Machine<'_> {
             self.heap.maps[map].log.push((Guard::ALWAYS, open));
             self.heap.external_maps.insert(symbol.id, map);
         }
+
         let resolved = self.resolve_external_map(value);
         // Two unknown values may be the same map.
         if let (SymbolicValue::Unknown(_), SymbolicValue::Map(map)) = (value, &resolved)
@@ -134,14 +136,14 @@ impl Machine<'_> {
     /// `map.put(key, map.getOrDefault(key, default))` is the same as `putIfAbsent`.
     fn values_just_loaded(&mut self, map: usize, key: &Operand) -> Vec<SymbolicValue> {
         let state = &self.heap.maps[map];
-        let Some((name, length, found)) = state.last_lookup.clone() else { return Vec::new() };
+        let Some((name, length, result)) = state.last_lookup.clone() else { return Vec::new() };
         let is_current = length == state.log.len() && state.defaults.is_none();
         if !is_current || key.value.known_text() != Some(&name) || !is_delivery_key(&name) {
             return Vec::new();
         }
 
         let is_loaded = !self.defaults_guard();
-        let mut values = self.alternatives(&found);
+        let mut values = self.alternatives(&result);
         values.retain(|(guard, value)| {
             matches!(value, SymbolicValue::Unknown(_)) && self.guards.implies(*guard, is_loaded)
         });
@@ -153,12 +155,13 @@ impl Machine<'_> {
         let place = key.write_location(value.unwrap_or(key));
         let unchanged = if value.is_some() { self.values_just_loaded(map, key) } else { Vec::new() };
         let value = value.map(|operand| &operand.value);
+
         self.map_alternatives(&key.value, |machine, name| {
             match name {
                 SymbolicValue::Text(name) if !unchanged.is_empty() => {
-                    machine.map_alternatives(value.unwrap_or(&SymbolicValue::Null), |machine, one| {
-                        if !unchanged.contains(one) {
-                            machine.write(map, name, Some(one), &machine.key_origin(name, &place));
+                    machine.map_alternatives(value.unwrap_or(&SymbolicValue::Null), |machine, value| {
+                        if !unchanged.contains(value) {
+                            machine.write(map, name, Some(value), &machine.key_origin(name, &place));
                         }
                         SymbolicValue::Null
                     });
@@ -183,7 +186,7 @@ impl Machine<'_> {
     /// Returns the location where `key` was originally written if a helper or copy loop forwards it.
     /// Otherwise returns `place`.
     fn key_origin(&self, key: &Name, place: &WritePlace) -> WritePlace {
-        let origin = self.context.key_origins.iter().find(|(known, _)| known == key);
+        let origin = self.context.key_origins.iter().find(|(forwarded, _)| forwarded == key);
         match origin {
             Some((_, origin)) if place.key_form == KeyForm::Computed => {
                 WritePlace { is_value_literal: false, ..origin.clone() }
@@ -276,6 +279,8 @@ impl Machine<'_> {
         let object = &mut self.heap.maps[map];
         object.last_read = Some((self.fuel, object.log.len()));
         self.fuel = self.fuel.saturating_sub(object.log.len() / 8);
+
+        // The log is read backwards, because a later write or `clear` hides the earlier operations.
         let mut uncleared = self.path;
         let mut undecided = HashMap::new();
         let mut live = Vec::new();
@@ -296,6 +301,8 @@ impl Machine<'_> {
             live.push((effective, operation.clone()));
         }
         live.reverse();
+
+        // Other code that can reach the map may have written any key.
         let open = |reason, at: &Location| Operation::Other(ConfigStep::Open(reason, at.clone()));
         for (guard, reason, at) in &object.escapes {
             live.push((self.guards.and(*guard, self.path), open(*reason, at)));
@@ -306,6 +313,7 @@ impl Machine<'_> {
                 live.push((self.path, open(OpenReason::SharedField, at)));
             }
         }
+
         live.retain(|(guard, _)| *guard != Guard::NEVER);
         live
     }

@@ -151,9 +151,10 @@ impl<'a> Resolver<'a> {
     /// Resolves a simple or qualified name that is written in `scope`.
     pub(super) fn resolve(&self, scope: &ClassRef, path: &str) -> Global {
         let key = (scope.clone(), Name::from(path));
-        if let Some(known) = self.globals.borrow().get(&key) {
-            return known.clone();
+        if let Some(cached) = self.globals.borrow().get(&key) {
+            return cached.clone();
         }
+
         // Resolving a supertype may lead back here.
         self.globals.borrow_mut().insert(key.clone(), Global::External(path.into()));
         let mut names = path.split('.');
@@ -195,12 +196,14 @@ impl<'a> Resolver<'a> {
         if let Some(class) = owners.find_map(|outer| outer.nested_class(name)) {
             return Some(Global::Class(class));
         }
+
         if unit.dialect.is_python() {
             return self.resolve_python_import(scope, name);
         }
         if let Some(import) = import {
             return Some(self.resolve_import(scope, &import.path));
         }
+
         let mut wildcards = unit.imports.iter().filter(|import| import.alias.is_none());
         self.resolve_in_package(&self.package_of(unit), name)
             .or_else(|| {
@@ -242,17 +245,24 @@ impl<'a> Resolver<'a> {
         if unit.dialect.is_client_library(module) {
             return self.resolve_in_wildcard(unit, &Global::External(module.clone()), name).map(Some);
         }
+
         let Some(module) = &self.locate_import(unit, module) else { return Some(None) };
         let Some(source) = self.environment.files_declaring(module, "").unwrap_or_default().pop() else {
             return Some(None);
         };
+
         let has_list = source.top.fields.iter().any(|field| &*field.name == "__all__");
         let is_imported = source.imports.iter().any(|import| match &import.alias {
             Some(alias) => **alias == *name,
             None => !unit.dialect.is_client_library(&import.path),
         });
-        match self.resolve_in_package(module, name) {
-            _ if name.starts_with('_') && !has_list => None,
+        let declared = self.resolve_in_package(module, name);
+
+        // A `*` import skips private names, unless `__all__` lists them.
+        if name.starts_with('_') && !has_list {
+            return None;
+        }
+        match declared {
             Some(Global::Member(..)) if has_list => Some(None),
             None => is_imported.then_some(None),
             declared => Some(declared),
@@ -285,19 +295,27 @@ impl<'a> Resolver<'a> {
     /// Returns the declaration of a name in a package of the build, if there is exactly one.
     fn resolve_in_package(&self, package: &str, name: &str) -> Option<Global> {
         let key = (Name::from(package), Name::from(name));
-        if let Some(known) = self.declarations.borrow().get(&key) {
-            return known.clone();
+        if let Some(cached) = self.declarations.borrow().get(&key) {
+            return cached.clone();
         }
+
         let units = self.environment.files_declaring(package, name);
-        self.skipped.borrow_mut().extend(units.is_none().then(|| key.1.clone()));
-        let mut found = units.into_iter().flatten().filter_map(|unit| {
+        if units.is_none() {
+            self.skipped.borrow_mut().push(key.1.clone());
+        }
+
+        let mut candidates = units.into_iter().flatten().filter_map(|unit| {
             let top = ClassRef { class: unit.top.clone(), unit };
             let class = top.nested_class(name).map(Global::Class);
             class
                 .or_else(|| top.declares(name).then(|| Global::Member(top.clone(), name.into())))
                 .or_else(|| self.resolve_reexport(&top, name))
         });
-        let global = found.next().filter(|_| found.next().is_none());
+        let global = match (candidates.next(), candidates.next()) {
+            (Some(only), None) => Some(only),
+            _ => None,
+        };
+
         self.declarations.borrow_mut().insert(key, global.clone());
         global
     }
@@ -360,8 +378,11 @@ impl ClassRef {
     /// Iterates over this class, its enclosing classes and its file's top-level scope.
     pub(super) fn enclosing_classes(&self) -> impl Iterator<Item = Self> + use<> {
         std::iter::successors(Some(self.clone()), |inner| {
+            if inner.name.is_empty() {
+                return None;
+            }
             let outer = inner.name.rsplit_once('.').map_or("", |(outer, _)| outer);
-            inner.find_in_same_file(outer).filter(|_| !inner.name.is_empty())
+            inner.find_in_same_file(outer)
         })
     }
 

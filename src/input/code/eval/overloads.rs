@@ -37,12 +37,13 @@ impl Machine<'_> {
                 .chain([&function.receiver]);
             types.map(|name| name.as_deref().map(|name| simple_name(name).to_owned())).collect()
         };
+
         let mut methods: Vec<Method> = Vec::new();
         for class in classes {
             for function in class.functions.iter().filter(|function| function.name == *name) {
-                let overrides = |known: &Method| {
-                    known.class != *class
-                        && (!class.unit.dialect.is_jvm || signature(&known.function) == signature(function))
+                let overrides = |earlier: &Method| {
+                    earlier.class != *class
+                        && (!class.unit.dialect.is_jvm || signature(&earlier.function) == signature(function))
                 };
                 if !methods.iter().any(overrides) {
                     methods.push(Method { class: class.clone(), function: function.clone() });
@@ -64,7 +65,7 @@ impl Machine<'_> {
                 candidates.retain(|method| self.match_signature(&method.function, operands) >= minimum);
             }
         }
-        candidates.pop().filter(|_| candidates.is_empty())
+        if candidates.len() == 1 { candidates.pop() } else { None }
     }
 
     fn match_signature(&self, function: &Function, operands: &[Operand]) -> TypeMatch {
@@ -79,10 +80,12 @@ impl Machine<'_> {
 
     fn match_type(&self, value: &SymbolicValue, declared: &str) -> TypeMatch {
         use RuntimeType::{Double, Integer, Long, Null, Other, Short};
+
         let takes_map = declared == "Properties" || declared.ends_with("Map");
         match (value, value.runtime_type(), runtime_type_from_name(declared)) {
-            (SymbolicValue::Choice(all), ..) => {
-                all.iter().map(|(_, one)| self.match_type(one, declared)).min().unwrap_or(TypeMatch::Possible)
+            (SymbolicValue::Choice(cases), ..) => {
+                let fits = cases.iter().map(|(_, case)| self.match_type(case, declared));
+                fits.min().unwrap_or(TypeMatch::Possible)
             }
             (SymbolicValue::Unknown(symbol), ..)
                 if symbol.declared_type.as_ref().is_some_and(|(name, _)| simple_name(name) == declared) =>
@@ -115,6 +118,7 @@ impl Machine<'_> {
             };
             let argument = operands.and_then(|operands| argument_for(parameter, index, operands));
             self.output.keywords.extend(argument.and_then(Operand::keyword_location));
+
             let value = self.convert(&value, parameter.declared_type.as_ref());
             if let SymbolicValue::Unknown(symbol) = &value
                 && operands.is_none()
@@ -124,12 +128,14 @@ impl Machine<'_> {
             }
             self.declare(&parameter.name, value, parameter.declared_type.clone());
         }
+
         if let Some(name) = &function.rest {
             let value = operands
                 .and_then(|operands| self.collect_varargs(function, operands))
                 .unwrap_or_else(|| self.unknown());
             self.declare(name, value, None);
         }
+
         if let Some(name) = &function.keyword_rest {
             let value = match operands {
                 Some(operands) => self.collect_kwargs(function, operands),
@@ -195,9 +201,8 @@ pub(super) fn argument_for<'a>(
         .iter()
         .find(|operand| matches!(&operand.passing, Passing::Keyword(name, _) if *name == parameter.name));
     named.or_else(|| {
-        operands
-            .get(index)
-            .filter(|operand| positional_operands(operands).any(|one| std::ptr::eq(one, *operand)))
+        let operand = operands.get(index)?;
+        positional_operands(operands).find(|positional| std::ptr::eq(*positional, operand))
     })
 }
 

@@ -27,7 +27,10 @@ impl Machine<'_> {
         let class = self.class_of(receiver)?;
         let name = if class.unit.dialect.has_implicit_calls { "copy" } else { COPY };
         let primary = class.constructors.iter().find(|function| &*function.name == PRIMARY)?;
-        (**call.name == *name && !call.operands.iter().any(is_spread)).then_some(())?;
+        if **call.name != *name || call.operands.iter().any(is_spread) {
+            return None;
+        }
+
         let mut operands = Vec::new();
         for (index, parameter) in primary.parameters.iter().enumerate() {
             operands.push(match argument_for(parameter, index, call.operands) {
@@ -38,6 +41,7 @@ impl Machine<'_> {
                 ),
             });
         }
+
         self.output.keywords.extend(call.operands.iter().filter_map(Operand::keyword_location));
         Some(self.instantiate(&class, Call { operands: &operands, ..call }))
     }

@@ -102,8 +102,10 @@ impl Machine<'_> {
     pub(super) fn convert(&mut self, value: &SymbolicValue, declared: Option<&Name>) -> SymbolicValue {
         let is_informative = |name: &&Name| !matches!(&***name, "var" | "val" | "Object" | "Any" | "AnyRef");
         let Some(declared) = declared.filter(is_informative) else { return value.clone() };
+
         let expected = runtime_type_from_name(declared);
         let is_lossy = matches!(&**declared, "byte" | "Byte" | "float" | "Float");
+
         self.map_alternatives(value, |machine, value| match (value, &expected) {
             (SymbolicValue::Number(number, _), Some(RuntimeType::Short)) => {
                 SymbolicValue::wrapping_number(*number, Width::Short)
@@ -115,7 +117,7 @@ impl Machine<'_> {
                 SymbolicValue::wrapping_number(*number, Width::Long)
             }
             (SymbolicValue::Number(..) | SymbolicValue::Double(_), _)
-                if is_lossy || expected.is_some() && expected != value.runtime_type() =>
+                if is_lossy || (expected.is_some() && expected != value.runtime_type()) =>
             {
                 machine.unknown_of_type(Some(declared))
             }
@@ -232,7 +234,10 @@ fn eval_integer_operator(operator: Operator, a: i64, b: i64, width: Width) -> Op
 }
 
 fn eval_string_method(text: &str, name: &str, arguments: &[SymbolicValue]) -> Option<SymbolicValue> {
-    let known = |value: &SymbolicValue| value.known_text().filter(|_| is_known(text)).cloned();
+    // A search has a known result only if both the text and the pattern are known.
+    let known_pattern =
+        |value: &SymbolicValue| if is_known(text) { value.known_text().cloned() } else { None };
+
     let result = match (name, arguments) {
         ("toLowerCase" | "lowercase" | "lower", _) => text.to_lowercase(),
         ("toUpperCase" | "uppercase" | "upper", _) => text.to_uppercase(),
@@ -250,15 +255,17 @@ fn eval_string_method(text: &str, name: &str, arguments: &[SymbolicValue]) -> Op
         ("replace", [old, new @ SymbolicValue::Text(_)])
             if text.len() * new.to_java_string().len() < 1 << 20 =>
         {
-            text.replace(&*known(old)?, &new.to_java_string())
+            text.replace(&*known_pattern(old)?, &new.to_java_string())
         }
         ("isEmpty" | "isBlank", []) if text.contains(|next: char| next.is_ascii_graphic()) => {
             return Some(SymbolicValue::Boolean(false));
         }
         ("isEmpty", []) if is_known(text) => return Some(SymbolicValue::Boolean(text.is_empty())),
         ("isBlank", []) if is_known(text) => return Some(SymbolicValue::Boolean(text.trim().is_empty())),
-        ("startsWith", [prefix]) => return Some(SymbolicValue::Boolean(text.starts_with(&*known(prefix)?))),
-        ("contains", [part]) => return Some(SymbolicValue::Boolean(text.contains(&*known(part)?))),
+        ("startsWith", [prefix]) => {
+            return Some(SymbolicValue::Boolean(text.starts_with(&*known_pattern(prefix)?)));
+        }
+        ("contains", [part]) => return Some(SymbolicValue::Boolean(text.contains(&*known_pattern(part)?))),
         _ => return None,
     };
     Some(SymbolicValue::text(&result))

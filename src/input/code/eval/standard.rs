@@ -25,6 +25,7 @@ impl Machine<'_> {
     ) -> Option<SymbolicValue> {
         let is_capacity = |operand: &Operand| operand.value.runtime_type() == Some(RuntimeType::Integer);
         let parts = if call.operands.first().is_some_and(is_capacity) { &[] } else { call.operands };
+
         let (map, is_immutable) = match name {
             "StreamsConfig" if self.is_in_streams_bean() => return self.construct_streams_bean(call),
             "Properties" => {
@@ -38,7 +39,9 @@ impl Machine<'_> {
             }
             "Map.of" | "ImmutableMap.of" | "Collections.singletonMap" => {
                 let map = self.new_map();
-                call.operands.chunks(2).for_each(|pair| self.put(map, &pair[0], pair.get(1)));
+                for pair in call.operands.chunks(2) {
+                    self.put(map, &pair[0], pair.get(1));
+                }
                 (map, true)
             }
             "Map"
@@ -65,6 +68,7 @@ impl Machine<'_> {
             _ if MAP_CLASSES.contains(&name) => (self.map_from_operands(parts), false),
             _ => return None,
         };
+
         if NULL_REJECTING_MAPS.contains(&name) || name.starts_with("ImmutableMap.") {
             self.reject_null(map);
         }
@@ -156,11 +160,8 @@ impl Machine<'_> {
         let continues = match name {
             "Objects.isNull" | "Objects.nonNull" => {
                 let is_null = self.null_guard(value);
-                return Some(self.boolean_from_guard(if name == "Objects.isNull" {
-                    is_null
-                } else {
-                    !is_null
-                }));
+                let is_true = if name == "Objects.isNull" { is_null } else { !is_null };
+                return Some(self.boolean_from_guard(is_true));
             }
             "Objects.requireNonNull" | "Preconditions.checkNotNull" | "requireNotNull" | "checkNotNull" => {
                 !self.null_guard(value)
@@ -172,6 +173,8 @@ impl Machine<'_> {
             "error" if self.dialect().name == "kotlin" => Guard::NEVER,
             _ => return None,
         };
+
+        // The paths on which the check fails end here.
         Some(self.fork([(continues, value)], |_, value| value.clone()))
     }
 
@@ -196,6 +199,7 @@ impl Machine<'_> {
             "days" => 86_400_000,
             _ => return None,
         };
+
         let millis = self.map_alternatives(amount, |machine, amount| match amount {
             SymbolicValue::Number(number, _) if number.checked_mul(factor).is_none() => machine.unknown(),
             _ => machine.eval_binary(

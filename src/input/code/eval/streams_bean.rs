@@ -15,7 +15,7 @@ impl Machine<'_> {
     /// Whether the current function defines the configuration of Spring's default Streams application.
     pub(super) fn is_in_streams_bean(&self) -> bool {
         let mut functions = self.frame.class.functions.iter();
-        functions.any(|one| self.context.stack == [Arc::as_ptr(one)] && is_streams_bean(one))
+        functions.any(|function| self.context.stack == [Arc::as_ptr(function)] && is_streams_bean(function))
     }
 
     /// Evaluates `new StreamsConfig(map)` like the constructor of the class that later replaced it.

@@ -30,6 +30,7 @@ impl Machine<'_> {
         if let Some(configuration) = self.eval_library_struct(name, fields, at) {
             return configuration;
         }
+
         let class = self.resolver.resolve_class(&self.frame.class, name);
         let is_keyed = |fields: &[Operand]| fields.iter().all(|field| field.passing != Passing::Positional);
         if class.is_none() && !fields.is_some_and(is_keyed) {
@@ -37,6 +38,7 @@ impl Machine<'_> {
                 fields.iter().copied().flatten().map(|field| field.value.clone()).collect();
             return self.escape_to_unknown(&values, at);
         }
+
         let object = self.new_struct(class.as_ref(), true);
         for (index, field) in fields.unwrap_or_default().iter().enumerate() {
             let name = match &field.passing {
@@ -59,18 +61,18 @@ impl Machine<'_> {
             class.iter().flat_map(|class| class.fields.iter().map(move |field| (class, field)))
         {
             let type_name = field.declared_type.clone().unwrap_or_default();
+            let is_nullable = type_name.starts_with(['*', '[']) || type_name.starts_with("map[");
             let value = self.with_limits(|machine| match &*type_name {
                 "string" if is_zero => SymbolicValue::text(""),
                 "bool" if is_zero => SymbolicValue::Boolean(false),
                 "int" if is_zero => SymbolicValue::Number(0, Width::Int),
-                _ if is_zero && (type_name.starts_with(['*', '[']) || type_name.starts_with("map[")) => {
-                    SymbolicValue::Null
-                }
+                _ if is_zero && is_nullable => SymbolicValue::Null,
                 _ => match machine.resolver.resolve_class(class, &type_name) {
                     Some(inner) => SymbolicValue::Struct(machine.new_struct(Some(&inner), is_zero)),
                     None => machine.unknown(),
                 },
             });
+
             let is_number = matches!(runtime_type_from_name(&type_name), Some(RuntimeType::Other(_)))
                 && type_name.starts_with(char::is_lowercase)
                 && !type_name.contains('.');
@@ -78,6 +80,7 @@ impl Machine<'_> {
             let value = self.convert(&value, declared_type.as_ref());
             fields.push((field.name.clone(), self.new_cell(value, declared_type)));
         }
+
         self.heap.structs.push(Struct { class: class.cloned(), fields, has_escaped: false, part_of: None });
         self.heap.structs.len() - 1
     }
@@ -124,8 +127,8 @@ impl Machine<'_> {
     pub(super) fn may_be_struct(&self, value: &SymbolicValue) -> bool {
         !self.heap.structs.is_empty()
             && match value {
-                SymbolicValue::Choice(all) => {
-                    all.iter().any(|(_, one)| matches!(one, SymbolicValue::Struct(_)))
+                SymbolicValue::Choice(cases) => {
+                    cases.iter().any(|(_, case)| matches!(case, SymbolicValue::Struct(_)))
                 }
                 _ => matches!(value, SymbolicValue::Struct(_)),
             }
@@ -208,12 +211,12 @@ impl Machine<'_> {
         if self.dialect().name != "go" || !may_change_receiver(member) {
             return value;
         }
-        let is_scalar = |(_, one): &(_, SymbolicValue)| {
-            matches!(one, SymbolicValue::Number(..) | SymbolicValue::Text(_) | SymbolicValue::Boolean(_))
+
+        let is_scalar = |(_, case): &(_, SymbolicValue)| {
+            matches!(case, SymbolicValue::Number(..) | SymbolicValue::Text(_) | SymbolicValue::Boolean(_))
         };
-        if self.alternatives(&value).iter().any(is_scalar) && self.is_variable(place)
-            || self.is_key_field(place)
-        {
+        let is_scalar_variable = self.alternatives(&value).iter().any(is_scalar) && self.is_variable(place);
+        if is_scalar_variable || self.is_key_field(place) {
             let unknown = Operand::non_literal(self.unknown(), &self.locate(place.span));
             self.assign(place, &unknown);
         }
@@ -255,14 +258,14 @@ impl Machine<'_> {
     /// Returns the struct that `owner` is or points to, followed by its embedded structs, the shallowest
     /// first.
     pub(super) fn struct_and_embedded(&mut self, owner: &SymbolicValue) -> Vec<usize> {
-        let mut found = Vec::new();
+        let mut objects = Vec::new();
         let mut level = vec![owner.clone()];
         for _ in 0..MAX_EMBEDDING {
             for value in std::mem::take(&mut level) {
                 let value = if let SymbolicValue::Pointer(cell) = value { self.load(cell) } else { value };
                 // An unknown embedded value may shadow more deeply embedded members.
-                let SymbolicValue::Struct(object) = value else { return found };
-                found.push(object);
+                let SymbolicValue::Struct(object) = value else { return objects };
+                objects.push(object);
                 let Struct { class, fields, .. } = self.heap.structs[object].clone();
                 let is_embedded =
                     |name: &Name| class.as_ref().is_some_and(|class| class.parents.contains(name));
@@ -271,7 +274,7 @@ impl Machine<'_> {
                 );
             }
         }
-        found
+        objects
     }
 
     /// Returns the cell of `owner.name`, if that is a field of a struct.
@@ -281,7 +284,7 @@ impl Machine<'_> {
         }
         let objects = self.struct_and_embedded(owner);
         let mut fields = objects.iter().flat_map(|object| &self.heap.structs[*object].fields);
-        if let Some((_, cell)) = fields.find(|(known, _)| known == name) {
+        if let Some((_, cell)) = fields.find(|(field, _)| field == name) {
             return Some(*cell);
         }
         let object = objects.first().copied().filter(|object| self.heap.structs[*object].class.is_none())?;
@@ -302,6 +305,7 @@ impl Machine<'_> {
                 let function = self.load(*cell);
                 return self.call_value(&function, call);
             }
+
             let package = self.resolver.package_of(&class.unit);
             let name = qualify(&class.name, call.name);
             if let Global::Member(file, _) = self.resolver.resolve_member(&Global::External(package), &name)
@@ -317,9 +321,11 @@ impl Machine<'_> {
                 );
             }
         }
+
         if let Some(result) = self.call_configuration_method(receiver, call) {
             return result;
         }
+
         let target = self.dereference(receiver);
         self.map_alternatives(&target, |machine, target| match target {
             SymbolicValue::Map(_) | SymbolicValue::Unknown(_) if matches!(&**call.name, "SetKey" | "put") => {

@@ -92,7 +92,7 @@ impl Machine<'_> {
         // Only a slice of options is evaluated as a map.
         let is_options = contains_map(self, slice)
             || items.iter().any(|item| {
-                self.is_options(&item.value) || item.passing == Passing::Spread && contains_map(self, item)
+                self.is_options(&item.value) || (item.passing == Passing::Spread && contains_map(self, item))
             });
         is_options
             .then(|| SymbolicValue::Map(self.collect_options(&[std::slice::from_ref(slice), items].concat())))

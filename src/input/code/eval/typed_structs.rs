@@ -25,7 +25,8 @@ fn location_field_name(name: &str) -> Name {
 }
 
 fn is_for_role(key: KeyId, role: Role) -> bool {
-    role.client().is_some_and(|client| key.definitions(client).iter().any(|one| one.is_used_by(client)))
+    role.client()
+        .is_some_and(|client| key.definitions(client).iter().any(|definition| definition.is_used_by(client)))
 }
 
 impl Machine<'_> {
@@ -40,7 +41,11 @@ impl Machine<'_> {
         let (library, name) = self.dialect().typed_library(&path)?;
         let target = find_client_target(&self.frame.class.unit, &path);
         let is_keyed = fields.into_iter().flatten().all(|field| field.passing != Passing::Positional);
-        (is_keyed && (target.is_some() || library.configurations.contains(&name))).then_some(())?;
+        let is_configuration = target.is_some() || library.configurations.contains(&name);
+        if !is_keyed || !is_configuration {
+            return None;
+        }
+
         let object = self.new_configuration(library);
         let client = target.map(|target| StructClient {
             assignments: self.context.assignments.clone(),
@@ -51,6 +56,7 @@ impl Machine<'_> {
             initial_field_count: self.heap.structs[object].fields.len(),
         });
         self.heap.configurations.last_mut()?.client = client;
+
         let owner = SymbolicValue::Struct(object);
         for field in fields.into_iter().flatten() {
             let Passing::Keyword(name, span) = &field.passing else { continue };
@@ -72,7 +78,7 @@ impl Machine<'_> {
         let mut fields: Vec<(Name, usize)> = Vec::new();
         for rest in library.keys().filter_map(|key| key.name().strip_prefix(prefix)) {
             match rest.split_once('.') {
-                Some((name, _)) if fields.iter().any(|(known, _)| **known == *name) => {}
+                Some((name, _)) if fields.iter().any(|(field, _)| **field == *name) => {}
                 Some((name, _)) => {
                     let part =
                         SymbolicValue::Struct(self.new_config_struct(library, &format!("{prefix}{name}.")));
@@ -111,7 +117,7 @@ impl Machine<'_> {
     }
 
     fn direct_field_cell(&self, object: usize, name: &str) -> Option<usize> {
-        self.heap.structs[object].fields.iter().find(|(known, _)| **known == *name).map(|(_, cell)| *cell)
+        self.heap.structs[object].fields.iter().find(|(field, _)| **field == *name).map(|(_, cell)| *cell)
     }
 
     /// Whether an expression refers to a configuration field that is a tracked key, regardless of whether it
@@ -141,12 +147,14 @@ impl Machine<'_> {
         if let Some(client) = &mut self.heap.configurations[index].client {
             client.object = object;
         }
+
         let Some(cell) = self.direct_field_cell(object, &location_field_name(name)) else { return };
         let parts = [at, &value.location].map(|at| Operand::non_literal(SymbolicValue::Null, at));
         let place = parts[0].write_location(&parts[1]);
         self.store(cell, &SymbolicValue::Pair(parts.into()));
         let configuration = &mut self.heap.configurations[index];
         configuration.writes.push(at.clone());
+
         let Some(key) = KeyId::named_in(configuration.library.family, &format!("{prefix}{name}")) else {
             return;
         };
@@ -164,10 +172,9 @@ impl Machine<'_> {
             if is_for_role(key, construction.builder.target.role)
                 && self.guards.overlap(construction.path, self.path)
             {
-                construction
-                    .clients
-                    .iter_mut()
-                    .for_each(|client| client.steps.push(ConfigStep::Set(write.clone())));
+                for client in &mut construction.clients {
+                    client.steps.push(ConfigStep::Set(write.clone()));
+                }
             }
         }
     }
@@ -182,13 +189,13 @@ impl Machine<'_> {
             let map = self.collect_options(call.operands);
             return self.build_go_client(map, target, call.location, &[]);
         }
+
         let map = self.new_map();
-        let mut configurations = Vec::new();
-        let Some((argument, others)) =
-            call.operands.split_last().filter(|_| target.configuration == Configuration::Fields)
-        else {
+        let (Configuration::Fields, [others @ .., argument]) = (target.configuration, call.operands) else {
             return self.escape_to_unknown(&call.values(), call.location);
         };
+
+        let mut configurations = Vec::new();
         self.map_alternatives(&argument.value, |machine, value| {
             match machine.configuration_of(value) {
                 Some((configuration, object)) => {
@@ -209,6 +216,7 @@ impl Machine<'_> {
             }
             SymbolicValue::Null
         });
+
         for (key, value) in target.supplied.iter().zip(others.iter().rev()) {
             let place = WritePlace {
                 is_value_literal: false,
@@ -217,6 +225,7 @@ impl Machine<'_> {
             };
             self.write_go_value(map, key, &value.value, &place);
         }
+
         let client = self.build_go_client(map, target, call.location, &configurations);
         // Further clients are made from an admin client, with its configuration.
         if target.role == Role::Admin && !configurations.is_empty() { argument.value.clone() } else { client }
@@ -227,6 +236,7 @@ impl Machine<'_> {
         if self.heap.structs[object].has_escaped {
             return self.mark_open(map, OpenReason::Escaped, site);
         }
+
         for key in library.keys() {
             let (parents, name) = key.name().rsplit_once('.').unwrap_or(("", key.name()));
             let mut owner = Some(object);
@@ -235,12 +245,14 @@ impl Machine<'_> {
                     owner.and_then(|owner| self.direct_field_cell(owner, parent)).map(|cell| self.load(cell));
                 owner = if let Some(SymbolicValue::Struct(part)) = part { Some(part) } else { None };
             }
+
             let [value, place] = [name.into(), location_field_name(name)].map(|field: Name| {
                 match owner.and_then(|owner| self.direct_field_cell(owner, &field)) {
                     Some(cell) => self.load(cell),
                     None => self.unknown(),
                 }
             });
+
             self.map_alternatives(&place, |machine, place| {
                 let location = match place {
                     SymbolicValue::Pair(parts) => parts[0].write_location(&parts[1]),
@@ -266,12 +278,17 @@ impl Machine<'_> {
         self.heap.maps[map].builder = Some(self.new_builder(target, site));
         let index = self.output.constructions.len();
         let client = self.build(map);
-        for configuration in
-            configurations.iter().filter(|_| index < self.output.constructions.len()).collect::<Vec<_>>()
-        {
+        let is_recorded = index < self.output.constructions.len();
+        if !is_recorded {
+            return client;
+        }
+
+        for configuration in configurations {
             let TypedConfiguration { writes, retained_by, client, .. } =
                 &mut self.heap.configurations[*configuration];
-            retained_by.extend((target.lifecycle == Lifecycle::Factory || client.is_some()).then_some(index));
+            if target.lifecycle == Lifecycle::Factory || client.is_some() {
+                retained_by.push(index);
+            }
             for client in &mut self.output.constructions[index].clients {
                 client.inputs = client.inputs.iter().chain(&*writes).cloned().collect();
             }
@@ -320,6 +337,7 @@ impl Machine<'_> {
         if writes.is_empty() && self.heap.structs[object].fields.len() == initial_field_count {
             return;
         }
+
         client.pending = self.guards.and(pending, !self.path);
         let outer = std::mem::replace(&mut self.context.assignments, assignments);
         self.run_if(pending, |machine| {

@@ -52,9 +52,9 @@ fn find_writers(resolver: &Resolver<'_>, owner: &ClassRef, name: &Name) -> Optio
     let bean = Field { name: name.clone(), ..Field::default() };
     let field = owner.field(name).unwrap_or(&bean);
     let is_annotated = |names| {
-        field.modifiers.annotation(names).is_some()
-            || !field.modifiers.is_static
-                && owner.enclosing_classes().any(|class| class.modifiers.annotation(names).is_some())
+        let is_on_class =
+            || owner.enclosing_classes().any(|class| class.modifiers.annotation(names).is_some());
+        field.modifiers.annotation(names).is_some() || (!field.modifiers.is_static && is_on_class())
     };
     // Go packages outside the build may assign it, and none can import `main`.
     let is_exported = owner.unit.dialect.name == "go"
@@ -63,6 +63,7 @@ fn find_writers(resolver: &Resolver<'_>, owner: &ClassRef, name: &Name) -> Optio
     if is_annotated(GENERATORS) || is_exported {
         return None;
     }
+
     let mut units = vec![owner.unit.clone()];
     // The classes in which a field of the same name is the same field.
     let mut family = Vec::new();
@@ -70,12 +71,16 @@ fn find_writers(resolver: &Resolver<'_>, owner: &ClassRef, name: &Name) -> Optio
         units.extend(resolver.files_using(owner, Some(name))?);
         for class in resolver.subclasses(owner)?.iter().chain([owner]) {
             units.push(class.unit.clone());
-            family.extend(resolver.lineage(class).iter().filter(|_| owner.unit.dialect.is_python()).cloned());
+            let lineage = resolver.lineage(class);
+            if owner.unit.dialect.is_python() {
+                family.extend(lineage.iter().cloned());
+            }
         }
         units.extend(family.iter().map(|class| class.unit.clone()));
         units.sort_by(|a, b| a.source.name().cmp(b.source.name()));
         units.dedup_by(|a, b| Arc::ptr_eq(a, b));
     }
+
     let mut writers = vec![Writer { mutates: is_annotated(&["Getter"]), ..Writer::default() }];
     for class in units.iter().flat_map(ClassRef::all_in_unit) {
         let is_shadowed = class != *owner && class.field(name).is_some() && !family.contains(&class);
@@ -100,14 +105,20 @@ fn writers_in_class(class: &ClassRef, owner: &ClassRef, field: &Field, is_shadow
         },
         writer: Writer::default(),
     };
-    let constructs = !is_declaring_class || field.modifiers.is_static;
-    let functions = class.functions.iter().chain(class.constructors.iter().filter(|_| constructs));
+
+    // The initialization of the field by its own class does not count as a write.
+    let counts_construction = !is_declaring_class || field.modifiers.is_static;
+    let constructors = if counts_construction { &class.constructors[..] } else { &[] };
+    let initializer = if counts_construction { &class.initializer[..] } else { &[] };
+    let static_initializer = if is_declaring_class { &[] } else { &class.static_initializer[..] };
+
+    let functions = class.functions.iter().chain(constructors);
     let mut writers: Vec<Writer> = functions.map(|function| scan.scan_function(function)).collect();
+
     let mut rest = scan;
-    let initializers = class.initializer.iter().filter(|_| constructs);
-    initializers
-        .chain(class.static_initializer.iter().filter(|_| !is_declaring_class))
-        .for_each(|code| rest.visit(code));
+    for code in initializer.iter().chain(static_initializer) {
+        rest.visit(code);
+    }
     writers.push(rest.writer);
     writers
 }
@@ -148,15 +159,20 @@ impl WriterScan<'_> {
         if !function.expressions().flat_map(Expr::descendants).any(mentions_field) {
             return self.writer;
         }
+
         let declares = |part: &Expr| matches!(&part.kind, ExprKind::Let(name, _) if name == self.name);
         self.has_local = function.parameters.iter().any(|parameter| parameter.name == *self.name)
             || function.expressions().flat_map(Expr::descendants).any(declares);
+
         // Other callers may pass other arguments to a setter.
         let is_setter = !function.modifiers.is_private
             && !function.parameters.is_empty()
             && ["set", "with", "add", "put"].iter().any(|prefix| function.name.starts_with(prefix));
         self.writer.function = (!is_setter).then_some(Arc::as_ptr(function));
-        function.expressions().for_each(|code| self.visit(code));
+        for code in function.expressions() {
+            self.visit(code);
+        }
+
         // Any caller may mutate the object that a getter returns.
         let mut results = function
             .expressions()
@@ -209,6 +225,7 @@ impl WriterScan<'_> {
             self.writer = Writer::UNKNOWN;
         }
         self.writer.mutates |= self.is_field(expr);
+
         let only_reads = match &expr.kind {
             ExprKind::Assign(place, value) if self.is_field(place) => {
                 self.writer.assigns = true;
@@ -229,6 +246,7 @@ impl WriterScan<'_> {
             ExprKind::Binary(..) | ExprKind::Template(_) | ExprKind::Map(_) | ExprKind::Loop(..) => true,
             _ => false,
         };
+
         expr.for_each_child(&mut |child| {
             if !(only_reads && self.is_field(child)) {
                 self.visit(child);

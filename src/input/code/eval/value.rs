@@ -184,6 +184,7 @@ pub(super) fn runtime_type_from_name(declared: &str) -> Option<RuntimeType> {
         "char",
     ];
     const PLUGINS: &[&str] = &["erializer", "Serde", "Partitioner", "Assignor", "Interceptor"];
+
     Some(match simple_name(declared) {
         "String" => RuntimeType::String,
         "boolean" | "Boolean" => RuntimeType::Boolean,

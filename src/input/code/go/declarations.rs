@@ -18,15 +18,18 @@ pub(super) fn lower_file(lowering: &mut Lowering<'_>, root: Node<'_>) -> ClassDe
             is_final: node.kind() == "const_declaration",
             ..Modifiers::default()
         };
+
         match node.kind() {
             "package_clause" => lowering.package = lowering.name(node.named_child(0).unwrap_or(node)),
-            "import_declaration" => declaration_specs(node).for_each(|spec| lower_import(lowering, spec)),
+            "import_declaration" => {
+                for spec in declaration_specs(node) {
+                    lower_import(lowering, spec);
+                }
+            }
             "const_declaration" | "var_declaration" => {
                 for (name, value) in lower_variables(lowering, node) {
-                    top.add_field(
-                        Field { name, modifiers: modifiers.clone(), ..Field::default() },
-                        Some(value),
-                    );
+                    let field = Field { name, modifiers: modifiers.clone(), ..Field::default() };
+                    top.add_field(field, Some(value));
                 }
             }
             "type_declaration" => {
@@ -51,6 +54,7 @@ fn lower_struct(lowering: &Lowering<'_>, spec: Node<'_>) -> Option<ClassDef> {
         let mut type_name = lowering.field_text(declaration, "type")?;
         let mut names: Vec<Name> =
             children_in_field(declaration, "name").into_iter().map(|name| lowering.name(name)).collect();
+        // An embedded field is named after its type.
         if names.is_empty() {
             names.push(simple_name(&type_name).into());
             class.parents.extend(names.clone());
@@ -58,6 +62,7 @@ fn lower_struct(lowering: &Lowering<'_>, spec: Node<'_>) -> Option<ClassDef> {
                 type_name = format!("*{type_name}").into();
             }
         }
+
         let field = |name| Field { name, declared_type: Some(type_name.clone()), ..Field::default() };
         class.fields.extend(names.into_iter().map(field));
     }
@@ -91,15 +96,23 @@ fn lower_import(lowering: &mut Lowering<'_>, spec: Node<'_>) {
 pub(super) fn lower_variables(lowering: &mut Lowering<'_>, node: Node<'_>) -> Vec<(Name, Expr)> {
     let mut variables = Vec::new();
     for spec in declaration_specs(node) {
-        let mut values = spec.child_by_field_name("value").map(children).unwrap_or_default().into_iter();
+        let value_list = spec.child_by_field_name("value");
+        let mut values = value_list.map(children).unwrap_or_default().into_iter();
         for name in children_in_field(spec, "name") {
-            let zero =
-                lowering.field_text(spec, "type").filter(|_| spec.child_by_field_name("value").is_none());
-            let zero = zero.map_or(Expr::unknown(span(name)), |zero| {
-                let is_options = is_option_slice(lowering, &zero);
-                if is_options { ExprKind::Map(Vec::new()) } else { ExprKind::Struct(zero, None) }
-                    .at(span(name))
-            });
+            // A declaration without values gives each variable the zero value of its type.
+            let zero = match lowering.field_text(spec, "type") {
+                Some(type_name) if value_list.is_none() => {
+                    let is_options = is_option_slice(lowering, &type_name);
+                    let kind = if is_options {
+                        ExprKind::Map(Vec::new())
+                    } else {
+                        ExprKind::Struct(type_name, None)
+                    };
+                    kind.at(span(name))
+                }
+                _ => Expr::unknown(span(name)),
+            };
+
             let value = values.next().map_or(zero, |value| lowering.lower(value));
             variables.push((lowering.name(name), value.cast(declared_type(lowering, spec))));
         }
@@ -135,6 +148,7 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Fun
     // A method is a function named `Type.method`, so that a call without a receiver does not find it.
     let name = qualify(owner.as_deref().unwrap_or_default(), &name);
     let mut function = Function { name, receiver: owner, ..Function::default() };
+
     for parameter in list("parameters") {
         for name in children_in_field(parameter, "name").into_iter().map(|name| lowering.name(name)) {
             if parameter.kind() == "variadic_parameter_declaration" {
@@ -148,7 +162,9 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Fun
             }
         }
     }
-    let results = list("result").into_iter().flat_map(|one| children_in_field(one, "name"));
+
+    // The body starts by declaring the named results and the receiver.
+    let results = list("result").into_iter().flat_map(|result| children_in_field(result, "name"));
     let results: Vec<Name> = results.map(|name| lowering.name(name)).collect();
     let mut body: Vec<Expr> = results.iter().map(|name| Expr::unknown(at).bind(name.clone())).collect();
     // The receiver is always passed as a pointer.
@@ -161,6 +177,7 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Fun
     body.extend(
         receiver.and_then(|receiver| lowering.field_text(receiver, "name")).map(|name| this.bind(name)),
     );
+
     body.extend(lowering.lower_child(node, "body"));
     let mut body = ExprKind::Block(body).at(at);
     if results.first().is_some_and(|result| is_captured(&body, result)) {

@@ -66,6 +66,7 @@ fn lower_struct_literal(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<E
     let name = node
         .child_by_field_name("type")
         .filter(|name| matches!(name.kind(), "type_identifier" | "qualified_type"))?;
+
     let mut passings = Vec::new();
     let elements = children(node.child_by_field_name("body")?);
     for element in &elements {
@@ -77,6 +78,7 @@ fn lower_struct_literal(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<E
             None => Passing::Positional,
         });
     }
+
     let fields = passings.into_iter().zip(lowering.lower_all(&elements));
     let fields = fields.map(|(passing, value)| CallArgument { passing, value }).collect();
     Some(ExprKind::Struct(lowering.name(name), Some(fields)).at(span(node)))
@@ -84,7 +86,7 @@ fn lower_struct_literal(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<E
 
 fn is_map(lowering: &Lowering<'_>, type_node: Node<'_>) -> bool {
     let name = lowering.text(type_node);
-    type_node.kind() == "map_type" || name.ends_with("ConfigMap") && !name.starts_with('[')
+    type_node.kind() == "map_type" || (name.ends_with("ConfigMap") && !name.starts_with('['))
 }
 
 fn lower_unary(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {

@@ -1,4 +1,7 @@
 //! The Go front end: confluent-kafka-go, and the clients that are written in Go.
+//!
+//! A file's syntax tree goes in, and its IR comes out. Read `lower_file` in `declarations.rs` first.
+//! This file describes the constructors of confluent-kafka-go. Each of the other libraries has its own file.
 
 mod declarations;
 mod expressions;
@@ -37,13 +40,13 @@ pub(super) static FRONT_END: FrontEnd = FrontEnd {
 const LIBRARIES: &[&[ClientTarget]] = &[CONFLUENT, sarama::TARGETS, kafka_go::TARGETS, franz_go::TARGETS];
 
 static TARGETS: [ClientTarget; target_count(LIBRARIES)] = {
-    let mut all = [CONFLUENT[0]; target_count(LIBRARIES)];
+    let mut targets = [CONFLUENT[0]; target_count(LIBRARIES)];
     let mut index = 0;
-    while index < all.len() {
-        all[index] = nth_target(LIBRARIES, index);
+    while index < targets.len() {
+        targets[index] = nth_target(LIBRARIES, index);
         index += 1;
     }
-    all
+    targets
 };
 
 const fn target_count(libraries: &[&[ClientTarget]]) -> usize {

@@ -16,12 +16,8 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
     let at = span(node);
     let body = match node.kind() {
         "block" | "statement_list" => {
-            return Some(
-                ExprKind::Block(
-                    children(node).into_iter().flat_map(|child| lower_in_scope(lowering, child)).collect(),
-                )
-                .at(at),
-            );
+            let statements = children(node).into_iter().flat_map(|child| lower_in_scope(lowering, child));
+            return Some(ExprKind::Block(statements.collect()).at(at));
         }
         "expression_statement" => lowering.lower(children(node).pop()?),
         "labeled_statement" => {
@@ -34,12 +30,13 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
         "func_literal" => ExprKind::Lambda(Arc::new(lower_function(lowering, node))).at(at),
         "assignment_statement" => lower_assignment(lowering, node)?,
         "inc_statement" | "dec_statement" => lowering.lower(children(node).pop()?).unary("++", at),
+
+        // Control flow.
         "return_statement" => lower_return(lowering, node),
-        "break_statement" => ExprKind::Exit(
-            children(node).pop().map_or(BREAK.into(), |label| lowering.name(label)),
-            Expr::null(at).into(),
-        )
-        .at(at),
+        "break_statement" => {
+            let label = children(node).pop().map_or(BREAK.into(), |label| lowering.name(label));
+            ExprKind::Exit(label, Expr::null(at).into()).at(at)
+        }
         "continue_statement" => ExprKind::Exit(CONTINUE.into(), Expr::null(at).into()).at(at),
         "if_statement" => {
             let otherwise = lowering.lower_optional(node.child_by_field_name("alternative"), node);
@@ -63,8 +60,10 @@ fn with_initializer(lowering: &mut Lowering<'_>, node: Node<'_>, body: Expr) -> 
 
 /// Lowers a statement into the enclosing block, where its variables must stay visible.
 fn lower_in_scope(lowering: &mut Lowering<'_>, node: Node<'_>) -> Vec<Expr> {
+    if node.has_error() {
+        return vec![lowering.lower(node)];
+    }
     match node.kind() {
-        _ if node.has_error() => vec![lowering.lower(node)],
         "var_declaration" | "const_declaration" => {
             lower_variables(lowering, node).into_iter().map(|(name, value)| value.bind(name)).collect()
         }
@@ -106,13 +105,17 @@ fn lower_assignment(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr>
         if &*operator != "=" {
             value = lowering.lower(target).binary(operator.trim_end_matches('='), value);
         }
+        if lowering.text(target) == "_" {
+            steps.push(value);
+            continue;
+        }
+
         steps.push(match target.kind() {
-            _ if lowering.text(target) == "_" => value,
-            "index_expression" => lowering.lower_child(target, "operand")?.method_call(
-                "put",
-                vec![lowering.lower_child(target, "index")?, value],
-                at,
-            ),
+            "index_expression" => {
+                let map = lowering.lower_child(target, "operand")?;
+                let key = lowering.lower_child(target, "index")?;
+                map.method_call("put", vec![key, value], at)
+            }
             "identifier" | "selector_expression" | "unary_expression" => {
                 ExprKind::Assign(lowering.lower(target).into(), value.into()).at(at)
             }
@@ -157,6 +160,7 @@ fn returns_error(lowering: &Lowering<'_>, statement: Node<'_>) -> bool {
 fn lower_switch(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let at = span(node);
     let subject = lowering.lower_child(node, "value");
+
     let mut arms = Vec::new();
     let mut otherwise = Expr::null(at);
     for case in children(node).into_iter().filter(|case| case.kind().ends_with("_case")) {
@@ -164,17 +168,21 @@ fn lower_switch(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
         if statements.is_some_and(|list| child(list, "fallthrough_statement").is_some()) {
             return None;
         }
+
         let body = lowering.lower_optional(statements, case);
         let test = |value: Expr| {
             if subject.is_some() { Expr::path(TEMP_VARIABLE, at).binary("==", value) } else { value }
         };
         match case.child_by_field_name("value") {
-            Some(values) => arms
-                .push((Expr::any_of(lowering.lower_all(&children(values)).into_iter().map(test), at), body)),
+            Some(values) => {
+                let tests = lowering.lower_all(&children(values)).into_iter().map(test);
+                arms.push((Expr::any_of(tests, at), body));
+            }
             None if case.kind() == "default_case" => otherwise = body,
             None => arms.push((Expr::unknown(children(case).into_iter().next().map_or(at, span)), body)),
         }
     }
+
     let alias = lowering.field_text(node, "alias").map(|alias| Expr::unknown(at).bind(alias));
     let steps = subject.map(|subject| subject.bind(TEMP_VARIABLE)).into_iter().chain(alias);
     Some(ExprKind::Block(steps.chain([Expr::first_match(arms, otherwise).labeled(BREAK)]).collect()).at(at))

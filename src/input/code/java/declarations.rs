@@ -70,6 +70,8 @@ pub(super) fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) ->
         let types = children(child(clause, "type_list").unwrap_or(clause));
         class.parents.extend(types.into_iter().map(|parent| cx.type_name(parent)));
     }
+
+    // A record's components are its fields and the parameters of its constructor.
     if let Some(components) = node.child_by_field_name("parameters") {
         let mut components = lower_parameters(cx, components);
         for component in &mut components {
@@ -78,11 +80,13 @@ pub(super) fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) ->
         class.add_primary_constructor(components, Vec::new(), span(node));
     }
     lower_members(cx, node.child_by_field_name("body")?, &mut class);
+
     if node.kind() == "class_declaration" && cx.imports.iter().any(|import| import.path.starts_with("lombok"))
     {
         // Lombok only completes a builder class that the source already declares.
         let builder = lombok::generate(&mut class, span(node.child_by_field_name("name")?));
-        let builder = builder.filter(|builder| cx.classes.iter().all(|known| known.name != builder.name));
+        let builder =
+            builder.filter(|builder| cx.classes.iter().all(|declared| declared.name != builder.name));
         cx.classes.extend(builder);
     }
     Some(class)
@@ -94,6 +98,7 @@ fn lower_fields(cx: &mut Lowering<'_>, node: Node<'_>, class: &mut ClassDef) -> 
         modifiers.is_static = true;
         modifiers.is_final = true;
     }
+
     for declarator in children_in_field(node, "declarator") {
         let name = cx.field_text(declarator, "name")?;
         let declared_type = variable_type(cx, node, declarator);
@@ -178,13 +183,16 @@ fn lower_annotation(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Annotation>
 /// Lowers the value of an annotation's member. A nested annotation becomes a call, as in Kotlin.
 fn lower_annotation_value(cx: &mut Lowering<'_>, node: Node<'_>) -> Expr {
     const MAX_LENGTH: usize = 2048;
+    // The length bounds the recursion.
+    if node.byte_range().len() > MAX_LENGTH {
+        return cx.lower(node);
+    }
+
     let at = span(node);
     match node.kind() {
-        // The length bounds the recursion.
-        _ if node.byte_range().len() > MAX_LENGTH => cx.lower(node),
         "element_value_array_initializer" => {
-            ExprKind::List(children(node).into_iter().map(|item| lower_annotation_value(cx, item)).collect())
-                .at(at)
+            let elements = children(node).into_iter().map(|element| lower_annotation_value(cx, element));
+            ExprKind::List(elements.collect()).at(at)
         }
         "annotation" => lower_annotation(cx, node).map_or(Expr::unknown(at), |nested| {
             ExprKind::Call(Expr::path(&nested.name, at).into(), nested.arguments).at(at)

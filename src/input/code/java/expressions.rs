@@ -12,6 +12,7 @@ use crate::{
 pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let at = span(node);
     let kind = match node.kind() {
+        // Names and literals.
         "identifier" => ExprKind::Name(cx.name(node)),
         "this" => ExprKind::This,
         "super" => ExprKind::Super,
@@ -21,6 +22,8 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
         "character_literal" => ExprKind::Cast("char".into(), Expr::unknown(at).into()),
         "class_literal" => ExprKind::ClassOf(cx.type_name(*children(node).first()?)),
         kind if kind.ends_with("_literal") => return Some(number_literal(&cx.text(node), at)),
+
+        // Members and calls.
         "field_access" => {
             ExprKind::Member(cx.lower_child(node, "object")?.into(), cx.field_text(node, "field")?)
         }
@@ -29,6 +32,8 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
             ExprKind::Call(cx.lower_child(node, "constructor")?.into(), lower_arguments(cx, node)?)
         }
         "object_creation_expression" => return lower_new(cx, node),
+
+        // Operators and lambdas.
         "assignment_expression" => lower_assignment(cx, node)?,
         "binary_expression" => return lower_binary(cx, node),
         "unary_expression" => {
@@ -42,6 +47,8 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
         "lambda_expression" => return lower_lambda(cx, node),
         "method_reference" => return lower_method_reference(cx, node),
         "instanceof_expression" => ExprKind::Opaque(vec![cx.lower_child(node, "left")?]),
+
+        // Arrays.
         "array_access" => {
             cx.lower_child(node, "array")?.method_call("[]", vec![cx.lower_child(node, "index")?], at).kind
         }

@@ -17,32 +17,35 @@ pub(super) fn generate(class: &mut ClassDef, at: Span) -> Option<ClassDef> {
         && !has(&["AllArgsConstructor", "NoArgsConstructor", "RequiredArgsConstructor"]);
     let is_set = |field: &Field| field.default.is_some() || initializer_index(class, field).is_some();
     let is_final = |field: &Field| field.modifiers.is_final || has(&["Value"]);
-    let mut all: Vec<Field> = class.fields.clone();
-    all.retain(|field| {
+
+    let mut assignable: Vec<Field> = class.fields.clone();
+    assignable.retain(|field| {
         !field.modifiers.is_static && (!is_final(field) || !is_set(field) || has_builder_default(field))
     });
-    let mut required = all.clone();
+    let mut required = assignable.clone();
     required.retain(|field| {
         !is_set(field) && (is_final(field) || field.modifiers.annotation(&["NonNull"]).is_some())
     });
 
+    // `@Builder`, `@Value` and `@Data` imply a constructor only if the class has no other.
+    let implies_all_args = is_plain && has(&["Builder", "Value"]);
+    let implies_required_args = is_plain && has(&["Data"]) && !has(&["Builder"]);
     let lists = [
-        (has(&["AllArgsConstructor"]) || is_plain && has(&["Builder", "Value"]), &all[..]),
-        (has(&["RequiredArgsConstructor"]) || is_plain && has(&["Data"]) && !has(&["Builder"]), &required),
+        (has(&["AllArgsConstructor"]) || implies_all_args, &assignable[..]),
+        (has(&["RequiredArgsConstructor"]) || implies_required_args, &required),
         (has(&["NoArgsConstructor"]), &[]),
     ];
-    class.constructors.extend(
-        lists
-            .iter()
-            .filter(|(is_requested, _)| *is_requested)
-            .map(|(_, fields)| generate_constructor(fields, at)),
-    );
+    for (is_requested, fields) in lists {
+        if is_requested {
+            class.constructors.push(generate_constructor(fields, at));
+        }
+    }
 
     let name = format!("{}Builder", simple_name(&class.name));
     let is_supported = modifiers.annotation(&["Builder"])?.arguments.is_empty()
-        && all.iter().all(|field| field.modifiers.annotation(&["Singular"]).is_none())
+        && assignable.iter().all(|field| field.modifiers.annotation(&["Singular"]).is_none())
         && class.functions.iter().all(|function| &*function.name != "builder");
-    is_supported.then(|| generate_builder(class, &name, &all, at))
+    is_supported.then(|| generate_builder(class, &name, &assignable, at))
 }
 
 fn has_builder_default(field: &Field) -> bool {

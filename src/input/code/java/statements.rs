@@ -39,6 +39,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
         }
         "synchronized_statement" => return cx.lower_child(node, "body"),
         "assert_statement" | ";" => return Some(Expr::null(at)),
+
+        // Branches, loops and `try`.
         "if_statement" | "ternary_expression" => {
             let condition = cx.lower_child(node, "condition")?;
             let then = cx.lower_child(node, "consequence")?;
@@ -51,12 +53,16 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
         "switch_expression" => return lower_switch(cx, node),
         "try_statement" | "try_with_resources_statement" => lower_try(cx, node)?,
         "resource" if child(node, "=").is_some() => return lower_variable(cx, node, node),
+
         "expression_statement" | "parenthesized_expression" | "resource" => return Some(cx.lower(first()?)),
+
+        // Jumps.
         "return_statement" => ExprKind::Exit(RETURN.into(), cx.lower_optional(first(), node).into()),
         "yield_statement" => ExprKind::Exit(YIELD.into(), cx.lower(first()?).into()),
         "break_statement" => ExprKind::Exit(jump_label(cx, BREAK, first()), Expr::null(at).into()),
         "continue_statement" => ExprKind::Exit(jump_label(cx, CONTINUE, first()), Expr::null(at).into()),
         "throw_statement" => ExprKind::Throw,
+
         "class_declaration" => {
             let class = lower_class(cx, node, "")?;
             cx.add_anonymous_class(&class, at);
@@ -104,6 +110,8 @@ fn lower_labeled(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<ExprKind> {
 fn lower_loop(cx: &mut Lowering<'_>, node: Node<'_>, label: Option<Node<'_>>) -> Option<ExprKind> {
     let at = span(node);
     let body = cx.lower_child(node, "body")?.labeled(jump_label(cx, CONTINUE, label));
+
+    // Only an enhanced `for` has a name, that of its variable.
     if let Some(name) = cx.field_text(node, "name") {
         let element = Expr::path(TEMP_VARIABLE, at).cast(variable_type(cx, node, node)).bind(name);
         return Some(ExprKind::Loop(
@@ -112,6 +120,8 @@ fn lower_loop(cx: &mut Lowering<'_>, node: Node<'_>, label: Option<Node<'_>>) ->
             ExprKind::Block(vec![element, body]).at(at).into(),
         ));
     }
+
+    // Any other loop becomes a `while`.
     let mut statements = lower_statements(cx, &children_in_field(node, "init"));
     let mut iteration = vec![body];
     iteration.extend(cx.lower_all(&children_in_field(node, "update")));
@@ -119,8 +129,8 @@ fn lower_loop(cx: &mut Lowering<'_>, node: Node<'_>, label: Option<Node<'_>>) ->
     if node.kind() == "do_statement" {
         iteration.extend(condition.take());
     }
-    statements
-        .push(condition.unwrap_or(Expr::boolean(true, at)).while_loop(ExprKind::Block(iteration).at(at)));
+    let condition = condition.unwrap_or(Expr::boolean(true, at));
+    statements.push(condition.while_loop(ExprKind::Block(iteration).at(at)));
     Some(ExprKind::Block(statements))
 }
 
@@ -130,9 +140,11 @@ fn lower_switch(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let at = span(node);
     let groups = children(node.child_by_field_name("body")?);
     let variable = |name: &str| Expr::path(name, at);
-    let matches = |index: usize| format!("<case {index}>");
+    let case_name = |index: usize| format!("<case {index}>");
     let mut statements =
         vec![cx.lower_child(node, "condition")?.bind(TEMP_VARIABLE), Expr::boolean(false, at).bind(RUNS)];
+
+    // Test all labels first, because `default` matches only if no other label does.
     for (index, group) in groups.iter().enumerate() {
         let labels = children_of_kind(*group, "switch_label").into_iter().flat_map(children);
         let tests: Vec<Expr> = labels
@@ -141,27 +153,25 @@ fn lower_switch(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
                 _ => variable(TEMP_VARIABLE).binary("==", cx.lower(label)),
             })
             .collect();
-        statements.push(Expr::any_of(tests, at).bind(matches(index)));
+        statements.push(Expr::any_of(tests, at).bind(case_name(index)));
     }
-    statements.push(
-        Expr::any_of((0..groups.len()).map(|index| variable(&matches(index))), at)
-            .negated()
-            .bind("<default>"),
-    );
+    let any_match = Expr::any_of((0..groups.len()).map(|index| variable(&case_name(index))), at);
+    statements.push(any_match.negated().bind("<default>"));
+
     for (index, group) in groups.iter().enumerate() {
         let (labels, body): (Vec<_>, Vec<_>) =
             children(*group).into_iter().partition(|part| part.kind() == "switch_label");
         let default = labels.iter().find_map(|label| child(*label, "default")).map(|_| variable("<default>"));
-        statements.push(
-            Expr::any_of([variable(RUNS), variable(&matches(index))].into_iter().chain(default), at)
-                .bind(RUNS),
-        );
+        let conditions = [variable(RUNS), variable(&case_name(index))].into_iter().chain(default);
+        statements.push(Expr::any_of(conditions, at).bind(RUNS));
+
         let mut body = ExprKind::Block(lower_statements(cx, &body)).at(at);
         if group.kind() == "switch_rule" {
             body = ExprKind::Exit(YIELD.into(), body.into()).at(at);
         }
         statements.push(variable(RUNS).if_else(body, Expr::null(at)));
     }
+
     statements.push(Expr::unknown(at));
     Some(ExprKind::Block(statements).at(at).labeled(BREAK).labeled(YIELD))
 }

@@ -76,16 +76,17 @@ fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) -> Option<Cla
         ..ClassDef::default()
     };
     class.modifiers.is_abstract |= child(node, "interface").is_some();
+
     let mut super_arguments = add_parents(cx, node, &mut class).unwrap_or_default();
     if is_object {
-        class.add_statement(
-            true,
-            ExprKind::Call(ExprKind::Super.at(at).into(), std::mem::take(&mut super_arguments)).at(at),
-        );
+        let super_call = ExprKind::Call(ExprKind::Super.at(at).into(), std::mem::take(&mut super_arguments));
+        class.add_statement(true, super_call.at(at));
     }
+
     if let Some(body) = child(node, "class_body").or(child(node, "enum_class_body")) {
         lower_members(cx, body, &mut class, is_object);
     }
+
     let primary = child(node, "primary_constructor").and_then(|primary| child(primary, "class_parameters"));
     if !is_object && (primary.is_some() || class.constructors.is_empty()) {
         let parameters = primary
@@ -157,6 +158,8 @@ fn lower_property(
         ..lower_variable(cx, child(node, "variable_declaration")?)?
     };
     let at = span(node);
+
+    // A property with accessors becomes functions instead of a field.
     let getter = child(node, "getter").and_then(|getter| lower_body(cx, getter));
     let setter = child(node, "setter")
         .and_then(|setter| Some((child(setter, "identifier")?, lower_body(cx, setter)?)));
@@ -165,22 +168,22 @@ fn lower_property(
         let with_field = |body| Some(ExprKind::Block(vec![Expr::unknown(at).bind("field"), body]).at(at));
         let Field { name, modifiers, declared_type: return_type, .. } = field;
         let function = Function { modifiers, receiver: receiver_type(cx, node), ..Function::default() };
-        class.functions.extend(setter.map(|(parameter, body)| {
-            Arc::new(Function {
+        if let Some((parameter, body)) = setter {
+            class.functions.push(Arc::new(Function {
                 name: accessor_name("set", &name),
                 parameters: vec![Field { name: cx.name(parameter), ..Field::default() }],
                 body: with_field(body),
                 ..function.clone()
-            })
-        }));
+            }));
+        }
         let body = with_field(getter.unwrap_or(Expr::unknown(at)));
         class.functions.push(Arc::new(Function { name, return_type, body, ..function }));
-        class.add_statement(
-            is_static,
-            ExprKind::Opaque(vec![cx.lower_optional(child_after(node, "="), node)]).at(at),
-        );
+
+        let initial_value = cx.lower_optional(child_after(node, "="), node);
+        class.add_statement(is_static, ExprKind::Opaque(vec![initial_value]).at(at));
         return Some(());
     }
+
     field.modifiers.is_final = child(node, "val").is_some();
     field.default = lower_delegate(cx, node);
     let value = child_after(node, "=").map(|value| cx.lower(value));
@@ -231,20 +234,22 @@ fn lower_constructor(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> 
 /// parameter.
 fn lower_signature(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Function> {
     let mut function = Function::default();
-    let mut before = None;
+    let mut pending_modifiers = None;
     for part in children(child(node, "function_value_parameters")?) {
         match part.kind() {
-            "parameter_modifiers" => before = Some(part),
-            "parameter" if before.take_if(|list| has_keyword(cx, *list, "vararg")).is_some() => {
+            "parameter_modifiers" => pending_modifiers = Some(part),
+            "parameter" if pending_modifiers.take_if(|list| has_keyword(cx, *list, "vararg")).is_some() => {
                 function.rest = Some(lower_variable(cx, part)?.name);
             }
             "parameter" => {
-                let annotations = before.take().map(|list| lower_annotations(cx, list)).unwrap_or_default();
+                let annotations =
+                    pending_modifiers.take().map(|list| lower_annotations(cx, list)).unwrap_or_default();
                 function.parameters.push(Field {
                     modifiers: Modifiers { annotations, ..Modifiers::default() },
                     ..lower_variable(cx, part)?
                 });
             }
+            // Any other node is the default of the parameter before it.
             _ => function.parameters.last_mut()?.default = Some(cx.lower(part)),
         }
     }

@@ -13,6 +13,7 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
     let at = span(node);
     let parts = children(node);
     let kind = match (node.kind(), &parts[..]) {
+        // Names and literals.
         ("identifier", _) => match &*cx.text(node) {
             "null" => return Some(Expr::null(at)),
             word @ ("true" | "false") => return Some(Expr::boolean(word == "true", at)),
@@ -26,15 +27,20 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
             ExprKind::Member(cx.lower(*class).into(), "this".into())
         }
         ("super_expression", []) => ExprKind::Super,
+
         ("parenthesized_expression" | "annotated_expression" | "interpolation", [.., inner]) => {
             return Some(cx.lower(*inner));
         }
+
+        // Members and calls.
         ("navigation_expression" | "callable_reference", _) if child(node, "::").is_some() => {
             return lower_reference(cx, node);
         }
         ("navigation_expression", _) => return lower_member_access(cx, node, |member| member),
         ("call_expression", _) => return lower_call(cx, node),
         ("index_expression", [map, key]) => cx.lower(*map).method_call("get", vec![cx.lower(*key)], at).kind,
+
+        // Operators.
         ("infix_expression", [left, name, right]) => match &*cx.name(*name) {
             "to" => ExprKind::Pair(cx.lower(*left).into(), cx.lower(*right).into()),
             name => cx.lower(*left).method_call(name, vec![cx.lower(*right)], at).kind,
@@ -48,6 +54,7 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
         ("in_expression" | "range_expression" | "collection_literal", _) => {
             ExprKind::Opaque(cx.lower_all(&parts))
         }
+
         ("lambda_literal", _) => return Some(lower_lambda(cx, node, Name::default())),
         ("object_literal", _) => {
             let mut class = ClassDef::default();
@@ -72,12 +79,13 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
 /// text.
 fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>) -> Expr {
     let at = span(node);
-    let mut parts = Vec::new();
     // The parser misses interpolations in `$$"…"`, which start with as many dollar signs as the prefix.
     let signs = cx.source.bytes()[..at.start].iter().rev().take_while(|byte| **byte == b'$').count();
     if signs > 1 && cx.text(node).contains(&"$".repeat(signs)) {
         return ExprKind::Template(vec![Expr::unknown(at)]).at(at);
     }
+
+    let mut parts = Vec::new();
     let mut pieces = children(node).into_iter().peekable();
     while let Some(piece) = pieces.next() {
         let text = cx.text(piece);
@@ -91,6 +99,7 @@ fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>) -> Expr {
             parts.extend([Expr::path(name, at), Expr::text(rest, at)]);
             continue;
         }
+
         parts.push(match piece.kind() {
             "string_content" => Expr::text(&text, at),
             "escape_sequence" => decoded_string(&text, at),
@@ -147,19 +156,22 @@ fn branch_on_null(subject: Expr, then: Expr, otherwise: Expr) -> Expr {
 
 fn lower_call(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let mut callee = *children(node).first()?;
-    let mut all: Vec<CallArgument> = lower_arguments(cx, node);
+    let mut arguments: Vec<CallArgument> = lower_arguments(cx, node);
     if let Some(block) = child(node, "annotated_lambda") {
         // `f(a) { … }` is one call, but parses as two.
-        if callee.kind() == "call_expression" && all.is_empty() && child(callee, "annotated_lambda").is_none()
+        if callee.kind() == "call_expression"
+            && arguments.is_empty()
+            && child(callee, "annotated_lambda").is_none()
         {
-            all = lower_arguments(cx, callee);
+            arguments = lower_arguments(cx, callee);
             callee = *children(callee).first()?;
         }
         let label = child(block, "label").or(children(callee).pop()).unwrap_or(callee);
         let label = cx.text(label).trim_end_matches('@').into();
-        all.push(lower_lambda(cx, child(block, "lambda_literal")?, label).into());
+        arguments.push(lower_lambda(cx, child(block, "lambda_literal")?, label).into());
     }
-    let complete = |callee: Expr| ExprKind::Call(callee.into(), all).at(span(node));
+
+    let complete = |callee: Expr| ExprKind::Call(callee.into(), arguments).at(span(node));
     if callee.kind() == "navigation_expression" {
         lower_member_access(cx, callee, complete)
     } else {
@@ -168,7 +180,8 @@ fn lower_call(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_binary(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let (left, right) = (cx.lower_child(node, "left")?, cx.lower_child(node, "right")?);
+    let left = cx.lower_child(node, "left")?;
+    let right = cx.lower_child(node, "right")?;
     Some(match &*cx.field_text(node, "operator")? {
         "?:" => branch_on_null(left, right, Expr::path(TEMP_VARIABLE, span(node))),
         operator => left.binary(operator, right),

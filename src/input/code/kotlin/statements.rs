@@ -22,6 +22,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
             ExprKind::Let(function.name.clone(), ExprKind::Lambda(Arc::new(function)).at(at).into())
         }
         "assignment" => return lower_assignment(cx, node),
+
+        // Branches, loops and `try`.
         "if_expression" => {
             let condition = cx.lower_child(node, "condition")?;
             let then = cx.lower(child_after(node, ")")?);
@@ -53,6 +55,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
             Expr::unknown(at).bind(lower_variable(cx, node)?.name),
             cx.lower(child(node, "block")?),
         ]),
+
+        // Jumps.
         "return_expression" => {
             let label = cx.field_text(node, "label");
             let value = cx.lower_optional(children(node).get(usize::from(label.is_some())).copied(), node);
@@ -96,16 +100,22 @@ fn lower_when(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<ExprKind> {
     let subject = child(node, "when_subject");
     let name = subject.and_then(|subject| bound_names(cx, subject).pop()).unwrap_or(TEMP_VARIABLE.into());
     let value = cx.lower_optional(subject.and_then(|subject| children(subject).pop()), node);
+
     let mut arms = Vec::new();
     for entry in children_of_kind(node, "when_entry") {
-        let tests = children_in_field(entry, "condition").into_iter().map(|test| match test.kind() {
-            "type_test" | "range_test" => ExprKind::Opaque(vec![Expr::path(&name, at)]).at(at),
-            _ if subject.is_some() => Expr::path(&name, at).binary("==", cx.lower(test)),
-            _ => cx.lower(test),
+        let tests = children_in_field(entry, "condition").into_iter().map(|test| {
+            if matches!(test.kind(), "type_test" | "range_test") {
+                ExprKind::Opaque(vec![Expr::path(&name, at)]).at(at)
+            } else if subject.is_some() {
+                Expr::path(&name, at).binary("==", cx.lower(test))
+            } else {
+                cx.lower(test)
+            }
         });
         let condition = Expr::any_of(tests.chain(child(entry, "else").map(|_| Expr::boolean(true, at))), at);
         arms.push((condition, cx.lower(child_after(entry, "->")?)));
     }
+
     // A `when` whose value is used is exhaustive.
     let is_statement = node.parent().is_some_and(|parent| {
         matches!(parent.kind(), "block" | "lambda_literal" | "if_expression" | "when_entry")

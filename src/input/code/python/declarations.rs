@@ -32,7 +32,8 @@ pub(super) fn lower_import(lowering: &mut Lowering<'_>, node: Node<'_>) -> Optio
             .trim_end_matches('.')
             .into(),
     };
-    let known = lowering.imports.len();
+
+    let first_new = lowering.imports.len();
     if child(node, "wildcard_import").is_some() {
         lowering.imports.push(Import { path: module.clone(), alias: None });
     }
@@ -46,8 +47,9 @@ pub(super) fn lower_import(lowering: &mut Lowering<'_>, node: Node<'_>) -> Optio
             lowering.add_import(qualify(&module, lowering.name(name).split('.').next()?), None);
         }
     }
+
     let imports =
-        lowering.imports[known..].iter().map(|import| ExprKind::Import(import.clone()).at(span(node)));
+        lowering.imports[first_new..].iter().map(|import| ExprKind::Import(import.clone()).at(span(node)));
     Some(ExprKind::Block(imports.collect()).at(span(node)))
 }
 
@@ -60,6 +62,7 @@ fn add_members(lowering: &mut Lowering<'_>, class: &mut ClassDef, body: Node<'_>
             arguments: Vec::new(),
         });
         let modifiers = Modifiers { annotations: decorators.collect(), ..Modifiers::default() };
+
         match definition.kind() {
             "class_definition" => {
                 _ = lowering
@@ -69,6 +72,8 @@ fn add_members(lowering: &mut Lowering<'_>, class: &mut ClassDef, body: Node<'_>
             _ => class.static_initializer.push(lowering.lower(node)),
         }
     }
+
+    // The variables that the body assigns become static fields.
     let modifiers = Modifiers { is_static: true, ..Modifiers::default() };
     let variables = assigned_names(&class.static_initializer).into_iter();
     class.fields.extend(variables.map(|name| Field {
@@ -83,6 +88,7 @@ fn add_function(lowering: &mut Lowering<'_>, class: &mut ClassDef, node: Node<'_
     let has_receiver = !class.name.is_empty() && modifiers.annotation(&["staticmethod"]).is_none();
     if has_receiver && !function.parameters.is_empty() {
         let receiver = function.parameters.remove(0).name;
+        // `self` and `cls` are always lowered to `this`. A receiver with another name needs a variable.
         if !matches!(&*receiver, "self" | "cls") {
             let at = span(node);
             let body = function.body.take();
@@ -90,6 +96,7 @@ fn add_function(lowering: &mut Lowering<'_>, class: &mut ClassDef, node: Node<'_
             function.body = Some(ExprKind::Block(statements.collect()).at(at));
         }
     }
+
     if modifiers.annotation(&["setter"]).is_some() {
         function.name = accessor_name("set", &function.name);
     }
@@ -111,6 +118,7 @@ fn add_class(
     if keywords.iter().any(|keyword| !lowering.text(*keyword).ends_with("ABCMeta")) {
         modifiers.annotations.push(Annotation { name: "metaclass".into(), arguments: Vec::new() });
     }
+
     let parents = bases.into_iter().map(|base| lowering.type_name(base));
     let name = qualify(outer, &lowering.field_text(node, "name")?);
     let mut class = ClassDef {
@@ -120,9 +128,12 @@ fn add_class(
         modifiers,
         ..ClassDef::default()
     };
+
     let body = node.child_by_field_name("body")?;
     add_members(lowering, &mut class, body);
     generate_constructor(lowering, &mut class, body);
+
+    // An attribute that a method assigns is an instance field, and replaces a static field of that name.
     let bodies = class.constructors.iter().chain(&class.functions).filter_map(|method| method.body.as_ref());
     let attributes = assignment_targets(bodies).filter_map(|place| match &place.kind {
         ExprKind::Member(owner, name) if matches!(owner.kind, ExprKind::This) => Some(name.clone()),
@@ -130,11 +141,13 @@ fn add_class(
     });
     let attributes: BTreeSet<Name> = attributes.collect();
     class.fields.retain(|field| !attributes.contains(&field.name));
+
     // The class body's other variables are local to it.
     let locals = assigned_names(&class.static_initializer).into_iter();
     let locals: Vec<Name> =
         locals.filter(|name| class.fields.iter().all(|field| field.name != *name)).collect();
     class.static_initializer.splice(..0, locals.into_iter().map(|name| Expr::unknown(span(node)).bind(name)));
+
     class.fields.extend(attributes.into_iter().map(|name| Field { name, ..Field::default() }));
     lowering.classes.push(class);
     Some(())
@@ -148,17 +161,23 @@ fn generate_constructor(lowering: &mut Lowering<'_>, class: &mut ClassDef, body:
         && lowering.imports.iter().all(|import| !import.path.starts_with("pydantic.dataclasses"))
         && class.parents.is_empty()
         && class.constructors.is_empty();
-    is_dataclass.then_some(())?;
+    if !is_dataclass {
+        return None;
+    }
+
     let mut parameters = Vec::new();
     for statement in children(body) {
         let node = child(statement, "assignment").unwrap_or(statement);
         if node.kind() != "assignment" || node.child_by_field_name("type").is_none() {
             continue;
         }
-        UNSUPPORTED.iter().all(|word| !lowering.text(node).contains(word)).then_some(())?;
+        if UNSUPPORTED.iter().any(|word| lowering.text(node).contains(word)) {
+            return None;
+        }
         let default = lowering.lower_child(node, "right").map(field_default);
         parameters.push(Field { name: lowering.field_text(node, "left")?, default, ..Field::default() });
     }
+
     class.modifiers.annotations.clear();
     class.add_primary_constructor(parameters, Vec::new(), class.span);
     if class.functions.iter().any(|function| &*function.name == "__post_init__") {
@@ -207,9 +226,12 @@ pub(super) fn lower_function(lowering: &mut Lowering<'_>, node: Node<'_>) -> Opt
             _ => function.keyword_rest = Some(name),
         }
     }
+
     let block = node.child_by_field_name("body")?;
     let at = span(node);
     let body = lowering.lower(block);
+
+    // Any other variable that the body assigns is local to the whole function, so it is declared first.
     declared.extend(global_and_nonlocal_names(lowering, block));
     let locals = assigned_names([&body]).into_iter().filter(|name| !declared.contains(name));
     let result = (node.kind() != "lambda").then(|| Expr::null(at));

@@ -92,6 +92,7 @@ fn lower_binary(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
         Ok(operands) => operands,
         Err(chain) => return Some(ExprKind::Opaque(chain).at(at)),
     };
+
     let subject = || Expr::path(TEMP_VARIABLE, at);
     Some(match operator {
         "or" => ExprKind::Block(vec![left.bind(TEMP_VARIABLE), subject().if_else(subject(), right)]).at(at),
@@ -132,24 +133,20 @@ fn lower_comprehension(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Ex
     let element = node.child_by_field_name("body")?;
     let at = span(node);
     let [clause] = children_of_kind(node, "for_in_clause")[..] else { return None };
+
     let (initial, step) = if element.kind() == "pair" {
         let entry = vec![lowering.lower_child(element, "key")?, lowering.lower_child(element, "value")?];
         (ExprKind::Map(Vec::new()).at(at), Expr::path(RESULT, at).method_call("put", entry, at))
     } else {
         (Expr::unknown(at), ExprKind::Opaque(vec![lowering.lower(element)]).at(at))
     };
+
     let filters = children_of_kind(node, "if_clause").into_iter();
     let skips = filters
         .map(|filter| (lowering.lower_optional(children(filter).pop(), filter).negated(), Expr::null(at)));
     let body = Expr::first_match(skips, step);
-    Some(
-        ExprKind::Block(vec![
-            initial.bind(RESULT),
-            lower_for(lowering, clause, body)?,
-            Expr::path(RESULT, at),
-        ])
-        .at(at),
-    )
+    let repeated = lower_for(lowering, clause, body)?;
+    Some(ExprKind::Block(vec![initial.bind(RESULT), repeated, Expr::path(RESULT, at)]).at(at))
 }
 
 fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
@@ -159,6 +156,7 @@ fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let nodes = if list.kind() == "argument_list" { children(list) } else { vec![list] };
     let mut arguments: Vec<CallArgument> =
         nodes.into_iter().map(|node| lower_argument(lowering, node)).collect::<Option<_>>()?;
+
     match &callee.kind {
         ExprKind::Member(owner, name) if &**name == "__init__" && matches!(owner.kind, ExprKind::Super) => {
             callee = ExprKind::Super.at(at);
@@ -166,6 +164,7 @@ fn lower_call(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
         ExprKind::This => callee = Expr::unknown(at),
         _ => {}
     }
+
     Some(match (callee.dotted_name().as_deref().unwrap_or_default(), arguments.len()) {
         ("super", _) => ExprKind::Super.at(at),
         ("sys.exit" | "exit", _) => ExprKind::Throw.at(at),

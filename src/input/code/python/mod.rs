@@ -1,4 +1,7 @@
 //! The Python front end: confluent-kafka, kafka-python and aiokafka.
+//!
+//! A file's syntax tree goes in, and its IR comes out. Read `lower_file` in `declarations.rs` first.
+//! This file describes the client classes of the three libraries.
 
 mod declarations;
 mod expressions;

@@ -27,21 +27,21 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
             let block = ExprKind::Block(lowering.lower_all(&children(node))).at(at);
             let managers = lowering.text(child(node, "with_clause")?);
             let catches = ["suppress", "raises", "Raises"].iter().any(|name| managers.contains(name));
-            ExprKind::Try(
-                block.into(),
-                Vec::from_iter(catches.then(|| Expr::null(at))),
-                Expr::null(at).into(),
-            )
-            .at(at)
+            let handlers = if catches { vec![Expr::null(at)] } else { Vec::new() };
+            ExprKind::Try(block.into(), handlers, Expr::null(at).into()).at(at)
         }
         "pass_statement" | "global_statement" | "nonlocal_statement" | "future_import_statement" => {
             Expr::null(at)
         }
         "import_statement" | "import_from_statement" => lower_import(lowering, node)?,
+
+        // Jumps.
         "return_statement" => exit(RETURN, lowering.lower_optional(children(node).pop(), node)),
         "break_statement" => exit(BREAK, Expr::null(at)),
         "continue_statement" => exit(CONTINUE, Expr::null(at)),
         "raise_statement" => ExprKind::Throw.at(at),
+
+        // Definitions and assignments.
         "decorated_definition" => {
             let name = || {
                 Some(Expr::path(&lowering.field_text(node.child_by_field_name("definition")?, "name")?, at))
@@ -62,6 +62,8 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
                 at,
             )
         }
+
+        // Branches, loops and `try`.
         "if_statement" | "match_statement" => lower_branches(lowering, node)?,
         "for_statement" | "while_statement" => lower_loop(lowering, node)?,
         "try_statement" => {
@@ -72,12 +74,8 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
             let handlers = children_of_kind(node, "except_clause").into_iter();
             let handlers =
                 handlers.map(|clause| lowering.lower_optional(child(clause, "block"), clause)).collect();
-            ExprKind::Try(
-                body.at(at).into(),
-                handlers,
-                lowering.lower_optional(child(node, "finally_clause"), node).into(),
-            )
-            .at(at)
+            let finally = lowering.lower_optional(child(node, "finally_clause"), node);
+            ExprKind::Try(body.at(at).into(), handlers, finally.into()).at(at)
         }
         _ => lower_expression(lowering, node)?,
     })

@@ -71,10 +71,13 @@ fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) -> Option<()>
     let at = span(node);
     let name = qualify(outer, &cx.field_text(node, "name")?);
     let is_object = node.kind() == "object_definition";
+
     let companion =
         cx.classes.iter().position(|class| class.name == name).map(|index| cx.classes.remove(index));
+    // An object keeps the supertypes and modifiers of its companion class.
     let decides_parents = !is_object || companion.is_none();
     let mut class = companion.unwrap_or(ClassDef { name, ..ClassDef::default() });
+
     if decides_parents {
         let clause = node.child_by_field_name("extend");
         class.modifiers = lower_modifiers(cx, node, false);
@@ -84,18 +87,17 @@ fn lower_class(cx: &mut Lowering<'_>, node: Node<'_>, outer: &str) -> Option<()>
             .flat_map(|clause| children_in_field(*clause, "type"))
             .map(|parent| cx.type_name(parent))
             .collect();
+
         let super_arguments =
             lower_arguments(cx, clause.and_then(|clause| clause.child_by_field_name("arguments")));
         if !is_object {
-            class.add_primary_constructor(
-                lower_signature(cx, node, "class_parameters").parameters,
-                super_arguments,
-                at,
-            );
+            let parameters = lower_signature(cx, node, "class_parameters").parameters;
+            class.add_primary_constructor(parameters, super_arguments, at);
         } else if clause.is_some() {
             class.add_statement(true, ExprKind::Call(ExprKind::Super.at(at).into(), super_arguments).at(at));
         }
     }
+
     if let Some(body) = node.child_by_field_name("body") {
         lower_members(cx, body, &mut class, is_object);
     }
@@ -108,20 +110,17 @@ fn lower_field(cx: &mut Lowering<'_>, node: Node<'_>, class: &mut ClassDef, is_s
     let modifiers =
         Modifiers { is_final: node.kind().starts_with("val"), ..lower_modifiers(cx, node, is_static) };
     let mut value = cx.lower_child(node, "value");
-    if let Some(whole) = value.take_if(|_| pattern.kind() != "identifier") {
+    if pattern.kind() != "identifier"
+        && let Some(whole) = value.take()
+    {
         class.add_statement(is_static, whole.destructure(Vec::new()));
     }
+
     for name in bound_names(cx, pattern) {
-        let default = value.take_if(|_| has_keyword(node, "lazy"));
-        class.add_field(
-            Field {
-                name,
-                declared_type: declared_type(cx, node, "type"),
-                modifiers: modifiers.clone(),
-                default,
-            },
-            value.take(),
-        );
+        // A field's default is evaluated on demand, like a lazy value.
+        let default = if has_keyword(node, "lazy") { value.take() } else { None };
+        let declared_type = declared_type(cx, node, "type");
+        class.add_field(Field { name, declared_type, modifiers: modifiers.clone(), default }, value.take());
     }
     Some(())
 }
@@ -159,6 +158,7 @@ fn lower_signature(cx: &mut Lowering<'_>, node: Node<'_>, kind: &str) -> Functio
                 function.rest = Some(name);
                 continue;
             }
+
             let modifiers = Modifiers {
                 is_final: child(parameter, "var").is_none(),
                 ..lower_modifiers(cx, parameter, false)
@@ -219,18 +219,21 @@ pub(super) fn lower_arguments(cx: &mut Lowering<'_>, list: Option<Node<'_>>) -> 
 /// Turns `props.put("key", _)` into a lambda.
 fn placeholder_to_lambda(argument: Expr) -> Expr {
     fn count_placeholders(expr: &Expr) -> usize {
-        let mut found = 0;
+        let mut count = 0;
         expr.for_each_child(&mut |part| {
-            found += match &part.kind {
+            count += match &part.kind {
                 ExprKind::Name(name) => usize::from(&**name == "_"),
                 ExprKind::Lambda(_) => 0,
                 _ => count_placeholders(part),
             };
         });
-        found
+        count
+    }
+
+    if matches!(argument.kind, ExprKind::Lambda(_)) {
+        return argument;
     }
     match count_placeholders(&argument) {
-        _ if matches!(argument.kind, ExprKind::Lambda(_)) => argument,
         0 => argument,
         1 => Expr::lambda(vec!["_".into()], argument),
         _ => Expr::lambda(Vec::new(), argument),

@@ -13,6 +13,7 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
     let at = span(node);
     let parts = children(node);
     let kind = match (node.kind(), &parts[..]) {
+        // Names and literals.
         ("identifier" | "wildcard", _) => match &*cx.text(node) {
             "this" => ExprKind::This,
             "super" => ExprKind::Super,
@@ -27,10 +28,13 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
             return lower_string(cx, *text, true);
         }
         ("interpolated_string_expression", _) => return Some(Expr::unknown(at)),
+
         ("parenthesized_expression" | "interpolation", [inner]) => return Some(cx.lower(*inner)),
         ("ascription_expression", [value, _]) => {
             return Some(cx.lower(*value).cast(declared_type(cx, node, "type")));
         }
+
+        // Members and calls.
         ("field_expression" | "postfix_expression" | "stable_identifier", [owner, name]) => {
             ExprKind::Member(cx.lower(*owner).into(), cx.name(*name))
         }
@@ -44,6 +48,8 @@ pub(super) fn lower_expression(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<
             ExprKind::Call(cx.lower(*callee).into(), lower_arguments(cx, Some(*list)))
         }
         ("instance_expression", [class, ..]) => return Some(lower_new(cx, node, *class)),
+
+        // Tuples, operators and lambdas.
         ("tuple_expression", [key, value]) => ExprKind::Pair(cx.lower(*key).into(), cx.lower(*value).into()),
         ("tuple_expression", _) => ExprKind::Opaque(cx.lower_all(&parts)),
         ("prefix_expression", [operand]) => {
@@ -75,6 +81,7 @@ fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>, is_interpolated: bool) ->
             (false, _) => Expr::text(&raw, at),
         })
     };
+
     let mut start = at.start + quotes;
     let mut parts = Vec::new();
     for interpolation in children_of_kind(node, "interpolation") {
@@ -87,10 +94,11 @@ fn lower_string(cx: &mut Lowering<'_>, node: Node<'_>, is_interpolated: bool) ->
 
 fn lower_new(cx: &mut Lowering<'_>, node: Node<'_>, class: Node<'_>) -> Expr {
     let at = span(node);
-    let all = children_of_kind(node, "arguments")
+    let arguments = children_of_kind(node, "arguments")
         .into_iter()
         .flat_map(|list| lower_arguments(cx, Some(list)))
         .collect();
+
     let types = if class.kind() == "compound_type" { children(class) } else { vec![class] };
     let type_name = |node| cx.type_name(node).split('(').next().unwrap_or_default().into();
     let mut anonymous =
@@ -99,7 +107,8 @@ fn lower_new(cx: &mut Lowering<'_>, node: Node<'_>, class: Node<'_>) -> Expr {
         lower_members(cx, body, &mut anonymous, false);
     }
     cx.add_anonymous_class(&anonymous, at);
-    let object = ExprKind::Call(Expr::path(&cx.type_name(class), at).into(), all).at(at);
+
+    let object = ExprKind::Call(Expr::path(&cx.type_name(class), at).into(), arguments).at(at);
     if anonymous.parents.len() > 1 {
         let superclass = anonymous.parents.first().cloned();
         return ExprKind::Opaque(vec![cx.lower_opaque(class), object, anonymous.into_callbacks(at)])

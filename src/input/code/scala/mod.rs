@@ -1,4 +1,7 @@
 //! The Scala front end.
+//!
+//! A file's syntax tree goes in, and its IR comes out. Read `lower_file` in `declarations.rs` first.
+//! The client libraries are described in [`jvm`], which the JVM languages share.
 
 mod declarations;
 mod expressions;

@@ -93,23 +93,30 @@ fn uses_outer_variable(code: &Expr) -> bool {
 
 /// Whether a pattern is `name` or `(key, value)`.
 fn is_simple_pattern(pattern: Node<'_>) -> bool {
-    pattern.kind() == "identifier"
-        || pattern.kind() == "tuple_pattern"
-            && children(pattern).iter().all(|part| part.kind() == "identifier")
+    match pattern.kind() {
+        "identifier" => true,
+        "tuple_pattern" => children(pattern).iter().all(|part| part.kind() == "identifier"),
+        _ => false,
+    }
 }
 
 fn lower_comprehension(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
     let at = span(node);
     let generators = children(child(node, "enumerators")?);
-    let mut body =
-        ExprKind::Opaque(vec![cx.lower_child(node, "body").filter(|_| generators.len() <= MAX_GENERATORS)?])
-            .at(at);
+    let innermost = cx.lower_child(node, "body")?;
+    if generators.len() > MAX_GENERATORS {
+        return None;
+    }
+
+    // Wrap the body in one loop for each generator, from the inside out.
+    let mut body = ExprKind::Opaque(vec![innermost]).at(at);
     for generator in generators.into_iter().rev() {
         let (guards, parts): (Vec<_>, Vec<_>) =
             children(generator).into_iter().partition(|part| part.kind() == "guard");
         if !guards.is_empty() {
             body = ExprKind::Opaque(vec![Expr::null(at)]).at(at).if_else(body, Expr::null(at));
         }
+
         let [pattern, source] = parts[..] else { continue };
         let source = cx.lower(source);
         let is_followed = is_simple_pattern(pattern) && child(generator, "<-").is_some();
@@ -120,15 +127,17 @@ fn lower_comprehension(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_partial_function(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    if let [only] = children(node)[..]
-        && let Some(pattern) = child(only, "tuple_pattern")
-            .filter(|pattern| is_simple_pattern(*pattern) && child(only, "guard").is_none())
+    // `{ case (key, value) => … }` becomes a lambda with those parameters.
+    if let [clause] = children(node)[..]
+        && let Some(pattern) = child(clause, "tuple_pattern")
+        && is_simple_pattern(pattern)
+        && child(clause, "guard").is_none()
     {
-        return Some(Expr::lambda(
-            bound_names(cx, pattern),
-            ExprKind::Block(cx.lower_all(&children_in_field(only, "body"))).at(span(node)),
-        ));
+        let parameters = bound_names(cx, pattern);
+        let body = ExprKind::Block(cx.lower_all(&children_in_field(clause, "body"))).at(span(node));
+        return Some(Expr::lambda(parameters, body));
     }
+
     Some(Expr::lambda(vec![TEMP_VARIABLE.into()], lower_cases(cx, node)?))
 }
 
@@ -139,11 +148,12 @@ fn lower_cases(cx: &mut Lowering<'_>, block: Node<'_>) -> Option<Expr> {
     let mut arms = Vec::new();
     for clause in children(block) {
         let pattern = clause.child_by_field_name("pattern")?;
-        let mut body = Vec::new();
         let is_variable = pattern.kind() == "identifier" && cx.text(pattern).starts_with(char::is_lowercase);
         let is_constant = matches!(pattern.kind(), "identifier" | "string" | "stable_identifier")
             || pattern.kind().ends_with("_literal");
         let is_guarded = child(clause, "guard").is_some();
+
+        let mut body = Vec::new();
         let condition = if !is_guarded && (is_variable || pattern.kind() == "wildcard") {
             body.push(subject().bind(cx.name(pattern)));
             Expr::boolean(true, at)

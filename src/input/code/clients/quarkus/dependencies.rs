@@ -43,8 +43,9 @@ pub(super) fn is_self_contained(module: &Module<'_>) -> bool {
         "org.projectlombok",
         "org.testcontainers",
     ];
+
     let is_passive = |library: &Dependency| {
-        library.group().is_some_and(|group| PASSIVE.iter().any(|known| group.starts_with(known)))
+        library.group().is_some_and(|group| PASSIVE.iter().any(|prefix| group.starts_with(prefix)))
     };
     let Dependencies { libraries, modules, has_outside_parent } = module.dependencies();
     is_application(module) && modules.is_empty() && !has_outside_parent && libraries.iter().all(is_passive)

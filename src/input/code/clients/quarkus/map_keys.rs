@@ -20,7 +20,11 @@ pub(super) fn written_keys(
         ExprKind::Exit(label, value) if &**label == RETURN => Some(&**value),
         _ => None,
     });
-    let result = results.next().filter(|_| results.next().is_none())?;
+    let result = results.next()?;
+    if results.next().is_some() {
+        return None;
+    }
+
     let keys = match (&result.kind, given) {
         (ExprKind::Name(name), Some(given)) if given.name == *name => keys_put_into(name, body)?,
         (ExprKind::Name(name), None) if is_new_map(name, body) => keys_put_into(name, body)?,
@@ -31,6 +35,7 @@ pub(super) fn written_keys(
         _ => return None,
     };
     let keys: Vec<String> = keys.into_iter().map(|key| constant_text(file, key)).collect();
+
     // The connector rewrites capitals and underscores, and a transactional id changes other settings.
     let is_exact = |key: &String| {
         is_known(key)

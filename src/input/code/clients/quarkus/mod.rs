@@ -1,4 +1,9 @@
 //! Reads how a module's code uses the channels of SmallRye Reactive Messaging.
+//!
+//! The input is a module's annotations, such as `@Incoming`, and its dependencies. The result is a [`ChannelUsage`].
+//! It tells `input::quarkus` which channels the code declares, and adds caveats and open layers to their clients.
+//!
+//! Start with [`ChannelUsage::read`] in this file.
 
 mod dependencies;
 mod map_keys;
@@ -98,19 +103,21 @@ impl ChannelUsage {
         let mut usage = Self::default();
         for file in jvm_files_mentioning(module, "reactive.messaging") {
             let reader = AnnotationReader { module, file };
-            let before = usage.ends.len();
+            let earlier_ends = usage.ends.len();
             for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
                 let functions = class.functions.iter().chain(&class.constructors);
                 let fields = functions.flat_map(|function| &function.parameters).chain(&class.fields);
                 usage.ends.extend(fields.filter_map(|field| reader.injected_end(field)));
                 usage.ends.extend(class.functions.iter().flat_map(|function| reader.method_ends(function)));
             }
-            usage.has_unread_ends |= usage.ends.len() - before < reader.count_ends();
+            usage.has_unread_ends |= usage.ends.len() - earlier_ends < reader.count_ends();
+
             if let Some(customizer) = reader.customizer() {
                 usage.customizers.push(customizer);
                 usage.bodies.extend(reader.bodies(|method| &*method.name == "customize"));
             }
         }
+
         for file in jvm_files_mentioning(module, "smallrye.common.annotation") {
             let reader = AnnotationReader { module, file };
             usage.map_beans.extend(reader.map_beans());
@@ -118,14 +125,15 @@ impl ChannelUsage {
                 .bodies
                 .extend(reader.bodies(|method| method.modifiers.annotation(&["Identifier"]).is_some()));
         }
-        let is_application =
-            || dependencies::has_kafka_connector(module) && dependencies::is_application(module);
-        let first = usage
-            .ends
-            .first()
-            .filter(|_| is_application() && !has_microprofile_settings(module))
-            .map(|end| end.name.at.clone());
-        usage.anchor = first.map(|FileSpan { source, span }| Location { source, span });
+
+        if let Some(first_end) = usage.ends.first()
+            && dependencies::has_kafka_connector(module)
+            && dependencies::is_application(module)
+            && !has_microprofile_settings(module)
+        {
+            let FileSpan { source, span } = first_end.name.at.clone();
+            usage.anchor = Some(Location { source, span });
+        }
         usage
     }
 
@@ -134,20 +142,28 @@ impl ChannelUsage {
         if self.ends.is_empty() || !dependencies::has_kafka_connector(module) {
             return DeclaredChannels::default();
         }
-        let all =
+
+        let named_ends =
             sorted_unique(self.ends.iter().filter_map(|end| Some((end.name.text.as_deref()?, end.role))));
-        // Two ends are joined in memory.
-        let single = all.chunk_by(|a, b| a.0 == b.0).filter(|ends| ends.len() == 1);
-        let attachable = single.filter(|_| !dependencies::has_other_connector(module));
+        let mut attachable = Vec::new();
+        for ends in named_ends.chunk_by(|a, b| a.0 == b.0) {
+            // Two ends are joined in memory.
+            if let [(name, role)] = *ends
+                && !dependencies::has_other_connector(module)
+            {
+                attachable.push((role, name.to_owned()));
+            }
+        }
+
         let transactional = self.ends.iter().filter(|end| end.is_transactional == Some(true));
         let is_complete = !self.has_unread_ends
             && dependencies::is_self_contained(module)
             && LOOKUPS.iter().all(|class| jvm_files_mentioning(module, class).is_empty());
         let names: Option<Vec<String>> = self.ends.iter().map(|end| end.name.text.clone()).collect();
         DeclaredChannels {
-            attachable: attachable.map(|ends| (ends[0].1, ends[0].0.to_owned())).collect(),
+            attachable,
             transactional: transactional.filter_map(|end| end.name.text.clone()).collect(),
-            used: names.filter(|_| is_complete),
+            used: if is_complete { names } else { None },
         }
     }
 
@@ -190,28 +206,35 @@ impl ChannelUsage {
         client.depends_on.extend(ends.clone().map(|end| end.name.at.source.clone()));
         client.caveats.extend(ends.clone().flat_map(|end| end.caveats.clone()));
         client.caveats.extend(self.later_acknowledgement(ends.clone().collect()));
+
         let has_id = client.settings().any(|setting| setting.key == "transactional.id");
-        if let Some(end) = ends.clone().next().filter(|_| has_id && !self.may_have_transactions(client)) {
+        if let Some(end) = ends.clone().next()
+            && has_id
+            && !self.may_have_transactions(client)
+        {
             client.caveats.extend(SMALLRYE.for_code(
                 "a channel without KafkaTransactions",
                 None,
                 &end.name.at,
             ));
         }
+
         let early = ends.filter(|end| end.acknowledges_on_receipt).min_by_key(|end| end.name.text.is_none());
         client.caveats.extend(early.map(|ChannelEnd { name, .. }| {
             Caveat::early_acknowledgement("the PRE_PROCESSING strategy", name.at.clone(), name.text.is_some())
         }));
+
         for (bean, keys) in &self.map_beans {
             // The default bean replaces all of `kafka.*`, and one with an unknown name may be that bean.
             let is_default = bean.may_be(DEFAULT_BEAN);
-            let keys = keys.as_deref().filter(|_| !is_default);
+            let keys = if is_default { None } else { keys.as_deref() };
             if (is_default || bean.may_be(&name))
                 && let Some(layer) = bean_layer(client, &bean.at, keys, "a map bean configures the channel")
             {
                 insert_above_globals(client, layer);
             }
         }
+
         for (at, keys) in &self.customizers {
             let layer = bean_layer(client, at, keys.as_deref(), "a ClientCustomizer may change the channel");
             client.layers.extend(layer);
@@ -267,11 +290,12 @@ struct AnnotationReader<'a> {
 impl AnnotationReader<'_> {
     /// Returns the names in an annotation, which may be repeated or be inside its plural form.
     fn names(&self, modifiers: &Modifiers, annotation: &str) -> Vec<AnnotatedName> {
-        let found =
-            modifiers.annotations.iter().filter(|found| found.name.trim_end_matches('s') == annotation);
-        let values = found
-            .flat_map(|found| &found.arguments)
+        let uses =
+            modifiers.annotations.iter().filter(|applied| applied.name.trim_end_matches('s') == annotation);
+        let values = uses
+            .flat_map(|applied| &applied.arguments)
             .flat_map(|argument| array_elements(self.file, &argument.value));
+
         let name = |value: &Expr| {
             let value = match &value.kind {
                 ExprKind::Call(_, arguments) => arguments.first().map_or(value, |first| &first.value),
@@ -324,6 +348,7 @@ impl AnnotationReader<'_> {
         let mut uses = code_occurrences(self.file, CLASS)
             .filter(|at| !source.text(source.whole_line(*at)).starts_with("import "));
         let start = uses.next()?;
+
         let classes = self.file.unit().into_iter().flat_map(|unit| &unit.classes);
         let methods: Vec<_> = classes
             .flat_map(|class| &class.functions)
@@ -378,25 +403,25 @@ impl AnnotationReader<'_> {
 
     fn method_ends(&self, method: &Function) -> Vec<ChannelEnd> {
         let caveats = |at: &FileSpan| {
-            let listed = method
-                .modifiers
-                .annotations
-                .iter()
-                .flat_map(|one| SMALLRYE.for_code(&format!("@{}", one.name), None, at));
+            let annotations = method.modifiers.annotations.iter();
+            let listed = annotations
+                .flat_map(|annotation| SMALLRYE.for_code(&format!("@{}", annotation.name), None, at));
             listed.chain(unlisted_annotations(&SMALLRYE, self.module, self.file, method)).collect()
         };
+
         let incoming = self.names(&method.modifiers, "Incoming").into_iter().map(|name| ChannelEnd {
             role: ClientKind::Consumer,
             caveats: caveats(&name.at),
             outputs: self
                 .names(&method.modifiers, "Outgoing")
                 .into_iter()
-                .filter_map(|own| own.text)
+                .filter_map(|output| output.text)
                 .collect(),
             acknowledges_on_receipt: self.uses_pre_processing(method, name.at.span.end),
             is_transactional: Some(false),
             name,
         });
+
         let outgoing = self.names(&method.modifiers, "Outgoing").into_iter().map(|name| ChannelEnd {
             caveats: caveats(&name.at),
             name,

@@ -65,13 +65,15 @@ impl UnfilledAckParameters {
                 && file.source.contains_any(&["kafka.support.Acknowledgment;", "kafka.support.*;"])
         });
         let Some(first) = files.first() else { return Self::default() };
+
         let application = Application::for_source_file(&first.path, module.files);
-        if !application.iter().flat_map(|one| &one.scenarios).all(has_automatic_mode)
+        if !application.iter().flat_map(|application| &application.scenarios).all(has_automatic_mode)
             || may_customize(index)
             || may_be_set_at_launch(module)
         {
             return Self::default();
         }
+
         let mut locations = Vec::new();
         for file in files {
             for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
@@ -83,7 +85,7 @@ impl UnfilledAckParameters {
                     .extend(parameters.filter(|at| index.creates(class, &class.modifiers, at) == Some(true)));
             }
         }
-        Self { locations, application: application.map(|one| one.id.clone()) }
+        Self { locations, application: application.map(|application| application.id.clone()) }
     }
 
     /// Adds a problem for each parameter to Spring Boot's `consumer`, if all its settings were read.
@@ -109,11 +111,13 @@ fn has_automatic_mode(Scenario { environment, .. }: &Scenario) -> bool {
 fn may_customize(index: &BeanIndex<'_>) -> bool {
     let customizes = |file: &SourceFile| {
         file.source.contains_any(CUSTOMIZATIONS)
-            || file.source.contains_any(&["ListenerContainerFactory"]) && !applies_boot_settings(index, file)
+            || (file.source.contains_any(&["ListenerContainerFactory"])
+                && !applies_boot_settings(index, file))
     };
     if index.module.sources.iter().any(|file| !file.is_test && customizes(file)) {
         return true;
     }
+
     let surroundings = Surroundings::of(index);
     surroundings.has_libraries
         || surroundings.may_have(&["KafkaListenerContainerFactory"])
@@ -144,11 +148,12 @@ fn ack_parameter(
     class: &ClassDef,
     method: &Function,
 ) -> Option<Location> {
-    let is_handler = |one: &Function| one.modifiers.annotation(&["KafkaHandler"]).is_some();
+    let is_handler = |function: &Function| function.modifiers.annotation(&["KafkaHandler"]).is_some();
     // An asynchronous result makes the container choose a manual mode, for all handlers of a class.
-    let is_void = |one: &Function| one.return_type.as_deref() == Some("void");
-    let listener =
-        if is_handler(method) { &class.modifiers } else { &method.modifiers }.annotation(&[LISTENER])?;
+    let is_void = |function: &Function| function.return_type.as_deref() == Some("void");
+    let annotated = if is_handler(method) { &class.modifiers } else { &method.modifiers };
+    let listener = annotated.annotation(&[LISTENER])?;
+
     let is_plain = |parameter: &Field| {
         parameter.declared_type.as_deref() == Some(ACKNOWLEDGMENT)
             && parameter.modifiers.annotations.is_empty()
@@ -157,7 +162,11 @@ fn ack_parameter(
         && is_void(method)
         && class.functions.iter().all(|other| !is_handler(other) || is_void(other))
         && container_factory(module, file, listener) == DEFAULT_CONTAINER_FACTORY;
-    let name = method_location(file, method).filter(|_| is_unfilled)?.span.start;
-    let start = code_occurrences(file, ACKNOWLEDGMENT).find(|at| *at > name)?;
+    if !is_unfilled {
+        return None;
+    }
+
+    let name_start = method_location(file, method)?.span.start;
+    let start = code_occurrences(file, ACKNOWLEDGMENT).find(|at| *at > name_start)?;
     Some(Location { source: file.source.clone(), span: Span::new(start, start + ACKNOWLEDGMENT.len()) })
 }

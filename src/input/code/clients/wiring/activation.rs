@@ -62,12 +62,14 @@ impl Activation {
         files.retain(|file| {
             file.source.contains_any(&["afka"]) && file.source.contains_any(&["@Profile", "@Cond"])
         });
+
         let mut activation = Self { is_deployed: deployed.is_some(), ..Self::default() };
         let Some(first) = files.first() else { return activation };
         for file in &files {
             activation.add_regions(module, file);
         }
         activation.add_launches(module, first, deployed);
+
         for file in scanned {
             for code in &file.evaluation.clients {
                 if activation.is_conditional(&code.site) {
@@ -84,26 +86,33 @@ impl Activation {
         let Some(unit) = file.unit() else { return };
         let is_exact = module.files.project().profiles().is_some();
         let mut add = |modifiers: &Modifiers, at: Location| {
-            for condition in modifiers.annotations.iter().flat_map(|one| read_conditions(file, one, is_exact))
-            {
-                let known = self.conditions.iter().position(|known| *known == condition);
-                self.regions.push((at.clone(), known.unwrap_or(self.conditions.len())));
-                self.conditions.extend(known.is_none().then_some(condition));
+            let annotations = modifiers.annotations.iter();
+            for condition in annotations.flat_map(|annotation| read_conditions(file, annotation, is_exact)) {
+                let position = self.conditions.iter().position(|listed| *listed == condition);
+                self.regions.push((at.clone(), position.unwrap_or(self.conditions.len())));
+                if position.is_none() {
+                    self.conditions.push(condition);
+                }
             }
         };
+
         for class in &unit.classes {
             // A subclass has conditions of its own.
             if class.modifiers.annotation(&COMPONENTS).is_none() || is_extended(module, file, class) {
                 continue;
             }
-            let is_shared = |one: &Function| one.modifiers.is_static && !one.modifiers.is_private;
-            let functions = || unit.all_classes().flat_map(|class| &class.functions);
-            if unit.classes.len() == 1 && !functions().any(|one| is_shared(one)) {
+
+            let is_shared =
+                |function: &Function| function.modifiers.is_static && !function.modifiers.is_private;
+            let mut functions = unit.all_classes().flat_map(|class| &class.functions);
+            if unit.classes.len() == 1 && !functions.any(|function| is_shared(function)) {
                 add(&class.modifiers, whole_file(file));
             }
-            for function in class.functions.iter().filter(|one| one.modifiers.annotation(&["Bean"]).is_some())
-            {
-                if let Some(at) = method_location(file, function) {
+
+            for function in &class.functions {
+                if function.modifiers.annotation(&["Bean"]).is_some()
+                    && let Some(at) = method_location(file, function)
+                {
                     add(&class.modifiers, at.clone());
                     add(&function.modifiers, at);
                 }
@@ -129,33 +138,36 @@ impl Activation {
         let project = module.files.project();
         let scenarios = deployed.or_else(|| Some(&application.as_ref()?.scenarios[..])).into_iter().flatten();
         let mut environments: Vec<_> =
-            scenarios.map(|one| (one.environment.clone(), one.profile())).collect();
+            scenarios.map(|scenario| (scenario.environment.clone(), scenario.profile())).collect();
         if environments.is_empty() {
             environments.push((with_profiles(project.profiles().unwrap_or(&["default".into()])), None));
         }
         let in_files = environments.len();
-        let open = self
+
+        // Each stage that only a condition names gets a launch too.
+        let open_conditions = self
             .conditions
             .iter()
-            .filter(|one| !self.is_deployed && !one.is_set_by_variable(&environments[0].0));
-        let mut stages: Vec<_> = open.flat_map(BeanCondition::stages).collect();
+            .filter(|condition| !self.is_deployed && !condition.is_set_by_variable(&environments[0].0));
+        let mut stages: Vec<_> = open_conditions.flat_map(BeanCondition::stages).collect();
         // Production needs no file of its own.
-        let mut named = environments.iter().flat_map(|(known, _)| &known.profiles).chain(&stages);
+        let mut named = environments.iter().flat_map(|(environment, _)| &environment.profiles).chain(&stages);
         if !stages.is_empty() && !named.any(|name| means_production(name) == Some(true)) {
             stages.push("prod".into());
         }
         for stage in stages.into_iter().filter(|stage| stage != "test" && project.profiles().is_none()) {
-            if environments.iter().all(|(known, _)| !known.profiles.contains(&stage)) {
+            if environments.iter().all(|(environment, _)| !environment.profiles.contains(&stage)) {
                 let environment = Environment { profiles: vec![stage.clone()], ..environments[0].0.clone() };
                 environments.push((environment, Some(stage)));
             }
         }
+
         for (index, (environment, label)) in environments.into_iter().enumerate() {
-            let outcomes = self.conditions.iter().map(|one| one.holds(&environment)).collect();
-            let is_final = self.conditions.iter().map(|one| {
+            let outcomes = self.conditions.iter().map(|condition| condition.holds(&environment)).collect();
+            let is_final = self.conditions.iter().map(|condition| {
                 self.is_deployed
-                    || matches!(one, BeanCondition::Profile { is_exact: true, .. })
-                    || one.is_set_by_variable(&environment)
+                    || matches!(condition, BeanCondition::Profile { is_exact: true, .. })
+                    || condition.is_set_by_variable(&environment)
             });
             let is_final = is_final.collect();
             let is_only_in_code = index >= in_files;
@@ -192,11 +204,13 @@ impl Activation {
         if launches.iter().all(is_on) {
             return Some(true);
         }
+
         // Code that no file switches on is presumably switched on by a deployment.
         let is_deselected = conditions.iter().any(|index| {
             launches.iter().all(|launch| launch.is_final[*index] && launch.outcomes[*index] == Some(false))
         });
-        (is_deselected || launches.iter().all(is_off) && !self.launches.iter().all(is_off)).then_some(false)
+        let runs_only_in_other_launches = || launches.iter().all(is_off) && !self.launches.iter().all(is_off);
+        (is_deselected || runs_only_in_other_launches()).then_some(false)
     }
 
     /// Returns the classes and methods that run in no launch.
@@ -212,12 +226,14 @@ impl Activation {
         let versions = self.versions.iter().filter(|(at, _)| at == site).map(|(_, label)| label);
         let versions: Vec<_> = versions.collect();
         let Some(first) = versions.first() else { return };
+
         let (mut running, stopped): (Vec<_>, Vec<_>) = self
             .launches
             .iter()
             .partition(|launch| self.runs(site, std::slice::from_ref(launch)) != Some(false));
         let names =
-            |launches: &[&Launch]| sorted_unique(launches.iter().flat_map(|one| one.profiles.clone()));
+            |launches: &[&Launch]| sorted_unique(launches.iter().flat_map(|launch| launch.profiles.clone()));
+
         let is_other_stage = |stage: &String| {
             let environment = with_profiles(std::slice::from_ref(stage));
             self.conditions_at(site).any(|index| self.conditions[index].holds(&environment) == Some(false))
@@ -227,10 +243,14 @@ impl Activation {
             .chain(names(&stopped))
             .filter(|name| !enabling.contains(name))
             .collect();
+
+        // Keep the launches that get this version of the client. A launch that has no version of its own gets
+        // the first version.
         running.retain(|launch| {
             let version = if versions.contains(&&launch.label) { &launch.label } else { *first };
             client.metadata.profile == *version
         });
+
         let is_known_launch = self.launches.iter().any(|launch| launch.label == client.metadata.profile);
         client.profiles.is_switched_off = running.is_empty() && (is_known_launch || enabling.is_empty());
         client.is_unused |= client.profiles.is_switched_off;
@@ -257,6 +277,10 @@ pub(super) fn is_condition(annotation: &Annotation) -> bool {
 }
 
 fn read_conditions(file: &SourceFile, annotation: &Annotation, is_exact: bool) -> Vec<BeanCondition> {
+    if !is_condition(annotation) {
+        return Vec::new();
+    }
+
     let text =
         |value: &Expr| Some(constant_text(file, value)).filter(|text| is_known(text) && !text.contains('$'));
     let member = |name: &str| annotation.argument(name).map_or_else(|| Some(String::new()), text);
@@ -266,6 +290,7 @@ fn read_conditions(file: &SourceFile, annotation: &Annotation, is_exact: bool) -
         if &*annotation.name == "Profile" {
             return Some(vec![BeanCondition::Profile { expressions: names.join(","), is_exact }]);
         }
+
         let prefix = member("prefix")?;
         let value = member("havingValue")?;
         let matches_if_missing = (annotation.argument("matchIfMissing"))
@@ -277,5 +302,5 @@ fn read_conditions(file: &SourceFile, annotation: &Annotation, is_exact: bool) -
         });
         (&*annotation.name == "ConditionalOnProperty").then(|| conditions.collect())
     };
-    if is_condition(annotation) { read().unwrap_or_else(|| vec![BeanCondition::Unknown]) } else { Vec::new() }
+    read().unwrap_or_else(|| vec![BeanCondition::Unknown])
 }

@@ -63,8 +63,10 @@ impl<'a> BeanIndex<'a> {
         let mut beans = Vec::new();
         for file in jvm_files_mentioning(module, "Bean") {
             let words = ["afka", "erFactory<", "ConfigCustomizer", "StreamsBuilder", "java.util.function"];
-            let unit = file.source.contains_any(&words).then(|| file.unit()).flatten();
-            for class in unit.into_iter().flat_map(|unit| &unit.classes) {
+            if !file.source.contains_any(&words) {
+                continue;
+            }
+            for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
                 beans.extend(
                     class.functions.iter().filter_map(|function| Bean::of(&index, file, class, function)),
                 );
@@ -82,9 +84,11 @@ impl<'a> BeanIndex<'a> {
         class.modifiers.annotation(&COMPONENTS)?;
         let has_conditions =
             class.modifiers.annotations.iter().chain(&modifiers.annotations).any(is_condition);
-        self.activation
-            .runs(at, self.launches)
-            .filter(|_| !has_conditions || self.activation.is_conditional(at))
+        if has_conditions && !self.activation.is_conditional(at) {
+            // The conditions were not read, so their outcome is unknown.
+            return None;
+        }
+        self.activation.runs(at, self.launches)
     }
 
     /// Returns the beans whose type has one of these simple names.
@@ -94,18 +98,18 @@ impl<'a> BeanIndex<'a> {
 
     /// Returns the occurrences of `words`, except in imports and comments.
     pub(super) fn mentions(&self, words: &[&str]) -> Vec<Location> {
-        let mut found = Vec::new();
+        let mut mentions = Vec::new();
         for word in words {
             for file in
                 jvm_files_mentioning(self.module, word).into_iter().filter(|file| !uses_micronaut(file))
             {
                 let offsets = code_occurrences(file, word).filter(|at| !is_in_import(file, *at));
                 let spans = offsets.map(|at| Span::new(at, at + word.len()));
-                found.extend(spans.map(|span| Location { source: file.source.clone(), span }));
+                mentions.extend(spans.map(|span| Location { source: file.source.clone(), span }));
             }
         }
-        found.retain(|at| self.may_run(at));
-        found
+        mentions.retain(|at| self.may_run(at));
+        mentions
     }
 
     pub(super) fn has_any(&self, words: &[&str]) -> bool {
@@ -129,23 +133,31 @@ fn is_in_import(file: &SourceFile, at: usize) -> bool {
 /// that holds the result of a call and a parameter of a private method do not.
 fn may_be_injection(at: &Location) -> bool {
     let text = at.source.bytes();
-    let before = text[..at.span.start].trim_ascii_end().strip_suffix(b":");
-    let after = skip_type_arguments(&text[at.span.end..]).trim_ascii_start();
-    let name_length =
-        if before.is_some() { 0 } else { after.iter().take_while(|byte| is_word_byte(**byte)).count() };
-    let rest = after[name_length..].trim_ascii_start();
+    // In Kotlin, the name and a colon come before the type. In Java, the name follows the type.
+    let before_colon = text[..at.span.start].trim_ascii_end().strip_suffix(b":");
+    let after_type = skip_type_arguments(&text[at.span.end..]).trim_ascii_start();
+    let name_length = if before_colon.is_some() {
+        0
+    } else {
+        after_type.iter().take_while(|byte| is_word_byte(**byte)).count()
+    };
+    let rest = after_type[name_length..].trim_ascii_start();
+
     let line = at.source.whole_line(at.span.start);
-    let start = at.source.text(Span::new(line.start, at.span.start));
-    let end = at.source.text(Span::new(at.span.end, line.end));
+    let line_before = at.source.text(Span::new(line.start, at.span.start));
+    let line_after = at.source.text(Span::new(at.span.end, line.end));
+
     let is_computed = rest.strip_prefix(b"=").is_some_and(|value| {
-        value.trim_ascii_start().starts_with(b"new ")
-            || before.is_none() && end.contains('(') && !end.contains("Bean")
+        let is_call_result =
+            before_colon.is_none() && line_after.contains('(') && !line_after.contains("Bean");
+        value.trim_ascii_start().starts_with(b"new ") || is_call_result
     });
-    let is_passed = start.trim_start().starts_with("private void ") && !start.contains(" set");
-    !(is_computed
-        || is_passed && !text[..line.start].trim_ascii_end().ends_with(b"Autowired")
-        || rest.starts_with(b"(")
-        || before.is_some_and(|before| before.trim_ascii_end().ends_with(b")")))
+    let is_private_parameter = line_before.trim_start().starts_with("private void ")
+        && !line_before.contains(" set")
+        && !text[..line.start].trim_ascii_end().ends_with(b"Autowired");
+    let is_call_or_return_type =
+        rest.starts_with(b"(") || before_colon.is_some_and(|before| before.trim_ascii_end().ends_with(b")"));
+    !(is_computed || is_private_parameter || is_call_or_return_type)
 }
 
 /// Returns the name of the method that an expression calls, and its arguments.
@@ -167,6 +179,7 @@ impl<'a> Bean<'a> {
         let annotation = function.modifiers.annotation(&["Bean"])?;
         let body = function.body.as_ref()?;
         let text = file.source.bytes();
+
         let name_of = |value: &Expr| match value.last_name().map(|name| &**name) {
             Some("DEFAULT_STREAMS_CONFIG_BEAN_NAME") => "defaultKafkaStreamsConfig".into(),
             _ => module_constant_text(index.module, file, value),
@@ -175,20 +188,25 @@ impl<'a> Bean<'a> {
             Some(names) => array_elements(file, names).into_iter().map(name_of).collect(),
             None => vec![function.name.to_string()],
         };
+
         let class = function.return_type.as_ref().or_else(|| constructed_class(body));
         let class = class.map_or("", |name| simple_name(name));
         let location = method_location(file, function)?;
+
+        // The IR has no type arguments, so they are read from the text.
         let type_end =
             if file.front_end.dialect.name == "java" { location.span.start } else { body.span.start };
-        let written = function
-            .return_type
-            .as_ref()
-            .and_then(|_| file.occurrences(class).take_while(|at| *at < type_end).last());
-        let type_arguments = written.map(|at| {
+        let type_start = if function.return_type.is_some() {
+            file.occurrences(class).take_while(|at| *at < type_end).last()
+        } else {
+            None
+        };
+        let type_arguments = type_start.map(|at| {
             let rest = text[at + class.len()..].trim_ascii_start();
             let list = String::from_utf8_lossy(&rest[..rest.len() - skip_type_arguments(rest).len()]);
             list.trim_matches(['<', '>', '[', ']', ' ']).to_owned()
         });
+
         let condition = match index.creates(owner, &function.modifiers, &location) {
             Some(true) => Condition::Always,
             Some(false) => return None,
@@ -202,11 +220,11 @@ impl<'a> Bean<'a> {
     }
 
     pub(super) fn is_named(&self, name: &str) -> bool {
-        self.names.iter().any(|own| own == name)
+        self.names.iter().any(|alias| alias == name)
     }
 
     pub(super) fn may_be_named(&self, name: &str) -> bool {
-        !is_known(name) || self.names.iter().any(|own| own == name || !is_known(own))
+        !is_known(name) || self.names.iter().any(|alias| alias == name || !is_known(alias))
     }
 
     pub(super) fn contains(&self, at: &Location) -> bool {
@@ -216,7 +234,7 @@ impl<'a> Bean<'a> {
 
 fn undecided_condition(owner: &ClassDef, function: &Function) -> Condition {
     let mut annotations = owner.modifiers.annotations.iter().chain(&function.modifiers.annotations);
-    if annotations.any(|one| one.name.starts_with("Conditional"))
+    if annotations.any(|annotation| annotation.name.starts_with("Conditional"))
         || owner.modifiers.annotation(&COMPONENTS).is_none()
     {
         Condition::Unknown

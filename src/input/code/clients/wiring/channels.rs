@@ -31,6 +31,7 @@ const STREAMS_TYPES: [&str; 2] = ["KStream", "KTable"];
 
 pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundings) -> RequestedClients {
     let mut declared = RequestedClients::default();
+
     // The annotation turns the binding of functions off.
     let uses_annotations = index.has_any(&["EnableBinding"]);
     if uses_annotations {
@@ -39,15 +40,17 @@ pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundin
         declared.functions = index.beans.iter().filter_map(function_bean).collect();
     }
     declared.reactive_input = find_reactive_input(index);
+
     let mut bridges = index.mentions(&BRIDGES);
     bridges.dedup_by(|next, previous| next.source.name() == previous.source.name());
     for file in bridges.iter().filter_map(|at| index.module.file(&at.source)) {
-        let (known, unknown): (Vec<_>, Vec<_>) =
+        let (known_names, unknown_names): (Vec<_>, Vec<_>) =
             bridge_targets(file).into_iter().partition(|name| is_known(name));
-        declared.has_dynamic_output |= known.is_empty() || !unknown.is_empty();
-        declared.bindings.extend(known.into_iter().map(|name| (ClientKind::Producer, name)));
+        declared.has_dynamic_output |= known_names.is_empty() || !unknown_names.is_empty();
+        declared.bindings.extend(known_names.into_iter().map(|name| (ClientKind::Producer, name)));
     }
     declared.has_dynamic_output |= index.has_any(&["spring.cloud.stream.sendto.destination"]);
+
     declared.has_all_bindings =
         !uses_annotations && !declared.has_dynamic_output && !surroundings.may_have(&["cloud.stream"]);
     declared.has_no_functions = declared.has_all_bindings
@@ -60,11 +63,12 @@ pub(super) fn declared_bindings(index: &BeanIndex<'_>, surroundings: &Surroundin
 /// Finds a stream as a first type argument or parameter, as in `Consumer<Flux<T>>` and `(Flow<T>) -> Unit`.
 fn find_reactive_input(index: &BeanIndex<'_>) -> Option<FileSpan> {
     let mut mentions = index.mentions(&["Flux", "Flow"]).into_iter();
-    let found = mentions.find(|at| {
-        let (before, after) = (&at.source.bytes()[..at.span.start], &at.source.bytes()[at.span.end..]);
+    let stream = mentions.find(|at| {
+        let before = &at.source.bytes()[..at.span.start];
+        let after = &at.source.bytes()[at.span.end..];
         matches!(before.trim_ascii_end().last(), Some(b'<' | b'(')) && after.starts_with(b"<")
     })?;
-    Some(FileSpan { source: found.source, span: found.span })
+    Some(FileSpan { source: stream.source, span: stream.span })
 }
 
 /// Returns the channels of the framework's `Sink`, `Source` and `Processor` that `@EnableBinding` names.
@@ -74,14 +78,15 @@ fn built_in_bindings(index: &BeanIndex<'_>) -> Vec<(ClientKind, String)> {
         annotations.iter().any(|at| {
             let arguments = at.source.bytes()[at.span.end..].split(|byte| *byte == b')').next();
             let mut words = arguments.unwrap_or_default().split(|byte| !byte.is_ascii_alphanumeric());
-            let is_own = |file: &SourceFile| {
+            let declares_interface = |file: &SourceFile| {
                 file.mentions(name, |before| before.trim_ascii_end().ends_with(b"interface"))
             };
             words.any(|word| word == name.as_bytes())
                 && (at.source.contains_any(&["stream.messaging."])
-                    || !index.module.sources.iter().any(is_own))
+                    || !index.module.sources.iter().any(declares_interface))
         })
     };
+
     [("Sink", ClientKind::Consumer, "input"), ("Source", ClientKind::Producer, "output")]
         .into_iter()
         .filter(|(interface, ..)| is_enabled(interface) || is_enabled("Processor"))
@@ -98,9 +103,14 @@ fn function_bean(bean: &Bean<'_>) -> Option<FunctionBean> {
         "Function" | "BiFunction" | "UnaryOperator" => (true, !types.ends_with("<Void")),
         _ => return None,
     };
+
     let is_kafka_consumer =
         bean.class == "Consumer" && bean.file.mentions("clients.consumer.Consumer", |_| true);
-    let name = bean.names.first().filter(|name| is_known(name) && !is_kafka_consumer)?.clone();
+    if is_kafka_consumer {
+        return None;
+    }
+    let name = bean.names.first().filter(|name| is_known(name))?.clone();
+
     let is_reactive =
         types.split(|next: char| !next.is_alphanumeric()).any(|word| REACTIVE_TYPES.contains(&word));
     Some(FunctionBean {
@@ -115,7 +125,7 @@ fn function_bean(bean: &Bean<'_>) -> Option<FunctionBean> {
 
 /// Returns the message channels that `@Input` and `@Output` declare.
 fn annotated_bindings(index: &BeanIndex<'_>) -> Vec<(ClientKind, String)> {
-    let mut found = Vec::new();
+    let mut bindings = Vec::new();
     for (word, role) in [("Input", ClientKind::Consumer), ("Output", ClientKind::Producer)] {
         for file in jvm_files_mentioning(index.module, word) {
             let classes = file.unit().into_iter().flat_map(|unit| &unit.classes);
@@ -124,10 +134,10 @@ fn annotated_bindings(index: &BeanIndex<'_>) -> Vec<(ClientKind, String)> {
                 let name = function.modifiers.annotation(&[word])?.argument("value");
                 Some(name.map_or_else(|| function.name.to_string(), |name| constant_text(file, name)))
             });
-            found.extend(names.filter(|name| is_known(name)).map(|name| (role, name)));
+            bindings.extend(names.filter(|name| is_known(name)).map(|name| (role, name)));
         }
     }
-    found
+    bindings
 }
 
 /// Returns the binding name of each `send` call on a `StreamBridge` in a file.
@@ -143,6 +153,7 @@ fn bridge_targets(file: &SourceFile) -> Vec<String> {
         })
         .map(|variable| &variable.name)
         .collect();
+
     let target = |call: &Expr| {
         let ExprKind::Call(callee, arguments) = &call.kind else { return None };
         let ExprKind::Member(owner, method) = &callee.kind else { return None };

@@ -26,6 +26,7 @@ fn only_observes(bean: &Bean<'_>) -> bool {
     let parameters =
         text.split("erFactory<").skip(1).filter_map(|rest| rest.split_once(')')?.0.rsplit_once("> "));
     let names: Vec<&str> = parameters.map(|(_, name)| name.trim()).collect();
+
     let is_harmless = |name: &str, at: usize| {
         let rest = &source.bytes()[at + name.len()..];
         source.bytes()[..at].ends_with(b"> ")
@@ -34,18 +35,19 @@ fn only_observes(bean: &Bean<'_>) -> bool {
     let is_only_observed = |name: &&str| {
         code_occurrences(bean.file, name).filter(|at| body.contains(*at)).all(|at| is_harmless(name, at))
     };
-    names.len() == text.matches("erFactory").count() - text.matches("erFactoryCustomizer").count()
-        && !names.is_empty()
-        && names.iter().all(is_only_observed)
+
+    let factory_count = text.matches("erFactory").count() - text.matches("erFactoryCustomizer").count();
+    names.len() == factory_count && !names.is_empty() && names.iter().all(is_only_observed)
 }
 
 fn map_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
     let parts = || bean.function.body.iter().flat_map(Expr::descendants);
-    let lambda =
-        parts().find_map(|part| if let ExprKind::Lambda(one) = &part.kind { Some(one) } else { None })?;
+    let lambda = parts()
+        .find_map(|part| if let ExprKind::Lambda(lambda) = &part.kind { Some(lambda) } else { None })?;
     if parts().any(|part| matches!(part.kind, ExprKind::Assign(..) | ExprKind::Opaque(_))) {
         return None;
     }
+
     let has_branches =
         parts().any(|part| matches!(part.kind, ExprKind::If(..) | ExprKind::Loop(..) | ExprKind::Try(..)));
     let mut writes = Vec::new();
@@ -58,12 +60,13 @@ fn map_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
             ("of" | "singletonMap" | "equals" | "startsWith", _) => continue,
             _ => return None,
         };
+
         let is_certain = !has_branches
             && lambda.parameters.first().is_some_and(|first| receiver(call) == Some(&first.name));
         for pair in pairs.chunks(2) {
-            let text = match pair.get(1).filter(|_| is_certain).map(|value| &value.kind) {
-                Some(ExprKind::Literal(LiteralValue::Text(text))) => text.to_string(),
-                Some(ExprKind::Literal(LiteralValue::Boolean(flag))) => flag.to_string(),
+            let text = match pair.get(1).map(|value| &value.kind) {
+                Some(ExprKind::Literal(LiteralValue::Text(text))) if is_certain => text.to_string(),
+                Some(ExprKind::Literal(LiteralValue::Boolean(flag))) if is_certain => flag.to_string(),
                 _ => HOLE.into(),
             };
             let mut write =
@@ -72,6 +75,7 @@ fn map_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
             writes.push(write);
         }
     }
+
     writes.sort_by_key(|write| write.place.key.span);
     let is_plain = |write: &Write| is_known(&write.key) && &*write.key != TRANSACTIONAL_ID;
     (!writes.is_empty() && writes.iter().all(is_plain)).then_some(writes)
@@ -81,8 +85,9 @@ fn map_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
 fn serializer_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
     let body = bean.function.body.as_ref()?;
     let [factory] = &returned_lambda(body)?.parameters[..] else { return None };
+
     let mut writes = Vec::new();
-    let mut listeners = 0;
+    let mut observers = 0;
     for call in body.descendants() {
         let key = match as_call(call).map(|(method, _)| method.trim_end_matches("Supplier")) {
             Some("setKeySerializer") => "key.serializer",
@@ -91,19 +96,21 @@ fn serializer_writes(bean: &Bean<'_>) -> Option<Vec<Write>> {
             Some("setValueDeserializer") => "value.deserializer",
             Some("put" | "putAll" | "removeConfig" | "updateConfigs") => return None,
             Some(method) if OBSERVERS.contains(&method) => {
-                listeners += usize::from(receiver(call) == Some(&factory.name));
+                observers += usize::from(receiver(call) == Some(&factory.name));
                 continue;
             }
             _ => continue,
         };
+
         if receiver(call) == Some(&factory.name) {
             writes.push(annotation_write(&bean.file.source, key, HOLE.into(), call.span));
         }
     }
+
     // The text is searched, because the IR omits some code. The first occurrence declares the parameter.
     let uses =
         code_occurrences(bean.file, &factory.name).filter(|at| (body.span.start..body.span.end).contains(at));
-    let calls = writes.len() + listeners;
+    let calls = writes.len() + observers;
     (calls > 0 && uses.count() == calls + 1).then_some(writes)
 }
 

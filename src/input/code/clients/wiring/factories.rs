@@ -107,16 +107,23 @@ impl Wiring {
         if !(2..=MAX_VARIANTS).contains(&variants.len()) {
             return wiring;
         }
-        let variants = variants.into_iter().map(|(outcomes, launch)| {
-            let index = BeanIndex::for_launches(index.module, index.activation, std::slice::from_ref(launch));
-            (outcomes, Self::for_beans(&index, clients).declared.uses_boot_client)
-        });
-        let mut variants: BTreeMap<_, _> = variants.collect();
+
+        let mut uses_by_outcomes = BTreeMap::new();
+        for (outcomes, launch) in variants {
+            let launch_index =
+                BeanIndex::for_launches(index.module, index.activation, std::slice::from_ref(launch));
+            uses_by_outcomes
+                .insert(outcomes, Self::for_beans(&launch_index, clients).declared.uses_boot_client);
+        }
+
+        // If only code names a launch's profiles, that launch shares the properties of the first one.
         let sharing = launches.iter().filter(|launch| launch.is_only_in_code).chain(launches.first());
-        let first = used_in_any(&sharing.map(|launch| &variants[&launch.outcomes]).collect::<Vec<_>>());
-        variants.insert(launches[0].outcomes.clone(), first);
-        wiring.declared.uses_boot_client = used_in_any(&variants.values().collect::<Vec<_>>());
-        wiring.declared.uses_by_outcomes = variants;
+        let shared_uses: Vec<_> = sharing.map(|launch| &uses_by_outcomes[&launch.outcomes]).collect();
+        let first_uses = used_in_any(&shared_uses);
+        uses_by_outcomes.insert(launches[0].outcomes.clone(), first_uses);
+
+        wiring.declared.uses_boot_client = used_in_any(&uses_by_outcomes.values().collect::<Vec<_>>());
+        wiring.declared.uses_by_outcomes = uses_by_outcomes;
         wiring.declared.conditions.clone_from(&index.activation.conditions);
         wiring
     }
@@ -135,6 +142,7 @@ impl Wiring {
             application: main_classes(index).into_iter().next(),
             ..Self::default()
         };
+
         let uses = [
             (Role::Producer, "buildProducerProperties", wiring.wire_producers(&cx)),
             (Role::Consumer, "buildConsumerProperties", wiring.wire_consumers(&cx)),
@@ -145,25 +153,33 @@ impl Wiring {
                 .into_iter()
                 .filter(|role| !wiring.replaced.contains(role)),
         );
+
         // If no code uses Kafka at all, the settings must be for code that is not in view.
         let uses_kafka = uses.iter().any(|(.., is_used)| *is_used == Some(true))
             || clients.iter().any(|code| code.target.role != Role::Admin)
             || index.has_any(&["StreamListener"])
             || !wiring.declared.functions.is_empty()
             || !wiring.declared.bindings.is_empty();
+
         for (role, builder, is_used) in uses {
+            let Some(is_used) = is_used else { continue };
             let is_passed_on =
                 clients.iter().any(|code| code.target.role == role && code.uses_spring_properties());
-            let is_used = is_used
-                .filter(|is_used| *is_used || uses_kafka && (is_passed_on || !index.has_any(&[builder])));
-            wiring.declared.uses_boot_client.extend(is_used.map(|is_used| (client_kind_of(role), is_used)));
+            let is_surely_unused = || uses_kafka && (is_passed_on || !index.has_any(&[builder]));
+            if is_used || is_surely_unused() {
+                wiring.declared.uses_boot_client.insert(client_kind_of(role), is_used);
+            }
         }
+
         for (role, classes) in
             [(ClientKind::Producer, PRODUCER_FACTORIES), (ClientKind::Consumer, CONSUMER_FACTORIES)]
         {
             let has_rival = !index.of_type(&classes).is_empty() || cx.surroundings.may_have(&classes);
-            wiring.unrivalled.extend((!has_rival).then_some(role));
+            if !has_rival {
+                wiring.unrivalled.push(role);
+            }
         }
+
         wiring.spare_maps = spare_maps(index, clients, &wiring.declared);
         wiring.called_references = called_references(clients);
         if !wiring.contested.contains(&Role::Consumer) {
@@ -175,7 +191,8 @@ impl Wiring {
 
     /// Returns the source of the consumers of the container factory called `name`, if it is known.
     pub(in super::super) fn provider(&self, name: &str) -> Option<Provider> {
-        self.providers.as_ref()?.iter().find(|(known, _)| known == name).map(|(_, provider)| provider.clone())
+        let (_, provider) = self.providers.as_ref()?.iter().find(|(container, _)| container == name)?;
+        Some(provider.clone())
     }
 
     /// Whether a client is constructed in a bean that nothing uses.
@@ -215,15 +232,19 @@ impl Wiring {
                 "setTransactionManager",
                 "containerProperties.transactionManager",
             ]);
+
+        // A factory bean of the application or of a library may take the place of Spring Boot's.
         let factories = index.of_type(&PRODUCER_FACTORIES);
         let templates = index.of_type(&TEMPLATES);
         if factories.iter().any(|bean| bean.is_certain()) {
             self.replaced.push(Role::Producer);
             return Some(!cx.constructs(Role::Producer));
         }
+
         self.declared.lends_producer_to_listeners = !cx.selected.is_empty()
             && (cx.uses_boot_container() != Some(false)
                 || index.has_any(&["ConcurrentKafkaListenerContainerFactoryConfigurer", "Transactional"]));
+
         if surroundings.dependency_has(PRODUCER_FACTORIES[1]) {
             self.contested.push(Role::Producer);
             let scanned = scanned_factory(index, &PRODUCER_FACTORIES, &[]);
@@ -234,6 +255,8 @@ impl Wiring {
         if cx.is_undecided(Role::Producer, &factories) {
             return None;
         }
+
+        // Code may use Spring Boot's factory directly, or through a template bean.
         let mut injections = index.injections(&PRODUCER_FACTORIES);
         injections
             .retain(|at| !templates.iter().any(|bean| bean.contains(at) && cx.only_copies_factory(bean)));
@@ -245,17 +268,21 @@ impl Wiring {
             self.contested.push(Role::Producer);
             return Some(true);
         }
+
+        // Code may send through Spring Boot's template.
         let senders = index.injections(&TEMPLATES);
         let sends = cx.is_injected(Role::Producer, &senders)
-            || !cx.selected.is_empty() && index.has_any(&SENDING_ANNOTATIONS)
+            || (!cx.selected.is_empty() && index.has_any(&SENDING_ANNOTATIONS))
             || surroundings.dependency_has(TEMPLATES[0]);
         if sends && !has_template {
             return (!cx.is_undecided(Role::Producer, &templates)).then_some(true);
         }
+
+        // No use is certain. The factory counts as unused only if no use is possible either.
         let may_send = !senders.is_empty()
             || surroundings.may_use(Role::Producer, &TEMPLATES)
             || surroundings.may_use(Role::Producer, &SENDING_ANNOTATIONS);
-        let may_be_used = may_send && !has_template
+        let may_be_used = (may_send && !has_template)
             || !injections.is_empty()
             || index.has_any(&["Externalized", "KafkaTransactionManager"])
             || surroundings.may_use(Role::Producer, &PRODUCER_FACTORIES);
@@ -271,6 +298,7 @@ impl Wiring {
         if !factories.iter().any(|bean| bean.is_certain()) {
             return self.wire_boot_consumer_factory(cx, &factories, uses_boot_container);
         }
+
         let is_accepted =
             factories.iter().any(|bean| bean.is_certain() && suits_boot_container(bean) == Some(true));
         if is_accepted || uses_boot_container != Some(true) {
@@ -278,6 +306,7 @@ impl Wiring {
             return (is_accepted || uses_boot_container == Some(false))
                 .then(|| !cx.constructs(Role::Consumer));
         }
+
         if factories.iter().any(|bean| suits_boot_container(bean) != Some(false)) {
             self.contested.push(Role::Consumer);
         } else {
@@ -298,26 +327,30 @@ impl Wiring {
             self.contested.push(Role::Consumer);
             // Spring Boot's own container factory may build a consumer from the properties despite another factory.
             let mut containers: Vec<_> = cx.selected.iter().map(String::as_str).collect();
-            containers.extend(
-                cx.surroundings.dependency_has("@KafkaListener").then_some(DEFAULT_CONTAINER_FACTORY),
-            );
+            if cx.surroundings.dependency_has("@KafkaListener") {
+                containers.push(DEFAULT_CONTAINER_FACTORY);
+            }
             let scanned = scanned_factory(cx.index, &CONSUMER_FACTORIES, &containers);
             self.library_factories.extend(scanned.map(|file| (Role::Consumer, file)));
+
             // The application keeps a row beside the library's, or a requirement on it alone would pass.
             let listens = !cx.selected.is_empty() || cx.surroundings.dependency_has("@KafkaListener");
             let uses_library = listens && !cx.constructs(Role::Consumer);
             return (uses_library || uses_boot_container == Some(true)).then_some(true);
         }
+
         let injections = self.outside_unused_beans(cx.index.injections(&CONSUMER_FACTORIES));
-        if uses_boot_container == Some(true)
-            || cx.is_injected(Role::Consumer, &injections) && !cx.is_undecided(Role::Consumer, factories)
-            || !cx.selected.is_empty() && !cx.constructs(Role::Consumer)
-        {
+        let is_injected =
+            || cx.is_injected(Role::Consumer, &injections) && !cx.is_undecided(Role::Consumer, factories);
+        let listens_without_own_factory = || !cx.selected.is_empty() && !cx.constructs(Role::Consumer);
+        if uses_boot_container == Some(true) || is_injected() || listens_without_own_factory() {
             return Some(true);
         }
-        uses_boot_container.filter(|_| {
-            injections.is_empty() && !cx.surroundings.may_use(Role::Consumer, &CONSUMER_FACTORIES)
-        })
+
+        let may_be_used = uses_boot_container.is_none()
+            || !injections.is_empty()
+            || cx.surroundings.may_use(Role::Consumer, &CONSUMER_FACTORIES);
+        (!may_be_used).then_some(false)
     }
 
     /// Finds the container factories that no listener selects, and then the consumer factories that nothing
@@ -334,11 +367,13 @@ impl Wiring {
         {
             return;
         }
+
         for bean in cx.index.of_type(&CONTAINER_FACTORIES) {
             if !cx.selected.iter().any(|name| bean.may_be_named(name)) {
                 self.add_if_unreferenced(cx, bean);
             }
         }
+
         if self.outside_unused_beans(cx.index.injections(&CONSUMER_FACTORIES)).is_empty() {
             for bean in factories {
                 if uses_boot_container == Some(false) || suits_boot_container(bean) == Some(false) {
@@ -428,19 +463,15 @@ impl Context<'_> {
 
     /// Whether a listener gets Spring Boot's container factory, if that is known.
     fn uses_boot_container(&self) -> Option<bool> {
-        let mut rivals: Vec<_> = self
-            .index
-            .beans
-            .iter()
-            .filter(|bean| {
-                bean.is_named(DEFAULT_CONTAINER_FACTORY)
-                    || CONTAINER_FACTORIES.contains(&bean.class)
-                        && bean.may_be_named(DEFAULT_CONTAINER_FACTORY)
-            })
-            .collect();
+        let is_rival = |bean: &&Bean<'_>| {
+            bean.is_named(DEFAULT_CONTAINER_FACTORY)
+                || (CONTAINER_FACTORIES.contains(&bean.class) && bean.may_be_named(DEFAULT_CONTAINER_FACTORY))
+        };
+        let mut rivals: Vec<_> = self.index.beans.iter().filter(is_rival).collect();
         if rivals.iter().any(|bean| bean.is_certain() && bean.is_named(DEFAULT_CONTAINER_FACTORY)) {
             return Some(false);
         }
+
         if self.selected.iter().any(|name| name == DEFAULT_CONTAINER_FACTORY)
             || self.surroundings.dependency_has("@KafkaListener")
         {
@@ -448,6 +479,7 @@ impl Context<'_> {
             return (rivals.is_empty() && !self.surroundings.dependency_has(CONTAINER_FACTORIES[0]))
                 .then_some(true);
         }
+
         let is_defined = |name: &String| self.index.beans.iter().any(|bean| bean.is_named(name));
         (self.selected.iter().all(is_defined) && !self.may_create_other_containers()).then_some(false)
     }
@@ -456,39 +488,45 @@ impl Context<'_> {
     fn provider(&self, name: &str) -> Option<Provider> {
         let mut factories = self.index.of_type(&CONSUMER_FACTORIES);
         let containers = self.index.of_type(&CONTAINER_FACTORIES);
-        let count_in = |bean: &Bean<'_>| {
-            sorted_unique(
-                self.constructions(Role::Consumer).filter(|site| bean.contains(site)).map(|site| site.span),
-            )
-            .len()
+        let constructions_in = |bean: &Bean<'_>| {
+            let sites = self.constructions(Role::Consumer).filter(|site| bean.contains(site));
+            sorted_unique(sites.map(|site| site.span)).len()
         };
-        let is_direct = factories.iter().all(|bean| {
+
+        let is_plain_factory = |bean: &&Bean<'_>| {
             bean.is_certain()
-                && count_in(bean) == 1
+                && constructions_in(bean) == 1
                 && bean.function.modifiers.annotation(&["Primary"]).is_none()
-        }) && self
-            .constructions(Role::Consumer)
-            .all(|site| factories.iter().chain(&containers).any(|bean| bean.contains(site)));
+        };
+        let is_in_bean =
+            |site: &Location| factories.iter().chain(&containers).any(|bean| bean.contains(site));
+        if !factories.iter().all(is_plain_factory) || !self.constructions(Role::Consumer).all(is_in_bean) {
+            return None;
+        }
+
+        // Keep only the consumer factories that the container factory can get.
         let named: Vec<_> = containers.into_iter().filter(|bean| bean.may_be_named(name)).collect();
         let may_be_boot = match named[..] {
-            _ if !is_direct => return None,
             [] if name == DEFAULT_CONTAINER_FACTORY && self.uses_boot_container() == Some(true) => {
                 factories.retain(|bean| suits_boot_container(bean) != Some(false));
                 true
             }
             [container] if container.is_certain() && container.is_named(name) => {
-                if count_in(container) > 0 {
-                    return (count_in(container) == 1).then(|| Provider::Bean(container.location.clone()));
+                let inline_count = constructions_in(container);
+                if inline_count > 0 {
+                    return (inline_count == 1).then(|| Provider::Bean(container.location.clone()));
                 }
-                let count = factories.len();
+
+                let factory_count = factories.len();
                 factories.retain(|bean| {
-                    count == 1
+                    factory_count == 1
                         || self.index.mentions(&[&bean.function.name]).iter().any(|at| container.contains(at))
                 });
-                count == 0
+                factory_count == 0
             }
             _ => return None,
         };
+
         match factories[..] {
             [] => may_be_boot.then_some(Provider::Boot),
             [only] => Some(Provider::Bean(only.location.clone())),
@@ -501,10 +539,11 @@ impl Context<'_> {
         const ENABLE: [&str; 1] = ["EnableKafkaStreams"];
         const DEFAULT: &str = "defaultKafkaStreamsConfig";
         let beans = self.index.of_type(&["KafkaStreamsConfiguration", "StreamsConfig"]);
-        let has_own = self.clients.iter().any(|code| code.target.role == Role::Streams);
+        let has_streams_client = self.clients.iter().any(|code| code.target.role == Role::Streams);
         if let Some(bean) = beans.iter().find(|bean| bean.may_be_named(DEFAULT)) {
-            return (has_own && bean.is_certain() && bean.is_named(DEFAULT)).then_some(false);
+            return (has_streams_client && bean.is_certain() && bean.is_named(DEFAULT)).then_some(false);
         }
+
         if self.index.has_any(&ENABLE) {
             return Some(true);
         }

@@ -87,6 +87,7 @@ impl Hooks {
         let mut hooks = Self { property_sources, added_files, ..Self::default() };
         hooks.add_customizers(index, wiring);
         hooks.bodies.extend(index.activation.dead_code().cloned());
+
         let mut streams =
             index.mentions(&["getStreamsConfiguration", "setStreamsConfiguration", "streamsConfiguration"]);
         streams.retain(|at| {
@@ -103,6 +104,7 @@ impl Hooks {
                 location,
             ));
         }
+
         if index.module.has_container_properties() {
             for location in index.mentions(&[
                 "getKafkaConsumerProperties",
@@ -121,6 +123,7 @@ impl Hooks {
                 }
             }
         }
+
         hooks.add_caveats(index);
         hooks
     }
@@ -131,21 +134,25 @@ impl Hooks {
             let caveats = audit::SPRING.for_code(name, None, &FileSpan { source, span });
             self.caveats.extend(caveats.into_iter().map(|caveat| (scope, caveat)));
         };
+
         for at in index.mentions(&["setAllowNonTransactional", "isAllowNonTransactional"]) {
             let rest = &at.source.bytes()[at.span.end..];
             if !["(false)", " = false", "()"].iter().any(|off| rest.starts_with(off.as_bytes())) {
                 add(Scope::Factories, "setAllowNonTransactional", at);
             }
         }
-        for at in index.mentions(&["ShareKafkaListenerContainerFactory"]).into_iter().take(1) {
+
+        if let Some(at) = index.mentions(&["ShareKafkaListenerContainerFactory"]).into_iter().next() {
             add(Scope::Factories, "a share consumer", at);
         }
+
         let aliases = index.mentions(&["AliasFor"]).into_iter();
         for at in
             aliases.filter(|at| [LISTENER, "properties"].iter().all(|word| at.source.contains_any(&[word])))
         {
             add(Scope::Factories, "@AliasFor", at);
         }
+
         let mut handlers = jvm_files_mentioning(index.module, "StreamListener");
         handlers.retain(|file| count_annotations(file, "StreamListener") > 0);
         let is_in_handler =
@@ -153,6 +160,7 @@ impl Hooks {
         for at in index.mentions(&["Async"]).into_iter().filter(is_in_handler) {
             add(Scope::Bindings, "@Async", at);
         }
+
         // Spring Boot's template also wraps a factory that the application defines.
         let first = index.beans.first();
         let application =
@@ -174,19 +182,21 @@ impl Hooks {
             let beans = index.of_type(&[class]);
             let mut mentions = index.mentions(&[class]);
             mentions.retain(|at| index.may_run(&next_word(at)));
+
             // Any other use of the type is an implementation, or code that applies it to another factory.
             let others = index
                 .injections(&[class])
                 .into_iter()
                 .filter(|at| !beans.iter().any(|bean| bean.contains(at)));
-            let (classes, users): (Vec<_>, Vec<_>) = others.partition(|at| {
+            let (implementations, users): (Vec<_>, Vec<_>) = others.partition(|at| {
                 let unit = index.module.file(&at.source).and_then(|file| file.unit());
                 unit.into_iter()
                     .flat_map(|unit| &unit.classes)
-                    .flat_map(|one| &one.parents)
+                    .flat_map(|declared| &declared.parents)
                     .any(|parent| parent.ends_with(class))
             });
             let scope = if scope == Scope::Boot && !users.is_empty() { Scope::Factories } else { scope };
+
             for bean in &beans {
                 self.bodies.push(bean.location.clone());
                 let reaches_all = match scope {
@@ -201,15 +211,21 @@ impl Hooks {
                 hook.read(index, bean, reaches_all);
                 self.all.push(hook);
             }
-            for at in classes
-                .iter()
-                .filter(|at| !index.beans.iter().any(|bean| bean.file.source.name() == at.source.name()))
-            {
-                self.bodies.push(Location { span: Span::new(0, at.source.bytes().len()), ..at.clone() });
+
+            for at in &implementations {
+                let file_has_beans =
+                    index.beans.iter().any(|bean| bean.file.source.name() == at.source.name());
+                if !file_has_beans {
+                    self.bodies.push(Location { span: Span::new(0, at.source.bytes().len()), ..at.clone() });
+                }
             }
-            let unread =
-                classes.first().or(mentions.first().filter(|_| beans.is_empty() && users.is_empty()));
-            self.all.extend(unread.map(|at| Hook::new(role, scope, reason, at.clone())));
+
+            // Only beans are read, so a customizer in another form may change any key.
+            let unexplained_mention =
+                if beans.is_empty() && users.is_empty() { mentions.first() } else { None };
+            if let Some(at) = implementations.first().or(unexplained_mention) {
+                self.all.push(Hook::new(role, scope, reason, at.clone()));
+            }
         }
     }
 
@@ -223,7 +239,10 @@ impl Hooks {
         let fragments = clients.iter().filter(|code| is_fragment(code)).flat_map(|code| code.writes());
         for (key, location) in fragments.map(|write| (&*write.key, write.place.key.clone())).chain(sites) {
             if is_delivery_key(key) && !self.contains(&location) {
-                let keys = DeliveryUse::Code.keys().filter(|known| key.ends_with(known)).map(str::to_owned);
+                let keys = DeliveryUse::Code
+                    .keys()
+                    .filter(|delivery_key| key.ends_with(delivery_key))
+                    .map(str::to_owned);
                 self.all.push(Hook {
                     keys: Some(keys.collect()),
                     ..Hook::new(
@@ -268,11 +287,15 @@ impl Hooks {
         let has_id = client.settings().any(|setting| setting.key == TRANSACTIONAL_ID);
         // A factory derives settings from its transactional id, and the binder creates it before any customizer.
         let takes_values = !has_id && !client.is_open() && !client.is_test && role != Clients;
-        for file in self.added_files.iter().filter(|_| uses_properties) {
-            if file.source.name() != client.file.name() {
-                add_file(client, role, file, takes_values && !is_from_code && !is_binding);
+
+        if uses_properties {
+            for file in &self.added_files {
+                if file.source.name() != client.file.name() {
+                    add_file(client, role, file, takes_values && !is_from_code && !is_binding);
+                }
             }
         }
+
         let is_in_scope = |scope| match scope {
             Scope::Boot => !is_from_code && !is_binding,
             Scope::Bindings => is_binding,
@@ -285,8 +308,9 @@ impl Hooks {
             is_in_scope(*scope) && [client_kind_of(caveat.guarantee.role()), Clients].contains(&role)
         });
         client.caveats.extend(caveats.map(|(_, caveat)| caveat.clone()));
+
         let reaches = |hook: &&Hook| {
-            let has_role = [role, Clients].contains(&hook.role) || role == Clients && hook.role != Streams;
+            let has_role = [role, Clients].contains(&hook.role) || (role == Clients && hook.role != Streams);
             is_in_scope(hook.scope) && has_role
         };
         let hooks: Vec<_> = self.all.iter().filter(reaches).collect();
@@ -310,10 +334,15 @@ impl Hook {
     fn read(&mut self, index: &BeanIndex<'_>, bean: &Bean<'_>, reaches_all: bool) {
         let Some(writes) = customizer_writes(bean) else { return };
         self.keys = Some(writes.iter().map(|write| write.key.to_string()).collect());
+
         let always_runs = bean.is_certain() && !index.activation.is_switchable(&bean.location);
         let setting = |write: &Write| {
-            write.value.known_text().filter(|_| reaches_all && always_runs && is_delivery_key(&write.key))?;
-            fixed_setting(index.module, write)
+            write.value.known_text()?;
+            if reaches_all && always_runs && is_delivery_key(&write.key) {
+                fixed_setting(index.module, write)
+            } else {
+                None
+            }
         };
         self.settings = writes.iter().map(setting).collect::<Option<_>>().unwrap_or_default();
     }
@@ -324,17 +353,21 @@ impl Hook {
         if takes_values && !self.settings.is_empty() {
             return Some(ClientLayer::new(self.settings.clone()));
         }
+
         let mut layer = ClientLayer::open(self.reason);
         if let Some(mut keys) = self.keys.clone() {
             keys.retain(|key| {
-                role == Streams || !is_for_other_role(key, role) && key != "processing.guarantee"
+                role == Streams || (!is_for_other_role(key, role) && key != "processing.guarantee")
             });
-            keys.first()?;
+            if keys.is_empty() {
+                return None;
+            }
             // Streams derives many settings of its clients from one key.
             if role != Streams {
                 layer = ClientLayer::open_for(keys, self.reason);
             }
         }
+
         let Location { source, span } = self.location.clone();
         Some(ClientLayer { opened_at: Some(FileSpan { source, span }), ..layer })
     }
@@ -344,12 +377,17 @@ impl Hook {
 fn add_file(client: &mut LayeredClient, role: ClientKind, file: &AddedFile, takes_values: bool) {
     let (settings, keys) =
         if takes_values { file.additions(client, role) } else { (Vec::new(), file.keys.clone()) };
+    if !settings.is_empty() {
+        client.layers.push(ClientLayer::new(settings));
+    }
+
     let reason = "@PropertySource adds a file that sets it";
     let hook =
         Hook { keys: Some(keys), ..Hook::new(Clients, Scope::Properties, reason, file.annotation.clone()) };
-    client.layers.extend((!settings.is_empty()).then(|| ClientLayer::new(settings)));
     client.layers.extend(hook.layer(role, false));
-    client.depends_on.extend((!file.keys.is_empty()).then_some(hook.location.source));
+    if !file.keys.is_empty() {
+        client.depends_on.push(hook.location.source);
+    }
 }
 
 /// Whether the application of a bean has properties under `prefix` in any profile.

@@ -1,4 +1,10 @@
 //! Works out which clients Spring creates for a module's beans, and which code may change them.
+//!
+//! The input is a module's source files, and the clients that its code constructs. [`Activation`] evaluates the
+//! conditions on the code, and [`BeanIndex`] lists the beans that may exist. From those, [`Wiring`] tells which
+//! factories and bindings are used, and [`Hooks`] adds a layer to a client for the code that may change its settings.
+//!
+//! Read `factories.rs` first. `FrameworkUsage::of` in `../beans.rs` runs the steps.
 
 mod ack_parameters;
 mod activation;

@@ -30,41 +30,56 @@ pub(super) struct AddedFile {
 impl AddedFile {
     pub(super) fn all(index: &BeanIndex<'_>) -> Vec<Self> {
         let module = index.module;
-        let mut all = Vec::new();
+        let mut added_files = Vec::new();
         let mut has_unread = index.has_any(&["PropertySources"]);
         for file in jvm_files_mentioning(module, "PropertySource") {
             for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
-                let annotations =
-                    class.modifiers.annotations.iter().filter(|one| &*one.name == "PropertySource");
-                for value in annotations
-                    .filter_map(|one| one.argument("value"))
-                    .flat_map(|list| array_elements(file, list))
-                {
+                let annotations = class
+                    .modifiers
+                    .annotations
+                    .iter()
+                    .filter(|annotation| &*annotation.name == "PropertySource");
+                let lists = annotations.filter_map(|annotation| annotation.argument("value"));
+                for value in lists.flat_map(|list| array_elements(file, list)) {
                     let name = constant_text(file, value);
                     let name = name.trim_start_matches("classpath:").trim_start_matches('/');
                     let path = normalize_path(module.root.join("main/resources").join(name));
-                    let source = (!name.contains("..")).then(|| module.files.source(&path).ok()).flatten();
-                    has_unread |= source.is_none();
-                    let Some(source) = source.filter(|_| name != "application.properties") else { continue };
+                    let source = if name.contains("..") { None } else { module.files.source(&path).ok() };
+                    let Some(source) = source else {
+                        has_unread = true;
+                        continue;
+                    };
+                    if name == "application.properties" {
+                        continue;
+                    }
+
                     let keys = delivery_keys_in(&String::from_utf8_lossy(source.bytes()));
                     let annotation = Location { source: file.source.clone(), span: value.span };
                     let is_loaded = index.creates(class, &class.modifiers, &annotation) == Some(true)
                         && !index.activation.is_switchable(&annotation);
-                    all.push((Self { path, source, annotation, keys, settings: Vec::new() }, is_loaded));
+                    let added_file = Self { path, source, annotation, keys, settings: Vec::new() };
+                    added_files.push((added_file, is_loaded));
                 }
             }
         }
-        let mut with_keys = all.iter_mut().filter(|(file, _)| !file.keys.is_empty());
-        if let (Some((only, true)), None, false) = (with_keys.next(), with_keys.next(), has_unread)
+
+        // Values are read only from a file that is always loaded, and only if no other file may set delivery keys.
+        let mut with_keys = added_files.iter_mut().filter(|(file, _)| !file.keys.is_empty());
+        if !has_unread
+            && let Some((only, is_loaded)) = with_keys.next()
+            && *is_loaded
+            && with_keys.next().is_none()
             && only.path.extension().is_some_and(|extension| extension == "properties")
             && let Ok(file) = module.files.load(&only.path, false)
         {
             for role in [ClientKind::Producer, ClientKind::Consumer] {
-                let settings = kafka_properties_in(&file, role).into_iter();
-                only.settings.extend(settings.map(|one| (role, LayerSetting { provenance: None, ..one })));
+                for setting in kafka_properties_in(&file, role) {
+                    only.settings.push((role, LayerSetting { provenance: None, ..setting }));
+                }
             }
         }
-        all.into_iter().map(|(file, _)| file).collect()
+
+        added_files.into_iter().map(|(file, _)| file).collect()
     }
 
     /// Returns the settings that the file adds to Spring Boot's `client`, and the keys that remain uncertain.
@@ -76,14 +91,17 @@ impl AddedFile {
         let mut added = Vec::new();
         let mut uncertain = Vec::new();
         for key in &self.keys {
-            let own = self.settings.iter().rfind(|(reader, setting)| *reader == role && setting.key == *key);
-            let own = own.and_then(|(_, setting)| Some((setting, setting.location()?)));
+            let in_file =
+                self.settings.iter().rfind(|(reader, setting)| *reader == role && setting.key == *key);
+            let in_file = in_file.and_then(|(_, setting)| Some((setting, setting.location()?)));
             let rival = client
                 .settings()
-                .filter(|one| one.key == *key)
+                .filter(|setting| setting.key == *key)
                 .filter_map(LayerSetting::location)
                 .next_back();
-            match (own, rival) {
+
+            match (in_file, rival) {
+                // The application's own files override the same property in this file.
                 (Some((_, at)), Some(rival)) if at.raw_key == rival.raw_key => {}
                 (Some((setting, at)), None)
                     if matches!(setting.value, LayerValue::Known(_)) && !at.entry().value.contains("${") =>

@@ -14,16 +14,18 @@ pub(in super::super) const DEFAULT_CONTAINER_FACTORY: &str = "kafkaListenerConta
 
 /// Returns a file's listener annotations, each with the name of the annotated class or method.
 pub(in super::super) fn listener_annotations(file: &SourceFile) -> Vec<(String, &Annotation)> {
-    let mut found = Vec::new();
+    let mut named_listeners = Vec::new();
     for class in file.unit().into_iter().flat_map(|unit| &unit.classes) {
-        let methods =
-            class.functions.iter().map(|one| (format!("{}.{}", class.name, one.name), &one.modifiers));
+        let methods = class
+            .functions
+            .iter()
+            .map(|method| (format!("{}.{}", class.name, method.name), &method.modifiers));
         for (name, modifiers) in methods.chain([(class.name.to_string(), &class.modifiers)]) {
             let listeners = modifiers.annotations.iter().filter(|annotation| &*annotation.name == LISTENER);
-            found.extend(listeners.map(|annotation| (name.clone(), annotation)));
+            named_listeners.extend(listeners.map(|annotation| (name.clone(), annotation)));
         }
     }
-    found
+    named_listeners
 }
 
 /// Returns the name of a listener's container factory, which may be unknown.
@@ -44,6 +46,7 @@ pub(super) fn selected_container_factories(index: &BeanIndex<'_>) -> Vec<String>
     let mut mentions = index.mentions(&[LISTENER]);
     mentions.retain(|at| matches!(at.source.bytes()[..at.span.start].last(), Some(b'@' | b'.')));
     mentions.dedup_by(|next, previous| next.source.name() == previous.source.name());
+
     let mut names = Vec::new();
     for file in mentions.iter().filter_map(|at| index.module.file(&at.source)) {
         // Most files need no parsing.
@@ -51,6 +54,7 @@ pub(super) fn selected_container_factories(index: &BeanIndex<'_>) -> Vec<String>
             names.push(DEFAULT_CONTAINER_FACTORY.into());
             continue;
         }
+
         let listeners = listener_annotations(file);
         let has_selection = file.mentions("containerFactory", |_| true);
         if listeners.len() != count_annotations(file, LISTENER) {

@@ -24,10 +24,11 @@ pub(super) fn spare_maps(
     let receivers: Vec<_> =
         clients.iter().filter(|code| takes_unknown_map(code)).map(|code| code.target).collect();
     let has_receiver = |map: &CodeClient| {
-        receivers
-            .iter()
-            .any(|one| (one.role, one.client_library) == (map.target.role, map.target.client_library))
+        receivers.iter().any(|target| {
+            target.role == map.target.role && target.client_library == map.target.client_library
+        })
     };
+
     let is_forgotten = |map: &CodeClient| {
         declared.uses(client_kind_of(map.target.role)) == Some(true)
             && index.of_type(&["Map"]).iter().any(|bean| {
@@ -35,6 +36,7 @@ pub(super) fn spare_maps(
                 bean.contains(&map.site) && bean.is_named(name) && index.mentions(&[name]).len() == 1
             })
     };
+
     let maps = clients.iter().filter(|code| code.is_inferred() && (has_receiver(code) || is_forgotten(code)));
     maps.map(|map| map.site.clone()).collect()
 }

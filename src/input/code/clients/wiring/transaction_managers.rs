@@ -52,18 +52,20 @@ impl DefaultTransaction {
         let module = index.module;
         let files = jvm_files_mentioning(module, TRANSACTIONAL);
         let application = Application::for_source_file(&files.first()?.path, module.files)?;
-        let sets = |key| application.scenarios.iter().any(|one| one.environment.get(key).last().is_some());
-        let may_exclude = application
-            .scenarios
-            .iter()
-            .any(|one| !one.environment.definitions_under("spring.autoconfigure").is_empty());
-        if !sets(TRANSACTION_PREFIX)
+
+        let environments = || application.scenarios.iter().map(|scenario| &scenario.environment);
+        let may_exclude = environments()
+            .any(|environment| !environment.definitions_under("spring.autoconfigure").is_empty());
+        let has_prefix =
+            environments().any(|environment| environment.get(TRANSACTION_PREFIX).last().is_some());
+        if !has_prefix
             || may_exclude
             || !index.has_any(&APPLICATION[..1])
             || module.sources.iter().any(|file| !file.is_test && file.source.contains_any(CUSTOMIZATIONS))
         {
             return None;
         }
+
         let variant = variant_for_starters(module)?;
         let method = files.into_iter().find_map(|file| {
             file.unit()?.classes.iter().find_map(|class| {
@@ -87,8 +89,11 @@ impl DefaultTransaction {
             .settings()
             .filter(|setting| setting.key == "transactional.id")
             .find_map(|setting| setting.location().filter(|at| is_transaction_prefix(&at.raw_key)));
-        let is_known = producer.application.as_ref() == Some(&self.application) && !producer.is_open();
-        let Some(prefix) = prefix.filter(|_| is_known) else { return };
+        let Some(prefix) = prefix else { return };
+        if producer.application.as_ref() != Some(&self.application) || producer.is_open() {
+            return;
+        }
+
         let problem = Problem::new(rule_id::DATABASE_TRANSACTION_MANAGER_LOST, &*prefix.raw_key)
             .with_location(FileSpan { source: prefix.source().clone(), span: prefix.entry().span() })
             .variant(self.variant)
@@ -112,10 +117,10 @@ fn variant_for_starters(module: &Module<'_>) -> Option<&'static str> {
     {
         return None;
     }
+
     let mut variant = None;
-    for artifact in
-        dependencies.libraries.iter().map(Dependency::name).filter(|name| may_auto_configure(name))
-    {
+    let artifacts = dependencies.libraries.iter().map(Dependency::name);
+    for artifact in artifacts.filter(|name| may_auto_configure(name)) {
         variant = match artifact.strip_prefix("spring-boot-starter-")? {
             "data-jdbc" | "data-jpa" => Some("ambiguous"),
             "jdbc" => variant.or(Some("replaced")),
@@ -155,27 +160,28 @@ fn writes_rows(class: &ClassDef, method: &Function, module: &Module<'_>, depth: 
     method.body.iter().flat_map(Expr::descendants).any(|part| {
         let (ExprKind::Call(callee, _), Some((name, _))) = (&part.kind, as_call(part)) else { return false };
         let ExprKind::Member(receiver, _) = &callee.kind else { return false };
+
         // `JdbcClient` ends a chain of calls with `update`.
-        let field = receiver.descendants().find_map(|part| {
+        let field_type = receiver.descendants().find_map(|part| {
             class.fields.iter().find(|field| Some(&field.name) == part.last_name())?.declared_type.as_deref()
         });
-        match field.map(simple_name) {
+
+        match field_type.map(simple_name) {
             Some(kind)
                 if ["JdbcTemplate", "JdbcOperations", "JdbcClient"].iter().any(|end| kind.ends_with(end)) =>
             {
                 matches!(name, "update" | "batchUpdate")
             }
             Some(kind) if depth > 0 => {
-                let units = jvm_files_mentioning(module, kind)
+                let files = jvm_files_mentioning(module, kind)
                     .into_iter()
                     .filter(|file| file.source.contains_any(&["Jdbc"]));
-                let mut classes = units.filter_map(|file| file.unit()).flat_map(|unit| &unit.classes);
+                let mut classes = files.filter_map(|file| file.unit()).flat_map(|unit| &unit.classes);
                 classes.any(|other| {
                     (*other.name == *kind || other.parents.iter().any(|parent| **parent == *kind))
-                        && other
-                            .functions
-                            .iter()
-                            .any(|one| *one.name == *name && writes_rows(other, one, module, depth - 1))
+                        && other.functions.iter().any(|called| {
+                            *called.name == *name && writes_rows(other, called, module, depth - 1)
+                        })
                 })
             }
             _ => false,

@@ -17,16 +17,18 @@ pub(super) fn roles_of_unread_libraries(module: &Module<'_>) -> Vec<Role> {
     if module.files_mentioning("springframework").is_empty() {
         return Vec::new();
     }
+
     let roles = module.files.cached(module.root, || {
         let mut files = jvm_files_mentioning(module, "kafka");
         files.retain(|file| module.files.project().inputs(&file.path).contains(InputKind::WrapperLibraries));
+
         let evidence =
             files.iter().flat_map(|file| search(&file.source, "", SearchScope::BesideCodeReader, &[]));
         LibraryRoles(sorted_unique(evidence.filter_map(|evidence| {
             let Subject::Use(used) = evidence.subject else { return None };
             let is_unread =
                 used.library.is_none() && !declares_import(&used.package, module.root, module.files);
-            evidence.role.filter(|_| is_unread)
+            if is_unread { evidence.role } else { None }
         })))
     });
     roles.0.clone()

@@ -91,21 +91,23 @@ impl Surroundings {
         let module = index.module;
         let Some(main_class) = main_classes(index).pop() else { return Self::default() };
         let dependencies = module.dependencies();
-        let mut found = Self::in_other_modules(module, dependencies);
-        if module.build().is_complete
-            && !module.sources.iter().any(|file| !file.is_test && file.source.contains_any(&INDIRECT_USES))
-            && !INDIRECT_USES.iter().any(|word| found.dependency_has(word))
-            && !dependencies.libraries.iter().any(may_use_messaging_beans)
-        {
-            found.is_in_view = !dependencies.has_unfamiliar_library();
-            let application =
-                Application::for_source_file(&module.files.path(&main_class.source), module.files);
-            found.unconfigured = vec![Role::Producer, Role::Consumer];
-            found
-                .unconfigured
-                .retain(|role| !application.as_ref().is_some_and(|one| may_configure(one, *role)));
+        let mut surroundings = Self::in_other_modules(module, dependencies);
+
+        let may_have_hidden_uses = !module.build().is_complete
+            || module.sources.iter().any(|file| !file.is_test && file.source.contains_any(&INDIRECT_USES))
+            || INDIRECT_USES.iter().any(|word| surroundings.dependency_has(word))
+            || dependencies.libraries.iter().any(may_use_messaging_beans);
+        if may_have_hidden_uses {
+            return surroundings;
         }
-        found
+
+        surroundings.is_in_view = !dependencies.has_unfamiliar_library();
+        let application = Application::for_source_file(&module.files.path(&main_class.source), module.files);
+        surroundings.unconfigured = vec![Role::Producer, Role::Consumer];
+        if let Some(application) = &application {
+            surroundings.unconfigured.retain(|role| !may_configure(application, *role));
+        }
+        surroundings
     }
 
     fn in_other_modules(module: &Module<'_>, dependencies: &Dependencies) -> Self {
@@ -117,29 +119,31 @@ impl Surroundings {
         };
         let has_libraries =
             !dependencies.modules.is_empty() || dependencies.libraries.iter().any(is_application_code);
-        let mut found = Self { has_libraries, ..Self::default() };
+        let mut surroundings = Self { has_libraries, ..Self::default() };
+
         for library in &dependencies.modules {
             let root = &library.join("src");
             let words = module.files.cached(root, || {
                 let sources = ModuleListing::for_root(root, module.files).sources(module.files);
                 LibraryWords(sorted_unique(sources.iter().filter(|file| !file.is_test).flat_map(words_in)))
             });
-            found.in_dependencies.extend(&words.0);
-            found.in_libraries.extend(&words.0);
+            surroundings.in_dependencies.extend(&words.0);
+            surroundings.in_libraries.extend(&words.0);
         }
+
         let modules = module.files.cached(module.search_root(), || WordsByModule::of(module));
         let may_hide_module = dependencies.may_hide_module();
         for (root, words) in modules.0.iter().filter(|(root, _)| *root != module.root) {
             let is_library = !words.contains(APPLICATION[0]);
-            let is_dependency = is_library && may_hide_module || module.depends_on(root);
+            let is_dependency = (is_library && may_hide_module) || module.depends_on(root);
             if is_dependency {
-                found.in_dependencies.extend(words);
+                surroundings.in_dependencies.extend(words);
             }
             if is_dependency || is_library {
-                found.in_libraries.extend(words);
+                surroundings.in_libraries.extend(words);
             }
         }
-        found
+        surroundings
     }
 
     /// Whether code outside the module may mention one of `words`.
@@ -149,8 +153,8 @@ impl Surroundings {
 
     /// Whether code outside the module may use Spring Boot's client for `role` through one of `words`.
     pub(super) fn may_use(&self, role: Role, words: &[&str]) -> bool {
-        !self.is_in_view && !self.unconfigured.contains(&role)
-            || words.iter().any(|word| self.in_libraries.contains(word))
+        let may_be_used_unseen = !self.is_in_view && !self.unconfigured.contains(&role);
+        may_be_used_unseen || words.iter().any(|word| self.in_libraries.contains(word))
     }
 
     pub(super) fn dependency_has(&self, word: &str) -> bool {
@@ -181,7 +185,8 @@ impl WordsByModule {
 fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
     let code = LazyCell::new(|| without_comments(file.source.file_name(), file.source.bytes()));
     WORDS.into_iter().filter(move |word| {
-        file.source.contains_any(&[word]) && code.contains(word)
+        let is_in_code = file.source.contains_any(&[word]) && code.contains(word);
+        is_in_code
             || word.strip_prefix("DefaultKafka").is_some_and(|interface| {
                 file.source.contains_any(&["@Bean"]) && has_method_returning(file, interface)
             })
@@ -189,8 +194,12 @@ fn words_in(file: &SourceFile) -> impl Iterator<Item = &'static str> {
 }
 
 fn has_method_returning(file: &SourceFile, class: &str) -> bool {
-    let unit = file.source.contains_any(&[class]).then(|| file.unit()).flatten();
-    let mut methods = unit.into_iter().flat_map(|unit| unit.all_classes()).flat_map(|own| &own.functions);
+    if !file.source.contains_any(&[class]) {
+        return false;
+    }
+    let Some(unit) = file.unit() else { return false };
+
+    let mut methods = unit.all_classes().flat_map(|owner| &owner.functions);
     methods.any(|method| {
         method.return_type.as_deref().map(simple_name) == Some(class)
             && method.modifiers.annotation(&["Bean"]).is_some()
@@ -202,7 +211,7 @@ fn may_configure(application: &Application, role: Role) -> bool {
         let shared = environment.definitions_under("spring.kafka.properties");
         !environment.unresolved.is_empty()
             || !environment.definitions_under(&format!("spring.kafka.{}", role.name())).is_empty()
-            || shared.iter().any(|found| is_delivery_key(&found.property.name))
+            || shared.iter().any(|definition| is_delivery_key(&definition.property.name))
     })
 }
 
@@ -225,6 +234,7 @@ fn may_use_messaging_beans(library: &Dependency) -> bool {
         "schema-registry",
         "test",
     ];
+
     let is_unknown = |artifact: &str| {
         MESSAGING.iter().any(|part| artifact.contains(part))
             && !PASSIVE.iter().any(|part| artifact.contains(part))
@@ -237,51 +247,57 @@ fn may_use_messaging_beans(library: &Dependency) -> bool {
 pub(super) fn scanned_factory(index: &BeanIndex<'_>, classes: &[&str], names: &[&str]) -> Option<Source> {
     let module = index.module;
     let main = index.mentions(&APPLICATION[..1]).pop()?;
-    let own = &module
-        .file(&main.source)?
-        .unit()
-        .filter(|_| !main.source.contains_any(&["excludeFilters"]))?
-        .package;
+    let main_package = &module.file(&main.source)?.unit()?.package;
+    if main.source.contains_any(&["excludeFilters"]) {
+        return None;
+    }
+
+    // Without a list of packages, Spring scans the package of the main class and those below it.
     let text = without_comments(main.source.file_name(), main.source.bytes());
     let scans = ["scanBasePackage", "ComponentScan("].into_iter().flat_map(|start| text.split(start).skip(1));
     let scans: String = scans.filter_map(|rest| rest.split_inclusive(')').next()).collect();
     let is_scanned = |package: &str| {
         package.match_indices('.').map(|(dot, _)| &package[..dot]).chain([package]).any(|above| {
-            if scans.is_empty() { *above == **own } else { scans.contains(&format!("\"{above}\"")) }
+            if scans.is_empty() { *above == **main_package } else { scans.contains(&format!("\"{above}\"")) }
         })
     };
+
     let imports: String = text.split("@Import(").skip(1).filter_map(|rest| rest.split(')').next()).collect();
     let is_imported = |package: &str, class: &str| {
         words(&imports).any(|word| word.trim_end_matches(".class") == class)
             && text.contains(&format!("import {package}.{class}"))
     };
+
     // Any other annotation may be a condition.
-    let is_plain = |own: &Modifiers, wanted: &str| {
-        own.annotation(&[wanted]).is_some()
-            && own.annotations.iter().all(|one| {
+    let is_plain = |modifiers: &Modifiers, wanted: &str| {
+        modifiers.annotation(&[wanted]).is_some()
+            && modifiers.annotations.iter().all(|annotation| {
                 [wanted, "EnableKafka", "Primary", "Qualifier", "RequiredArgsConstructor", "Slf4j"]
-                    .contains(&&*one.name)
+                    .contains(&&*annotation.name)
             })
     };
+
     let defines_factory = |file: &SourceFile| {
-        let unit = (!file.is_test && file.source.contains_any(classes)).then(|| file.unit()).flatten();
-        let scanned = unit
-            .filter(|unit| unit.classes.len() == 1)
-            .filter(|unit| is_scanned(&unit.package) || is_imported(&unit.package, &unit.classes[0].name))
-            .into_iter()
-            .flat_map(|unit| &unit.classes);
-        let methods = scanned
-            .filter(|class| is_plain(&class.modifiers, "Configuration"))
-            .flat_map(|class| &class.functions);
-        let beans: Vec<_> = methods.filter(|method| is_plain(&method.modifiers, "Bean")).collect();
-        let unnamed =
-            beans.iter().filter(|bean| bean.modifiers.annotations.iter().all(|one| one.arguments.is_empty()));
+        if file.is_test || !file.source.contains_any(classes) {
+            return false;
+        }
+        let Some(unit) = file.unit() else { return false };
+        let [class] = &unit.classes[..] else { return false };
+        let is_loaded = is_scanned(&unit.package) || is_imported(&unit.package, &class.name);
+        if !is_loaded || !is_plain(&class.modifiers, "Configuration") {
+            return false;
+        }
+
+        let beans: Vec<_> =
+            class.functions.iter().filter(|method| is_plain(&method.modifiers, "Bean")).collect();
+        let unnamed = beans.iter().filter(|bean| {
+            bean.modifiers.annotations.iter().all(|annotation| annotation.arguments.is_empty())
+        });
+        let mut return_types = beans.iter().filter_map(|bean| bean.return_type.as_deref());
         names.iter().all(|name| unnamed.clone().any(|bean| *bean.name == **name))
-            && beans
-                .iter()
-                .filter_map(|bean| bean.return_type.as_deref())
-                .any(|name| classes.contains(&simple_name(name)))
+            && return_types.any(|name| classes.contains(&simple_name(name)))
     };
+
     runtime_modules(module.root.parent()?, module.files).iter().find_map(|library| {
         let sources = ModuleListing::for_root(&library.join("src"), module.files).sources(module.files);
         sources.iter().find(|file| defines_factory(file)).map(|file| file.source.clone())
