@@ -163,6 +163,8 @@ impl Assignment {
     }
 
     /// Returns the comments on the assignment, or else the comment on the nearest table around it that has one.
+    /// Skips comments that may quote a secret. If that leaves none and the assignment had one, returns
+    /// [`WITHHELD_REASON`].
     fn reason(&self, file_lines: &[&str], secrets: &[&Self]) -> Option<String> {
         // The comment on a hidden value may quote that value or a previous one.
         let safe_comment = |line: usize| {
