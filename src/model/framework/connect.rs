@@ -38,9 +38,9 @@ pub(super) fn evaluate_conditions(
     }
     // A distributed worker accepts such a connector only if its tasks write in transactions. A standalone one ignores the key.
     let asked_for = file.last_setting("exactly.once.support").map(|support| java_trim(support.value));
-    if file.framework == Framework::SourceConnector
-        && asked_for.is_some_and(|text| text.eq_ignore_ascii_case("required"))
-    {
+    let may_be_required =
+        asked_for.is_some_and(|text| text.eq_ignore_ascii_case("required") || is_unknown(text, complete));
+    if file.framework == Framework::SourceConnector && may_be_required {
         state.unknown = Conditions::EXACTLY_ONCE_SOURCE;
         return state;
     }

@@ -16,6 +16,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{comparison::Disagreement, scenario};
 
+/// The value of a setting that ackward does not know.
+const UNKNOWN: &str = "‹unknown›";
 const JSON: &str = "org.apache.kafka.connect.json.JsonConverter";
 
 type Entries = &'static [(&'static str, &'static str)];
@@ -351,6 +353,11 @@ fn compare_inner_client(
             .cloned()
             .flatten()
             .map(|value| mask_instance_number(key, &normalize_value(key, &value)));
+        // A connector that requires exactly-once leaves some settings to its worker, and the harness has only one.
+        if framework == "source-connector" && ours.as_deref() == Some(UNKNOWN) {
+            return None;
+        }
+
         let kind = format!("{framework}: {name}: {key}");
         (ours != real).then(|| Disagreement { kind, ours: format!("{ours:?}"), real: format!("{real:?}") })
     });
