@@ -236,7 +236,7 @@ fn guarantees_output_only_adds_json_fields_and_trailing_csv_columns() {
         "3.0.0 and 3.1.0 ignore their own default of true (KAFKA-13598), although the",
     ];
     /// The reasons that were released as "other settings decide it".
-    const NAMED: [&str; 2] = ["acks=0 rules it out", "retries=0 rules it out"];
+    const NAMED: [&str; 3] = ["acks=0 rules it out", "acks=1 rules it out", "retries=0 rules it out"];
     /// The reason of the service `vault`, which is now the line of an override.
     const OVERRIDDEN: [&str; 2] = [
         "acks-all: acks may be set elsewhere (an outside source may load a file of the repository); see producer.properties:1 (line 2); \
