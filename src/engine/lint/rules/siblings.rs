@@ -229,7 +229,7 @@ impl SiblingSearch {
             (file.interest == Interest::Requested || (file.is_declared && file.affected[file.id.part]))
                 && reader::is_candidate(file.document.source().file_name())
         });
-        let with_window = members.clone().filter(|file| sized_writers.contains(file.name()));
+        let with_window = members.clone().filter(|file| sized_writers.contains(&file.task.input.shown));
         let with_partner = requested.clone().filter(|file| may_have_partner(*file)).chain(with_window);
 
         let search = Self {
