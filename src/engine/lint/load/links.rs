@@ -93,7 +93,7 @@ fn worker_release(worker: ClientId, files: &[LoadedFile]) -> ReleaseSelection {
     match release.from {
         ReleaseOrigin::Nobody | ReleaseOrigin::Unclear | ReleaseOrigin::TooOld => release,
         ReleaseOrigin::Settings | ReleaseOrigin::File | ReleaseOrigin::BuildFiles => {
-            let because = format!("the worker in {}: {}", file.task.input.shown, release.because);
+            let because = format!("the worker in {}: {}", file.name(), release.because);
             ReleaseSelection { because: because.into(), from: ReleaseOrigin::File, ..release }
         }
     }

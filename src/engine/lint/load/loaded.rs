@@ -164,7 +164,8 @@ impl LoadedFile {
 
     /// Returns the directory part of the display path.
     pub(crate) fn directory(&self) -> &Path {
-        Path::new(self.task.input.shown.rfind('/').map_or("", |end| &self.task.input.shown[..=end]))
+        let name = self.name();
+        Path::new(name.rfind('/').map_or("", |end| &name[..=end]))
     }
 
     /// Whether the file's preset predates 2026.2, and so compares files that are passed together instead of

@@ -108,7 +108,7 @@ pub(super) fn apply_file_settings(
             reach = reach.with_names(clients);
         }
         let reach = reach.with_causes(causes).in_environments(environments, &finding.keys, part);
-        log::debug!("{}: {}: {evidence:?}", file.task.input.shown, finding.rule);
+        log::debug!("{}: {}: {evidence:?}", file.name(), finding.rule);
         findings.evidence.insert(&finding, evidence, reach);
 
         if file.is_declared {

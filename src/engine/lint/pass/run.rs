@@ -246,7 +246,7 @@ impl Pass {
         let mentioned = mentioned_files(findings);
         let mut order: Vec<usize> = (0..files.len()).collect();
         order.retain(|index| inventory.renders.file(&files[*index].document).is_none());
-        order.sort_by_key(|index| &files[*index].task.input.shown);
+        order.sort_by_key(|index| files[*index].name());
 
         let mut ids = vec![None; files.len()];
         for index in order {
@@ -326,7 +326,7 @@ impl Pass {
             role_because: if is_owner {
                 file.classification.because.clone()
             } else {
-                format!("a client in {} reads it", owner.task.input.shown)
+                format!("a client in {} reads it", owner.name())
             },
             clients: release.clients,
             client_because: release.because,

@@ -321,7 +321,7 @@ fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory
     let Some(file) = index.file(path) else { return Vec::new() };
     let name = |id: &ClientId| inventory.files[id.file].name();
     let mut clients = sorted_unique(index.contributed_by(path));
-    clients.sort_by_key(|id| (*name(id) != file.task.input.shown, name(id)));
+    clients.sort_by_key(|id| (name(id) != file.name(), name(id)));
 
     let configuration = |id| Configuration::of(id, inventory);
     let mut configurations: Vec<_> = clients.into_iter().map(configuration).collect();

@@ -116,7 +116,7 @@ pub(crate) fn check_requirements_and_gaps(
     if by_part.iter().any(|part| !part.requirements.is_empty()) {
         let target = context.target(&file.task, &file.rule_input(index), file.task.applied.clients);
         let mut options = context.options(&file.task);
-        options.complete &= is_complete_for_requirements(&file.task.applied, file.task.input.shown.as_ref());
+        options.complete &= is_complete_for_requirements(&file.task.applied, Path::new(file.name()));
         violations.extend(check_requirements(&target, &options, &by_part, evaluation));
     }
     record_shortfalls(file, &violations, evaluation);

@@ -38,7 +38,7 @@ impl<'a> Member<'a> {
                     Some(declared) => {
                         members.extend(declared.own_files().map(|source| (source.name(), member)));
                     }
-                    None => members.push((&*file.task.input.shown, member)),
+                    None => members.push((file.name(), member)),
                 }
             }
         }
@@ -85,8 +85,8 @@ impl<'a> Member<'a> {
         Self { id: ClientId { part, ..self.id }, file: self.file, role: self.file.plain_role(part) }
     }
 
-    /// Returns the name of the file, or of a declared client's first own file.
-    pub(super) fn name(self) -> &'a str {
+    /// Returns the name of the file, or of a declared client's first own file, without its directory.
+    pub(super) fn file_name(self) -> &'a str {
         self.declared()
             .and_then(|client| client.own_files().next())
             .unwrap_or(self.file.document.source())

@@ -80,7 +80,7 @@ impl<'a> Siblings<'a> {
         let named = self
             .filter_members(|file| self.has_extended_pairing() && is_producer_or_consumer(file))
             .into_iter()
-            .filter_map(|file| Some(((mask_role(file.name())?, bootstrap_servers(file)?), file)));
+            .filter_map(|file| Some(((mask_role(file.file_name())?, bootstrap_servers(file)?), file)));
         let mut pairs: Vec<_> =
             group_by_key(named).into_iter().map(|(_, pair)| pair).filter(|pair| pair.len() > 1).collect();
 
@@ -229,13 +229,13 @@ impl SiblingSearch {
             (file.interest == Interest::Requested || (file.is_declared && file.affected[file.id.part]))
                 && reader::is_candidate(file.document.source().file_name())
         });
-        let with_window = members.clone().filter(|file| sized_writers.contains(&file.task.input.shown));
+        let with_window = members.clone().filter(|file| sized_writers.contains(file.name()));
         let with_partner = requested.clone().filter(|file| may_have_partner(*file)).chain(with_window);
 
         let search = Self {
             directory: Path::new(siblings.directory).into(),
             roles: members.filter_map(Member::role).collect(),
-            partners: with_partner.map(|file| mask_role(file.name())).collect(),
+            partners: with_partner.map(|file| mask_role(file.file_name())).collect(),
             wants_brokers: siblings.has_extended_pairing()
                 && requested.clone().any(|file| siblings.has_producer(file)),
             wants_all: siblings.has_extended_pairing()
