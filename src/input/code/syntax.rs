@@ -152,6 +152,11 @@ impl<'a> Lowering<'a> {
         })
     }
 
+    /// Returns the target of a `break` or `continue`. One label in the code is a different target for each of them.
+    pub(crate) fn jump_label(&self, jump: &str, label: Option<Node<'_>>) -> Name {
+        label.map_or_else(|| jump.into(), |label| format!("{jump} {}", self.text(label)).into())
+    }
+
     /// Returns the text of a node's field.
     pub(crate) fn field_text(&self, node: Node<'_>, field: &str) -> Option<Name> {
         node.child_by_field_name(field).map(|child| self.name(child))

@@ -301,3 +301,27 @@ fn mutated_kafka_properties_and_untyped_beans_affect_guarantees() {
         assert_eq!(is_proved("idempotent", &files), expected, "{bean}");
     }
 }
+
+#[test]
+fn a_labelled_continue_in_go_skips_the_rest_of_the_outer_loop() {
+    for (jump, status) in [("continue next", 1), ("continue", 0)] {
+        let code = format!(
+            r#"package main
+import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
+func main() {{
+    cfg := kafka.ConfigMap{{"bootstrap.servers": "kafka:9092"}}
+next:
+    for key, value := range map[string]string{{"enable.idempotence": "true"}} {{
+        for _, denied := range []string{{"enable.idempotence"}} {{
+            if key == denied {{ {jump} }}
+        }}
+        cfg[key] = value
+    }}
+    kafka.NewProducer(&cfg)
+}}
+"#
+        );
+
+        Project::with(&[("main.go", &code)]).run_line("main.go --require idempotent").assert_status(status);
+    }
+}

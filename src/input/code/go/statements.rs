@@ -21,7 +21,8 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
         }
         "expression_statement" => lowering.lower(children(node).pop()?),
         "labeled_statement" => {
-            lowering.lower(children(node).pop()?).labeled(lowering.field_text(node, "label")?)
+            let label = lowering.jump_label(BREAK, node.child_by_field_name("label"));
+            lowering.lower(children(node).pop()?).labeled(label)
         }
         "go_statement" | "defer_statement" => {
             ExprKind::Opaque(vec![Expr::lambda(Vec::new(), lowering.lower(children(node).pop()?))]).at(at)
@@ -33,11 +34,10 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
 
         // Control flow.
         "return_statement" => lower_return(lowering, node),
-        "break_statement" => {
-            let label = children(node).pop().map_or(BREAK.into(), |label| lowering.name(label));
-            ExprKind::Exit(label, Expr::null(at).into()).at(at)
+        "break_statement" | "continue_statement" => {
+            let jump = if node.kind() == "break_statement" { BREAK } else { CONTINUE };
+            ExprKind::Exit(lowering.jump_label(jump, children(node).pop()), Expr::null(at).into()).at(at)
         }
-        "continue_statement" => ExprKind::Exit(CONTINUE.into(), Expr::null(at).into()).at(at),
         "if_statement" => {
             let otherwise = lowering.lower_optional(node.child_by_field_name("alternative"), node);
             lowering
@@ -189,7 +189,11 @@ fn lower_switch(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
 }
 
 fn lower_loop(lowering: &mut Lowering<'_>, node: Node<'_>) -> Option<Expr> {
-    let body = lowering.lower_child(node, "body")?;
+    let mut body = lowering.lower_child(node, "body")?;
+    if let Some(label) = node.parent().and_then(|parent| parent.child_by_field_name("label")) {
+        body = body.labeled(lowering.jump_label(CONTINUE, Some(label)));
+    }
+
     let at = span(node);
     let header = *children(node).first()?;
     Some(match header.kind() {

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::input::code::{
     desugar::TEMP_VARIABLE,
-    ir::{BREAK, CONTINUE, ClassDef, Expr, ExprKind, Function, Name, RETURN},
+    ir::{BREAK, CONTINUE, ClassDef, Expr, ExprKind, Function, RETURN},
     syntax::{Lowering, Node, child, children, children_in_field, children_of_kind, span},
 };
 
@@ -59,8 +59,8 @@ pub(super) fn lower_statement(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<E
         // Jumps.
         "return_statement" => ExprKind::Exit(RETURN.into(), cx.lower_optional(first(), node).into()),
         "yield_statement" => ExprKind::Exit(YIELD.into(), cx.lower(first()?).into()),
-        "break_statement" => ExprKind::Exit(jump_label(cx, BREAK, first()), Expr::null(at).into()),
-        "continue_statement" => ExprKind::Exit(jump_label(cx, CONTINUE, first()), Expr::null(at).into()),
+        "break_statement" => ExprKind::Exit(cx.jump_label(BREAK, first()), Expr::null(at).into()),
+        "continue_statement" => ExprKind::Exit(cx.jump_label(CONTINUE, first()), Expr::null(at).into()),
         "throw_statement" => ExprKind::Throw,
 
         "class_declaration" => {
@@ -95,21 +95,17 @@ fn lower_variable(cx: &mut Lowering<'_>, declaration: Node<'_>, declarator: Node
     Some(value.cast(variable_type(cx, declaration, declarator)).bind(cx.field_text(declarator, "name")?))
 }
 
-fn jump_label(cx: &Lowering<'_>, jump: &str, label: Option<Node<'_>>) -> Name {
-    label.map_or_else(|| jump.into(), |label| format!("{jump} {}", cx.text(label)).into())
-}
-
 fn lower_labeled(cx: &mut Lowering<'_>, node: Node<'_>) -> Option<ExprKind> {
     let [label, body] = children(node)[..] else { return None };
     let is_loop =
         ["for_statement", "while_statement", "do_statement"].iter().any(|kind| body.kind().ends_with(kind));
     let body = if is_loop { lower_loop(cx, body, Some(label))?.at(span(body)) } else { cx.lower(body) };
-    Some(ExprKind::Labeled(jump_label(cx, BREAK, Some(label)), body.into()))
+    Some(ExprKind::Labeled(cx.jump_label(BREAK, Some(label)), body.into()))
 }
 
 fn lower_loop(cx: &mut Lowering<'_>, node: Node<'_>, label: Option<Node<'_>>) -> Option<ExprKind> {
     let at = span(node);
-    let body = cx.lower_child(node, "body")?.labeled(jump_label(cx, CONTINUE, label));
+    let body = cx.lower_child(node, "body")?.labeled(cx.jump_label(CONTINUE, label));
 
     // Only an enhanced `for` has a name, that of its variable.
     if let Some(name) = cx.field_text(node, "name") {
