@@ -340,3 +340,15 @@ fn a_rename_that_would_cost_idempotence_names_the_limit_of_requests_in_flight() 
         }
     }
 }
+
+#[test]
+fn an_ignored_default_that_is_written_twice_is_named_once() {
+    let code = java(
+        "p.put(\"acks\", \"1\");\np.put(\"linger.ms\", \"5\");\nif (safe()) p.put(\"acks\", \"all\");\n\
+         new KafkaProducer<>(new Properties(p), a, b);",
+    );
+
+    let found =
+        finding(&Project::with(&[("A.java", &code)]), "--client 3.9.1", "properties-defaults-ignored");
+    assert_eq!(found["message"].as_str().unwrap().matches("acks").count(), 1, "{found}");
+}

@@ -3,6 +3,7 @@
 use super::libraries::preserves_value_types;
 use crate::{
     base::rule_id,
+    base::sort::unique_in_order,
     base::version::{VersionSet, releases},
     input::client::{Correction, FileSpan, LayeredClient, Problem},
     input::code::{
@@ -75,8 +76,7 @@ fn ignored_defaults_problem(code: &CodeClient) -> Option<Problem> {
             && code.writes().all(|explicit| explicit.key != write.key)
     };
     let lost: Vec<&Write> = steps.iter().filter_map(ConfigStep::as_write).filter(is_lost).collect();
-    let mut keys: Vec<String> = lost.iter().map(|write| write.key.to_string()).collect();
-    keys.dedup();
+    let keys = unique_in_order(lost.iter().map(|write| write.key.to_string()));
 
     let is_fully_read = steps.iter().all(|step| step.as_write().is_some());
     let variant = match keys.len() {
