@@ -5,7 +5,11 @@ use std::io::{self, Write};
 
 use anstyle::Style;
 
-use super::{ClientOfFile, ReleaseRun, messages, profiles::ComparisonBase};
+use super::{
+    ClientOfFile, ReleaseRun,
+    messages::{self, StartSentence},
+    profiles::ComparisonBase,
+};
 use crate::{
     kafka::KeyId,
     kafka::key,
@@ -17,8 +21,8 @@ use crate::{
 /// A group of clients with identical output, printed under one heading.
 struct ClientGroupBlock {
     names: Vec<String>,
-    /// The start-up status. Empty if the clients start, or if all clients of the file have the same status.
-    start: String,
+    /// The start-up status. `None` if the clients start, or if all clients of the file have the same status.
+    start: Option<StartSentence>,
     rows: Vec<ExplicitSettingRow>,
 }
 
@@ -36,8 +40,8 @@ pub(super) fn write<'a>(
 ) -> io::Result<()> {
     let Some(first) = clients.first() else { return Ok(()) };
     let runs = || clients.iter().flat_map(|client| client.runs.iter().map(move |run| (client, run)));
-    let starts: Vec<String> = runs().map(|(client, run)| start_warning(client, run)).collect();
-    let shared_start = starts.iter().all(|start| *start == starts[0]).then(|| starts[0].clone());
+    let starts: Vec<_> = runs().map(|(client, run)| start_warning(client, run)).collect();
+    let all_start_alike = starts.iter().all(|start| *start == starts[0]);
 
     let releases = runs().fold(None, |span, (_, run)| match span {
         None => Some((run.first, run.last)),
@@ -61,7 +65,7 @@ pub(super) fn write<'a>(
         let name = client.inner.map_or_else(|| client.name(), |inner| inner.name.to_owned());
         let name = if client.runs.len() == 1 { name } else { format!("{name} ({on})") };
 
-        let start = if shared_start.is_some() { String::new() } else { start.clone() };
+        let start = if all_start_alike { None } else { start.clone() };
         let rows = setting_rows(client, run, bases.get(index).copied());
         let has_same_start =
             |base: &ComparisonBase<'_, '_>| self::start_warning(base.client, base.run) == starts[index];
@@ -76,7 +80,11 @@ pub(super) fn write<'a>(
     }
 
     let releases = if from == to { from.to_string() } else { format!("{from} to {to}") };
-    let summary = summarize_starts(clients, shared_start.as_deref());
+    let summary = match &starts[0] {
+        _ if !all_start_alike => summarize_differing_starts(clients).to_owned(),
+        Some(warning) => warning.for_clients(clients.len()),
+        None => "All of them start.".to_owned(),
+    };
     let of = first
         .inner
         .and_then(|inner| inner.among)
@@ -99,21 +107,13 @@ pub(super) fn write<'a>(
     writeln!(out, " (use --all to show the other settings)")
 }
 
-/// Returns a sentence that states whether the clients start. `shared_start` is their warning, if all have the same.
-fn summarize_starts(clients: &[ClientOfFile<'_>], shared_start: Option<&str>) -> String {
+/// Returns a sentence about clients whose start-up status is not the same.
+fn summarize_differing_starts(clients: &[ClientOfFile<'_>]) -> &'static str {
     let mut runs = clients.iter().flat_map(|client| &client.runs);
-    match shared_start {
-        Some("") => "All of them start.".to_owned(),
-        Some(_) if runs.all(|run| run.effective.may_fail_only_on_unread_settings()) => {
-            "They were only partly read.".into()
-        }
-        Some(start) => start
-            .replacen("It ", "None of them ", 1)
-            .replace("None of them does not start", "None of them starts"),
-        None if runs.all(|run| run.effective.construction().verdict != StartupVerdict::Refuses) => {
-            "Some of them may not start.".into()
-        }
-        None => "Not all of them start.".into(),
+    if runs.any(|run| run.effective.construction().verdict == StartupVerdict::Refuses) {
+        "Not all of them start."
+    } else {
+        "Some of them may not start."
     }
 }
 
@@ -141,16 +141,12 @@ fn write_blocks(
 
     for mut block in blocks {
         block.rows.retain(|row| !shared_rows.contains(row));
-        if block.rows.is_empty() && block.start.is_empty() && !shared_rows.is_empty() {
+        if block.rows.is_empty() && block.start.is_none() && !shared_rows.is_empty() {
             continue;
         }
-        let start = match (block.start.as_str(), block.names.len()) {
-            ("", _) => String::new(),
-            (start, 1) => format!(". {start}"),
-            (start, _) => format!(
-                ". {}",
-                start.replacen("It does", "They do", 1).replacen("it starts", "they start", 1)
-            ),
+        let start = match &block.start {
+            Some(warning) => format!(". {}", warning.for_clients(block.names.len())),
+            None => String::new(),
         };
         write_block(&format!("{}{start}", block.names.join(", ")), &block.rows, style, out)?;
     }
@@ -178,12 +174,12 @@ fn write_block(
     Ok(())
 }
 
-/// Describes why the client may fail to start. Returns an empty string if it is certain to start.
-fn start_warning(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> String {
+/// Describes why the client may fail to start. Returns `None` if it is certain to start.
+fn start_warning(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> Option<StartSentence> {
     if run.effective.construction().verdict == StartupVerdict::Starts {
-        String::new()
+        None
     } else {
-        messages::start_summary(client, run)
+        Some(messages::start_sentence(client, run))
     }
 }
 

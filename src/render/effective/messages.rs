@@ -19,20 +19,47 @@ pub(in crate::render) fn role_name(role: Role) -> String {
     if role == Role::Admin { "admin client".into() } else { role.name().replace('-', " ") }
 }
 
+/// A sentence that states whether a client starts. Clients with equal ones can share it.
+#[derive(Clone, PartialEq)]
+pub(super) struct StartSentence {
+    /// The first words, for one client and for several.
+    opening: (&'static str, &'static str),
+    rest: String,
+}
+
+const WAS: (&str, &str) = ("It was", "They were");
+const STARTS: (&str, &str) = ("It starts", "They start");
+const DOES_NOT_START: (&str, &str) = ("It does not start", "They do not start");
+const WHETHER_IT_STARTS: (&str, &str) = ("Whether it starts", "Whether they start");
+
+impl StartSentence {
+    pub(super) fn for_clients(&self, count: usize) -> String {
+        let (singular, plural) = self.opening;
+        let opening = if count == 1 { singular } else { plural };
+        format!("{opening}{}.", self.rest)
+    }
+}
+
 /// Returns a sentence that states whether the client starts.
 pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> String {
+    start_sentence(client, run).for_clients(1)
+}
+
+pub(super) fn start_sentence(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> StartSentence {
+    let sentence = |opening, rest| StartSentence { opening, rest };
     let effective = &run.effective;
     if effective.may_fail_only_on_unread_settings() {
-        return "It was only partly read.".into();
+        return sentence(WAS, " only partly read".into());
     }
 
     let construction = effective.construction();
     let Some(refusal) = construction.refusal else {
-        return match describe_dns_requirement(effective) {
-            Some(hosts) => format!("It starts (if {hosts})."),
-            None if effective.first_topic_fails() => "It starts, but every produce call fails.".into(),
-            None => "It starts.".into(),
+        let caveat = match describe_dns_requirement(effective) {
+            Some(hosts) => format!(" (if {hosts})"),
+            None if effective.first_topic_fails() => ", but every produce call fails".into(),
+            None => String::new(),
         };
+        return sentence(STARTS, caveat);
     };
 
     let key = KeyFilter::new(client.document).refusal_key(effective, &refusal);
@@ -48,20 +75,19 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
     let more = rule.map(|rule| format!(" (ackward explain {})", rule.id));
 
     if construction.verdict == StartupVerdict::Refuses {
-        return format!(
-            "It does not start: {thrown}{about}{}.",
-            more.unwrap_or_else(|| format!(" ({reason})"))
-        );
+        let more = more.unwrap_or_else(|| format!(" ({reason})"));
+        return sentence(DOES_NOT_START, format!(": {thrown}{about}{more}"));
     }
 
     // A class of the application or of another library is no defect.
     let is_unknown_class = matches!(refusal.reason, Reason::ClassNotFound | Reason::ClassNotFoundLate);
     if is_unknown_class && rule.is_none() {
-        return format!("It starts only if the class{about} is on the class path.");
+        return sentence(STARTS, format!(" only if the class{about} is on the class path"));
     }
 
     let key = key.map(|key| format!("{key}: ")).unwrap_or_default();
-    format!("Whether it starts depends on the environment ({key}{reason}){}.", more.unwrap_or_default())
+    let more = more.unwrap_or_default();
+    sentence(WHETHER_IT_STARTS, format!(" depends on the environment ({key}{reason}){more}"))
 }
 
 /// Describes the host lookup that must succeed at start-up, such as `broker-1 resolves` or

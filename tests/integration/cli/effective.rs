@@ -747,3 +747,17 @@ fn streams_derives_client_ids_and_loads_the_users_serde() {
         assert_eq!(report["files"][0]["clients"][0]["construction"]["outcome"], "depends");
     }
 }
+
+#[test]
+fn a_condition_for_the_start_of_several_clients_is_in_the_plural() {
+    for (key, expected) in [
+        ("metric.reporters", "4.1.1. They start only if the class"),
+        ("consumer.metric.reporters", "restore-consumer. They start only if the class"),
+        ("producer.metric.reporters", "producer. It starts only if the class"),
+    ] {
+        let text = format!("application.id=orders\nbootstrap.servers=kafka:9092\n{key}=com.acme.Reporter\n");
+        let run = run_effective(&Project::with(&[("streams.properties", &text)]), &["--client", "4.1.1"]);
+
+        assert!(unwrapped(&run.out).contains(expected), "{}", run.out);
+    }
+}
