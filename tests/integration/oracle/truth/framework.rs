@@ -353,8 +353,10 @@ fn compare_inner_client(
             .cloned()
             .flatten()
             .map(|value| mask_instance_number(key, &normalize_value(key, &value)));
-        // A connector that requires exactly-once leaves some settings to its worker, and the harness has only one.
-        if framework == "source-connector" && ours.as_deref() == Some(UNKNOWN) {
+        // A connector that requires exactly-once leaves these settings to its worker, and the harness has only one.
+        let depends_on_worker =
+            framework == "source-connector" && matches!(key, "enable.idempotence" | "transactional.id");
+        if depends_on_worker && ours.as_deref() == Some(UNKNOWN) {
             return None;
         }
 
