@@ -1,5 +1,5 @@
-//! Detects a file's syntax and parses it into a document. This is the only module that refers to every
-//! reader.
+//! Detects a file's syntax and parses it into a document. Logs are the exception: the engine passes them to
+//! `input::log`.
 //!
 //! The input is a `Source`, and the output is a `Document` with the file's clients as its parts. Start at
 //! `parse_with_neighbours` below, which chooses the parser. `assemblers.rs` lists the readers whose clients span files.

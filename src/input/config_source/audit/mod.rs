@@ -1,7 +1,7 @@
 //! The keys and annotations of each framework, with the guarantees that each can change.
 //!
 //! A reader passes an application's properties or a name from its code to an [`Audit`], and gets caveats for its
-//! client. Each table is a `.tsv` file in this directory, such as `spring.tsv`.
+//! client. Each table is a `.tsv` file in this directory. Read `spring.tsv` first, and then `Audit::for_properties` below.
 //!
 //! A row has a scope, a name and its guarantees, or `-` if it changes none. The scope says under which prefixes a
 //! reader looks the name up; `code` is for annotations and calls. If there are guarantees, `handling` is one of:

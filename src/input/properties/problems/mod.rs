@@ -1,4 +1,7 @@
 //! Detects syntax in a properties file that Java parses differently from what the author probably intended.
+//!
+//! A parsed document goes in, and its [`SyntaxProblem`]s come out in the order of the file. Start with `check_entry` below,
+//! which runs the checks of `keys.rs`, `values.rs` and `continuations.rs`. `fixes.rs` computes the edits for a problem.
 
 mod continuations;
 mod fixes;
