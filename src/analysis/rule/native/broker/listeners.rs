@@ -1,6 +1,6 @@
 //! Checks the names, protocols and advertised addresses of listeners.
 
-use std::collections::HashSet;
+use std::{collections::HashMap, net::Ipv4Addr};
 
 use super::quorum::is_controller;
 use crate::{
@@ -78,12 +78,7 @@ pub(in crate::analysis::rule) fn check_listeners(cx: &mut FileContext<'_>) {
         return report_listener(cx, VersionSet::ALL, Variant::Unmapped, Some(unmapped));
     }
 
-    // Only an IPv4 and an IPv6 address may share a port.
-    let mut addresses = HashSet::new();
-    let repeated = find_listener(listeners, |candidate| {
-        candidate.port.is_some_and(|port| port != 0 && !addresses.insert((candidate.host, port)))
-    });
-    report_listener(cx, VersionSet::ALL, Variant::SamePlace, repeated);
+    report_listener(cx, VersionSet::ALL, Variant::SamePlace, find_listener_on_taken_port(listeners));
 
     check_controller_listeners(cx, listeners, advertised);
     if let Some(entry) = advertised.or(listeners)
@@ -108,6 +103,22 @@ fn find_unmapped_listener<'a>(file: &RuleInput<'a>) -> Option<(Entry<'a>, Listen
     let mapped = || map.value.split(',').filter_map(|pair| pair.split(':').next());
     [LISTENERS, ADVERTISED].into_iter().find_map(|key| {
         find_listener(file.known_non_blank(key), |candidate| !mapped().any(|name| candidate.is_named(name)))
+    })
+}
+
+/// Finds the first listener whose port an earlier one uses. Only an IPv4 and an IPv6 address may share a port.
+fn find_listener_on_taken_port(listeners: Option<Entry<'_>>) -> Option<(Entry<'_>, Listener<'_>)> {
+    let mut hosts_by_port = HashMap::<u16, Vec<&str>>::new();
+    find_listener(listeners, |candidate| {
+        // Port 0 stands for any free port.
+        let Some(port @ 1..) = candidate.port else { return false };
+        let hosts = hosts_by_port.entry(port).or_default();
+        hosts.push(candidate.host);
+
+        let has_ipv4 = hosts.iter().any(|host| host.parse::<Ipv4Addr>().is_ok());
+        let has_ipv6 = hosts.iter().any(|host| host.contains(':'));
+        let allowed = if has_ipv4 && has_ipv6 { 2 } else { 1 };
+        hosts.len() > allowed
     })
 }
 
