@@ -9,7 +9,11 @@ use toml::de::{DeTable, DeValue};
 use super::{error::ProjectError, pipeline::Pipeline};
 #[cfg_attr(not(ackward_semver), doc(hidden))]
 pub use crate::compat::renamed::project_config::*;
-use crate::{analysis::finding::Severity, base::source::Source, kafka::Role};
+use crate::{
+    analysis::finding::Severity,
+    base::source::{Source, Span},
+    kafka::Role,
+};
 
 /// The file name of a project's configuration.
 pub const FILE_NAME: &str = "ackward.toml";
@@ -160,6 +164,11 @@ impl<T> Spanned<T> {
     pub const fn span(&self) -> Range<usize> {
         self.start..self.end
     }
+
+    /// Returns the same range as a [`Span`].
+    pub(crate) const fn source_span(&self) -> Span {
+        Span::new(self.start, self.end)
+    }
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Spanned<T> {
@@ -211,9 +220,8 @@ pub(super) fn read_table<T: DeserializeOwned>(source: &Source, gate_keys: bool) 
     let text = std::str::from_utf8(source.bytes()).map_err(|error| {
         ProjectError::at(source, error.valid_up_to(), "invalid UTF-8 in a TOML file".into())
     })?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let bom_len = source.bytes().len() - text.len();
 
+    // The parser skips a byte order mark, and counts it in its offsets.
     let read = DeTable::parse(text).and_then(|mut table| {
         if !gate_keys {
             remove_gate_keys(table.get_mut());
@@ -222,7 +230,7 @@ pub(super) fn read_table<T: DeserializeOwned>(source: &Source, gate_keys: bool) 
     });
 
     read.map_err(|error| {
-        let offset = error.span().map_or(0, |span| span.start) + bom_len;
+        let offset = error.span().map_or(0, |span| span.start);
         let all_keys = format!("`pipeline`, `{}`", GATE_KEYS.join("`, `"));
         let message = error.message().replace("`pipeline`", &all_keys);
         let message = message.replace("`broker-set`, `transaction`", "`broker-set`, `transaction`, `id`");

@@ -126,8 +126,7 @@ impl NamedService {
         directory: &Path,
         source: &Source,
     ) -> Result<DeclaredService, ProjectError> {
-        let bom = if source.bytes().starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
-        let span = |range: Range<usize>| Span::new(range.start + bom, range.end + bom);
+        let span = |range: Range<usize>| Span::new(range.start, range.end);
         let error = |at, message: &str| Err(ProjectError::at(source, span(at).start, message.into()));
 
         if self.name.value.trim().is_empty() || self.paths.is_empty() {

@@ -38,12 +38,6 @@ impl Layer {
         &self.source
     }
 
-    /// Returns the location of a value in the file.
-    pub(crate) fn span_of(&self, at: &Spanned<String>) -> Span {
-        let bom = if self.source.bytes().starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
-        Span::new(at.span().start + bom, at.span().end + bom)
-    }
-
     /// Returns the locations of the paths, services and profiles that select clients.
     pub(crate) fn selector_spans(&self) -> Vec<Span> {
         let required = self
@@ -53,7 +47,7 @@ impl Layer {
         required
             .chain(self.services.iter().map(|(paths, _)| &paths.patterns))
             .flatten()
-            .map(|at| self.span_of(at))
+            .map(Spanned::source_span)
             .collect()
     }
 
@@ -74,7 +68,7 @@ impl Layer {
 
     /// Returns a glob as the file spells it.
     fn spelling(&self, glob: &Spanned<String>) -> String {
-        escaped(self.source.text(self.span_of(glob)).trim_matches(['"', '\''])).into_owned()
+        escaped(self.source.text(glob.source_span()).trim_matches(['"', '\''])).into_owned()
     }
 
     /// Whether `[[service]]` or `[[override]]` blocks select files.

@@ -224,3 +224,26 @@ fn misplaced_configuration_gets_one_tip() {
     project.write("ackward.toml", "[[pipeline]]\nname = 'a'\n[pipeline.transaction]\nclient = '3.9.1'\n");
     assert!(project.run_line("check").err.contains("move it above the first table"));
 }
+
+#[test]
+fn a_byte_order_mark_does_not_move_the_places_in_a_configuration() {
+    for text in [
+        "preset = \"2026.9\"",
+        "fail-on = ",
+        "[severity]\nidempotence-silently-of = \"error\"",
+        "[[require]]\npaths = [\"*.properties\"]\nguarantees = [\"idempotent\"]",
+        "[[require]]\npaths = [\"missing/**\"]\nguarantees = [\"idempotent\"]",
+        "[[service]]\nname = \" \"\npaths = [\"*.properties\"]",
+    ] {
+        let run = |mark: &str| {
+            let config = format!("{mark}client = \"3.9.1\"\n{text}\n");
+            let project = Project::repository(&[("ackward.toml", &config), ("producer.properties", BAD)]);
+            let run = project.run(&["--format", "concise"]);
+            format!("{}{}", run.out, run.err)
+        };
+
+        let plain = run("");
+        assert!(plain.contains("ackward.toml:"), "{plain}");
+        assert_eq!(run("\u{feff}"), plain);
+    }
+}

@@ -197,7 +197,7 @@ fn add_finding(
         keys: vec![unmatched.at.value.clone()],
         clients: applied.clients,
         label: Some("selects nothing".into()),
-        ..engine_finding(FileRule::RequirementNotProved, id, Some(layer.span_of(unmatched.at)), &details)
+        ..engine_finding(FileRule::RequirementNotProved, id, Some(unmatched.at.source_span()), &details)
     };
 
     if !applied.selection.is_selected(&finding) {
