@@ -101,7 +101,7 @@ impl CommitContext<'_> {
             }
         }
         if let Some(start) = path.iter().position(|part| self.is_main_loop(part)) {
-            return path[start..].iter().any(|part| leaves_loop(part));
+            return path[start..].iter().any(|part| leaves_loop(part, path[start]));
         }
         // Code that seeks commits the new position, and no processed records.
         let ends = |call: Call<'_>| {

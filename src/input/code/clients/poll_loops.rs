@@ -231,7 +231,8 @@ impl<'a> PollLoop<'a> {
 
             let cleanup = || handlers.iter().chain([&**finally]).flat_map(Call::all);
             let is_in_loop = self.body.span.contains(part.span.start);
-            let may_continue_loop = is_in_loop && !handlers.iter().all(leaves_loop);
+            let may_continue_loop =
+                is_in_loop && !handlers.iter().all(|handler| leaves_loop(handler, self.body));
             if may_continue_loop
                 || cleanup().any(|call| call.is_on(consumer, COMMITS) || call.is_on(consumer, &["seek"]))
             {
@@ -316,7 +317,7 @@ fn parts_where(code: &Expr, descends: impl Fn(&Expr) -> bool) -> Vec<&Expr> {
 
 /// Returns the parts of a loop's body, without its exception handlers and the branches that end the loop.
 fn regular_parts(body: &Expr) -> Vec<&Expr> {
-    let mut parts = parts_where(body, |part| !leaves_loop(part));
+    let mut parts = parts_where(body, |part| !leaves_loop(part, body));
     let handlers = parts.iter().filter_map(|part| match &part.kind {
         ExprKind::Try(_, handlers, _) => Some(handlers.iter().map(|handler| handler.span)),
         _ => None,
@@ -326,10 +327,15 @@ fn regular_parts(body: &Expr) -> Vec<&Expr> {
     parts
 }
 
-pub(super) fn leaves_loop(code: &Expr) -> bool {
+/// Whether `code` ends with a jump out of the loop that contains it. `enclosing` is that loop, or its body.
+pub(super) fn leaves_loop(code: &Expr, enclosing: &Expr) -> bool {
     match &code.kind {
-        ExprKind::Block(statements) => statements.last().is_some_and(leaves_loop),
-        ExprKind::Exit(label, _) => &**label == RETURN || label.starts_with(BREAK),
+        ExprKind::Block(statements) => statements.last().is_some_and(|last| leaves_loop(last, enclosing)),
+        ExprKind::Exit(label, _) if matches!(&**label, RETURN | BREAK) => true,
+        ExprKind::Exit(label, _) => {
+            let is_target = |part: &Expr| matches!(&part.kind, ExprKind::Labeled(name, _) if name == label);
+            label.starts_with(BREAK) && !enclosing.descendants().any(is_target)
+        }
         other => matches!(other, ExprKind::Throw),
     }
 }
