@@ -152,7 +152,7 @@ impl<'a> Lowering<'a> {
         })
     }
 
-    /// Returns the target of a `break` or `continue`. One label in the code is a different target for each of them.
+    /// Returns the target of a `break` or `continue`. `break outer` and `continue outer` have different targets.
     pub(crate) fn jump_label(&self, jump: &str, label: Option<Node<'_>>) -> Name {
         label.map_or_else(|| jump.into(), |label| format!("{jump} {}", self.text(label)).into())
     }

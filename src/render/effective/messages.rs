@@ -19,23 +19,28 @@ pub(in crate::render) fn role_name(role: Role) -> String {
     if role == Role::Admin { "admin client".into() } else { role.name().replace('-', " ") }
 }
 
-/// A sentence that states whether a client starts. Clients with equal ones can share it.
+/// A sentence that states whether a client starts. Clients with the same sentence share a heading.
 #[derive(Clone, PartialEq)]
 pub(super) struct StartSentence {
-    /// The first words, for one client and for several.
-    opening: (&'static str, &'static str),
+    opening: Opening,
     rest: String,
 }
 
-const WAS: (&str, &str) = ("It was", "They were");
-const STARTS: (&str, &str) = ("It starts", "They start");
-const DOES_NOT_START: (&str, &str) = ("It does not start", "They do not start");
-const WHETHER_IT_STARTS: (&str, &str) = ("Whether it starts", "Whether they start");
+/// The first words of a sentence, for one client and for several.
+#[derive(Clone, Copy, PartialEq)]
+struct Opening {
+    singular: &'static str,
+    plural: &'static str,
+}
+
+const WAS: Opening = Opening { singular: "It was", plural: "They were" };
+const STARTS: Opening = Opening { singular: "It starts", plural: "They start" };
+const DOES_NOT_START: Opening = Opening { singular: "It does not start", plural: "They do not start" };
+const WHETHER_IT_STARTS: Opening = Opening { singular: "Whether it starts", plural: "Whether they start" };
 
 impl StartSentence {
     pub(super) fn for_clients(&self, count: usize) -> String {
-        let (singular, plural) = self.opening;
-        let opening = if count == 1 { singular } else { plural };
+        let opening = if count == 1 { self.opening.singular } else { self.opening.plural };
         format!("{opening}{}.", self.rest)
     }
 }
@@ -45,6 +50,7 @@ pub(super) fn start_summary(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> 
     start_sentence(client, run).for_clients(1)
 }
 
+/// Returns the same sentence as [`start_summary`], in a form that can also be about several clients.
 pub(super) fn start_sentence(client: &ClientOfFile<'_>, run: &ReleaseRun<'_>) -> StartSentence {
     let sentence = |opening, rest| StartSentence { opening, rest };
     let effective = &run.effective;
