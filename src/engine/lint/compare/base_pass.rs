@@ -45,7 +45,7 @@ pub(crate) struct BasePass {
     pub(super) changed: Vec<PathBuf>,
     /// The repository's root, for both reports.
     pub(crate) root: BaselineRoot,
-    /// Whether the commit has no valid `ackward.toml`, so that the current one was used.
+    /// Whether the commit has no valid configuration, or lacks the one that `--config` names, so that the current one was used.
     pub(super) uses_current_config: bool,
     /// Whether the commit has no configuration at all, so that its policy was the default one.
     pub(super) had_no_config: bool,
@@ -205,6 +205,7 @@ impl<'a> History<'a> {
             renames.map(|(old, new)| (root.relative_path(&old), root.relative_path(&new))).collect();
 
         let had_no_config = !has_config && uses_current_config;
+        uses_current_config |= self.scope.config.is_some() && !has_named_config;
         Ok(BasePass {
             commit: commit.into(),
             request,
