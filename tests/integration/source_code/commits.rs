@@ -183,42 +183,52 @@ poll:
 }
 
 #[test]
-fn a_labelled_break_that_stays_in_the_poll_loop_does_not_end_it() {
-    for body in [
-        "m, _ := c.ReadMessage(-1)\nretry:\nfor {\nif store(m.Value) == nil {\nc.CommitMessage(m)\nbreak retry\n}\n}",
-        "batch:\nfor {\nm, _ := c.ReadMessage(-1)\nstore(m.Value)\nif full() {\nc.Commit()\nbreak batch\n}\n}",
-    ] {
-        let code = format!(
-            r#"package main
+fn a_labelled_break_in_go_that_stays_in_the_poll_loop_does_not_end_it() {
+    let code = r#"package main
 import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
-func main() {{
-    c, _ := kafka.NewConsumer(&kafka.ConfigMap{{"bootstrap.servers": "kafka:9092", "group.id": "ledger"}})
-    for {{
-        {body}
-    }}
-}}
-"#
-        );
-
-        let run = Project::with(&[("main.go", &code)]).run_line("check --format concise");
-        assert!(run.out.contains(RULE), "{body}");
-    }
-
-    let code = r#"import org.apache.kafka.clients.consumer.KafkaConsumer;
-class Ledger {
-    void run() {
-        var p = new java.util.Properties();
-        p.put("bootstrap.servers", "k:9092");
-        p.put("group.id", "ledger");
-        var consumer = new KafkaConsumer<>(p, keys(), values());
-        while (true) {
-            var records = consumer.poll(timeout());
-            retry: while (true) {
-                if (store(records)) { consumer.commitSync(); break retry; }
+func main() {
+    c, _ := kafka.NewConsumer(&kafka.ConfigMap{"bootstrap.servers": "kafka:9092", "group.id": "ledger"})
+    for {
+        m, _ := c.ReadMessage(-1)
+    retry:
+        for {
+            if store(m.Value) == nil {
+                c.CommitMessage(m)
+                break retry
             }
         }
     }
-}"#;
-    let run = Project::with(&[("Ledger.java", code)]).run_line("check --client 3.9.1 --format concise");
-    assert!(run.out.contains(RULE), "{}", run.out);
+}
+"#;
+
+    assert!(reports_loss(&Project::with(&[("main.go", code)])));
+}
+
+#[test]
+fn a_commit_before_a_labelled_break_is_regular_only_if_the_poll_loop_goes_on() {
+    for (label, is_reported) in [("retry", true), ("poll", false), ("reconnect", false)] {
+        let code = format!(
+            r#"import org.apache.kafka.clients.consumer.KafkaConsumer;
+class Ledger {{
+    void run() {{
+        var p = new java.util.Properties();
+        p.put("bootstrap.servers", "k:9092");
+        p.put("group.id", "ledger");
+        reconnect: while (running) {{
+            var consumer = new KafkaConsumer<>(p, keys(), values());
+            poll: while (true) {{
+                var records = consumer.poll(timeout());
+                retry: while (true) {{
+                    if (store(records)) {{ consumer.commitSync(); break {label}; }}
+                }}
+            }}
+            consumer.close();
+        }}
+    }}
+}}"#
+        );
+
+        let run = Project::with(&[("Ledger.java", &code)]).run_line("check --client 3.9.1 --format concise");
+        assert_eq!(run.completed().out.contains(RULE), is_reported, "{label}");
+    }
 }

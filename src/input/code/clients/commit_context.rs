@@ -101,7 +101,9 @@ impl CommitContext<'_> {
             }
         }
         if let Some(start) = path.iter().position(|part| self.is_main_loop(part)) {
-            return path[start..].iter().any(|part| leaves_loop(part, path[start]));
+            // A loop around the one that polls may only reconnect, so the innermost one decides.
+            let poll_loop = path.iter().rfind(|part| self.is_poll_loop(part)).unwrap_or(&path[start]);
+            return path[start..].iter().any(|part| leaves_loop(part, poll_loop));
         }
         // Code that seeks commits the new position, and no processed records.
         let ends = |call: Call<'_>| {
@@ -119,7 +121,14 @@ impl CommitContext<'_> {
         };
         variables.is_empty()
             || collection.last_name().is_some_and(|name| name.to_lowercase().ends_with("consumer"))
-            || Call::all(body).any(|call| self.polls.contains(&call.name) || commits_collection(&call))
+            || self.is_poll_loop(code)
+            || Call::all(body).any(|call| commits_collection(&call))
+    }
+
+    /// Whether an expression is a loop whose body polls.
+    fn is_poll_loop(&self, code: &Expr) -> bool {
+        let ExprKind::Loop(_, _, body) = &code.kind else { return false };
+        Call::all(body).any(|call| self.polls.contains(&call.name))
     }
 }
 

@@ -328,6 +328,7 @@ fn regular_parts(body: &Expr) -> Vec<&Expr> {
 }
 
 /// Whether `code` ends with a jump out of the loop that contains it. `enclosing` is that loop, or its body.
+/// A `break` without a label always counts, even in an inner loop or `switch`.
 pub(super) fn leaves_loop(code: &Expr, enclosing: &Expr) -> bool {
     match &code.kind {
         ExprKind::Block(statements) => statements.last().is_some_and(|last| leaves_loop(last, enclosing)),
