@@ -45,7 +45,8 @@ pub(crate) struct BasePass {
     pub(super) changed: Vec<PathBuf>,
     /// The repository's root, for both reports.
     pub(crate) root: BaselineRoot,
-    /// Whether the commit has no valid configuration, or lacks the one that `--config` names, so that the current one was used.
+    /// Whether the current configuration replaced that of the commit. That happens if the commit has no valid
+    /// one, or if `--config` names a file in the repository that the commit lacks.
     pub(super) uses_current_config: bool,
     /// Whether the commit has no configuration at all, so that its policy was the default one.
     pub(super) had_no_config: bool,

@@ -107,7 +107,7 @@ fn find_unmapped_listener<'a>(file: &RuleInput<'a>) -> Option<(Entry<'a>, Listen
 }
 
 /// Finds the first listener that uses the same port as an earlier one. An IPv4 and an IPv6 address may share a port
-/// on 3.7.2, but not on 3.3.2. That pair is accepted for all releases.
+/// on 3.7.2, but not on 3.3.2. This rule accepts that pair for all releases.
 fn find_listener_on_taken_port(listeners: Option<Entry<'_>>) -> Option<(Entry<'_>, Listener<'_>)> {
     let mut hosts_by_port = HashMap::<u16, Vec<&str>>::new();
     find_listener(listeners, |candidate| {
