@@ -232,3 +232,72 @@ class Ledger {{
         assert_eq!(run.completed().out.contains(RULE), is_reported, "{label}");
     }
 }
+
+#[test]
+fn a_go_commit_that_ends_a_batch_is_regular_unless_the_consumer_ends_too() {
+    const NEW: &str = r#"c, _ := kafka.NewConsumer(&kafka.ConfigMap{"bootstrap.servers": "kafka:9092", "group.id": "ledger"})"#;
+
+    for (start, step, is_reported) in [
+        (format!("{NEW}\nfor {{"), "", true),
+        (format!("{NEW}\nfor run {{"), "", true),
+        (format!("{NEW}\nfor run {{"), "run = false", false),
+        (format!("for {{\n{NEW}"), "", false),
+    ] {
+        let code = format!(
+            r#"package main
+import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
+func main() {{
+    {start}
+    batch:
+        for {{
+            m, _ := c.ReadMessage(-1)
+            store(m.Value)
+            if full() {{
+                {step}
+                c.Commit()
+                break batch
+            }}
+        }}
+    }}
+    return
+}}
+"#
+        );
+
+        let run = Project::with(&[("main.go", &code)]).run_line("check --format concise");
+        assert_eq!(run.completed().out.contains(RULE), is_reported, "{start} {step}");
+    }
+}
+
+#[test]
+fn an_outer_loop_resumes_polling_unless_it_ends_or_its_helper_replaces_the_consumer() {
+    for (helper, condition, is_reported) in
+        [("flush", "full()", true), ("flush", "!running", false), ("connect", "full()", false)]
+    {
+        let code = format!(
+            r#"import org.apache.kafka.clients.consumer.KafkaConsumer;
+class Ledger {{
+    KafkaConsumer<String, String> consumer;
+    void connect() {{
+        var p = new java.util.Properties();
+        p.put("bootstrap.servers", "k:9092");
+        p.put("group.id", "ledger");
+        consumer = new KafkaConsumer<>(p, keys(), values());
+    }}
+    void flush() {{}}
+    void run() {{
+        while (running) {{
+            {helper}();
+            batch: while (true) {{
+                store(consumer.poll(timeout()));
+                if ({condition}) {{ consumer.commitSync(); break batch; }}
+            }}
+        }}
+    }}
+}}"#
+        );
+
+        let run = Project::with(&[("Ledger.java", &code)]).run_line("check --client 3.9.1 --format concise");
+        assert_eq!(run.completed().out.contains(RULE), is_reported, "{helper} {condition}");
+    }
+}
