@@ -6,7 +6,7 @@ use super::{
 };
 use crate::input::{
     code::{
-        ir::{Expr, ExprKind, Function},
+        ir::{Expr, ExprKind},
         source_file::SourceFile,
     },
     layout::split_words,
@@ -101,7 +101,8 @@ impl CommitContext<'_> {
             }
         }
         if let Some(start) = path.iter().position(|part| self.is_main_loop(part)) {
-            let poll_loop = self.consuming_loop(place, path).unwrap_or(path[start]);
+            // A loop around the one that polls may only reconnect, so the innermost one decides.
+            let poll_loop = path.iter().rfind(|part| self.is_poll_loop(part)).unwrap_or(&path[start]);
             return path[start..].iter().any(|part| leaves_loop(part, poll_loop));
         }
         // Code that seeks commits the new position, and no processed records.
@@ -109,22 +110,6 @@ impl CommitContext<'_> {
             ["close", "seek", "stop"].iter().any(|verb| call.name.to_lowercase().starts_with(verb))
         };
         place.scope.expressions().any(|part| self.is_main_loop(part) || Call::of(part).is_some_and(ends))
-    }
-
-    /// Returns the outermost loop that keeps polling the same consumer after `place`, such as a loop over batches.
-    fn consuming_loop<'a>(&self, place: CodePlace<'_>, path: &[&'a Expr]) -> Option<&'a Expr> {
-        let innermost = path.iter().rposition(|part| self.is_poll_loop(part))?;
-        let (outside, inside) = path.split_at(innermost);
-        let poll = Call::all(inside[0]).find(|call| self.polls.contains(&call.name))?;
-
-        let mut consuming = inside[0];
-        for outer in outside.iter().rev().filter(|part| self.is_poll_loop(part)) {
-            if reconnects(outer, &poll, place.file) || may_end_with_inner_loop(outer, inside) {
-                break;
-            }
-            consuming = outer;
-        }
-        Some(consuming)
     }
 
     /// Whether an expression is a `while` loop, a loop that polls, or a loop over an object that it also commits.
@@ -145,30 +130,6 @@ impl CommitContext<'_> {
         let ExprKind::Loop(_, _, body) = &code.kind else { return false };
         Call::all(body).any(|call| self.polls.contains(&call.name))
     }
-}
-
-/// Whether a loop assigns the consumer of `poll`, directly or in a function of `file` that it calls.
-fn reconnects(outer: &Expr, poll: &Call<'_>, file: &SourceFile) -> bool {
-    let Some(consumer) = poll.receiver.and_then(Expr::last_name) else { return false };
-    let Some(unit) = file.unit() else { return false };
-    let is_called = |function: &Function| Call::all(outer).any(|call| *call.name == *function.name);
-
-    Scope::all(unit).iter().any(|scope| {
-        let mut values = scope.values_of(consumer);
-        values.any(|value| outer.span.contains(value.span.start) || scope.function.is_some_and(is_called))
-    })
-}
-
-/// Whether the branch that leaves an inner loop tests or sets a variable of the condition of `outer`.
-/// `path` leads from the inner loop into that branch.
-fn may_end_with_inner_loop(outer: &Expr, path: &[&Expr]) -> bool {
-    let ExprKind::Loop(_, _, body) = &outer.kind else { return false };
-    let ExprKind::If(condition, ..) = &body.kind else { return false };
-    let names: Vec<_> = condition.descendants().filter_map(Expr::last_name).collect();
-
-    let exits = path.iter().copied().filter(|part| leaves_loop(part, path[0]));
-    let branch = enclosing_conditions(path).chain(exits).flat_map(Expr::descendants);
-    branch.filter_map(Expr::last_name).any(|name| names.contains(&name))
 }
 
 fn names_occasion(text: &str) -> bool {
