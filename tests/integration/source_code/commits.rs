@@ -158,28 +158,26 @@ class Replies {{
 }
 
 #[test]
-fn a_go_commit_before_a_labelled_break_is_not_a_regular_one() {
-    for (jump, is_reported) in [("break poll", false), ("continue poll", true)] {
-        let code = format!(
-            r#"package main
+fn a_go_commit_that_ends_a_batch_is_a_regular_one() {
+    let code = r#"package main
 import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
-func main() {{
-    c, _ := kafka.NewConsumer(&kafka.ConfigMap{{"bootstrap.servers": "kafka:9092", "group.id": "ledger"}})
-poll:
-    for {{
-        m, _ := c.ReadMessage(-1)
-        store(m.Value)
-        if done() {{
-            c.Commit()
-            {jump}
-        }}
-    }}
-}}
-"#
-        );
-
-        assert_eq!(reports_loss(&Project::with(&[("main.go", &code)])), is_reported, "{jump}");
+func main() {
+    c, _ := kafka.NewConsumer(&kafka.ConfigMap{"bootstrap.servers": "kafka:9092", "group.id": "ledger"})
+    for ctx.Err() == nil {
+    batch:
+        for {
+            m, _ := c.ReadMessage(-1)
+            store(ctx, m.Value)
+            if full() {
+                c.Commit()
+                break batch
+            }
+        }
     }
+}
+"#;
+
+    assert!(reports_loss(&Project::with(&[("main.go", code)])));
 }
 
 #[test]

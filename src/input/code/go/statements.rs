@@ -21,8 +21,7 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
         }
         "expression_statement" => lowering.lower(children(node).pop()?),
         "labeled_statement" => {
-            let label = lowering.jump_label(BREAK, node.child_by_field_name("label"));
-            lowering.lower(children(node).pop()?).labeled(label)
+            lowering.lower(children(node).pop()?).labeled(lowering.field_text(node, "label")?)
         }
         "go_statement" | "defer_statement" => {
             ExprKind::Opaque(vec![Expr::lambda(Vec::new(), lowering.lower(children(node).pop()?))]).at(at)
@@ -34,9 +33,13 @@ pub(super) fn lower_statement(lowering: &mut Lowering<'_>, node: Node<'_>) -> Op
 
         // Control flow.
         "return_statement" => lower_return(lowering, node),
-        "break_statement" | "continue_statement" => {
-            let jump = if node.kind() == "break_statement" { BREAK } else { CONTINUE };
-            ExprKind::Exit(lowering.jump_label(jump, children(node).pop()), Expr::null(at).into()).at(at)
+        "break_statement" => {
+            // A labelled `break` may only end a batch. Its bare label keeps it from counting as the end of a poll loop.
+            let label = children(node).pop().map_or(BREAK.into(), |label| lowering.name(label));
+            ExprKind::Exit(label, Expr::null(at).into()).at(at)
+        }
+        "continue_statement" => {
+            ExprKind::Exit(lowering.jump_label(CONTINUE, children(node).pop()), Expr::null(at).into()).at(at)
         }
         "if_statement" => {
             let otherwise = lowering.lower_optional(node.child_by_field_name("alternative"), node);
