@@ -304,7 +304,11 @@ fn mutated_kafka_properties_and_untyped_beans_affect_guarantees() {
 
 #[test]
 fn a_labelled_continue_in_go_skips_the_rest_of_the_outer_loop() {
-    for (jump, status) in [("continue next", 1), ("continue", 0)] {
+    for (deny_list, jump, status) in [
+        (r#"_, denied := range []string{"enable.idempotence"}"#, "continue next", 1),
+        (r#"_, denied := range []string{"enable.idempotence"}"#, "continue", 0),
+        (r#"denied := range map[string]bool{"linger.ms": true}"#, "continue next", 0),
+    ] {
         let code = format!(
             r#"package main
 import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
@@ -312,7 +316,7 @@ func main() {{
     cfg := kafka.ConfigMap{{"bootstrap.servers": "kafka:9092"}}
 next:
     for key, value := range map[string]string{{"enable.idempotence": "true"}} {{
-        for _, denied := range []string{{"enable.idempotence"}} {{
+        for {deny_list} {{
             if key == denied {{ {jump} }}
         }}
         cfg[key] = value
