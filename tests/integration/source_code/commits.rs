@@ -181,6 +181,27 @@ func main() {
 }
 
 #[test]
+fn a_go_commit_before_a_labelled_continue_is_a_regular_one() {
+    let code = r#"package main
+import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
+func main() {
+    c, _ := kafka.NewConsumer(&kafka.ConfigMap{"bootstrap.servers": "kafka:9092", "group.id": "ledger"})
+poll:
+    for {
+        m, _ := c.ReadMessage(-1)
+        store(m.Value)
+        if done() {
+            c.Commit()
+            continue poll
+        }
+    }
+}
+"#;
+
+    assert!(reports_loss(&Project::with(&[("main.go", code)])));
+}
+
+#[test]
 fn a_labelled_break_in_go_that_stays_in_the_poll_loop_does_not_end_it() {
     let code = r#"package main
 import "github.com/confluentinc/confluent-kafka-go/v2/kafka"
