@@ -40,7 +40,7 @@
 //!
 //! The supported entry points are [`lint`], [`report`], [`finding`], [`source`], [`version`], [`effective`]
 //! and [`txn_window`]. Their signatures also use types from [`vfs`], [`document`], [`kafka`] and [`fix`].
-//! The other public modules are hidden. They stay source-compatible, but new features may not appear in them.
+//! The other public modules are hidden, and may change in any version.
 
 // Without the command, many private items have no user. The default build reports those that nothing uses.
 #![cfg_attr(not(feature = "system"), allow(dead_code, unused_imports))]
@@ -48,16 +48,15 @@
 mod analysis;
 mod base;
 #[cfg(feature = "system")]
-#[cfg_attr(not(ackward_semver), doc(hidden))]
+#[doc(hidden)]
 pub mod cli;
-mod compat;
 mod engine;
 mod input;
 pub mod kafka;
 #[cfg(feature = "lsp")]
 mod lsp;
 mod model;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
+#[doc(hidden)]
 pub mod render;
 pub mod txn_window;
 #[cfg(feature = "web")]
@@ -70,14 +69,13 @@ pub use engine::lint;
 pub use input::document;
 pub use model::effective;
 
-// The unsupported modules. cargo-semver-checks skips hidden items, so its harness sets `ackward_semver`.
-#[cfg_attr(not(ackward_semver), doc(hidden))]
+// The tests and benchmarks use these modules.
+#[doc(hidden)]
 pub use self::{
     analysis::{rule, suppress},
     base::text,
-    compat::renamed::root::*,
     engine::{simulate, sizing, upgrade},
     input::{container, env, json, properties, quarkus, reader, spring, yaml},
-    model::{classify, framework},
+    model::{classify, framework, resolve},
     workspace::{build_files, git, project},
 };

@@ -4,7 +4,6 @@
 #[path = "../../src/analysis/rule/file_format/mod.rs"]
 #[allow(dead_code, unreachable_pub, unused_imports, reason = "the library uses what this script does not")]
 mod format;
-mod frozen;
 #[path = "../../src/analysis/finding/grade.rs"]
 #[allow(dead_code, unreachable_pub, reason = "the library uses what this script does not")]
 mod grade;
@@ -34,15 +33,11 @@ pub(crate) fn generate_files(
     releases: &Releases,
     directory: &Path,
     source: &Path,
-) -> [(&'static str, String); 7] {
+) -> [(&'static str, String); 6] {
     let vocabulary = Vocabulary::read(releases, source);
     let (categories, rules): (Vec<_>, Vec<_>) = read_rules(directory).into_iter().unzip();
     [
         ("rules.rs", generate_tables(vocabulary, &categories, &rules)),
-        (
-            "frozen_enums.rs",
-            frozen::generate_enums(&natives::variants_in_use(&rules).into_keys().map(camel_case).collect()),
-        ),
         ("rule_ids.rs", generate_ids(&rules)),
         ("rule_variants.rs", natives::generate_variant_enum(&rules)),
         ("native_rules.rs", natives::generate_rule_enums(&rules)),
@@ -61,7 +56,7 @@ fn generate_ids(rules: &[(String, RuleFile)]) -> String {
     out
 }
 
-/// Generates `RULES`, `DEFINITIONS`, `SHOWN_EXAMPLES` and the indexes that select the rules that may fire.
+/// Generates `RULES`, `SHOWN_EXAMPLES` and the indexes that select the rules that may fire.
 fn generate_tables(vocabulary: &Vocabulary, categories: &[String], rules: &[(String, RuleFile)]) -> String {
     let mut out = String::new();
     let o = &mut out;
@@ -72,13 +67,8 @@ fn generate_tables(vocabulary: &Vocabulary, categories: &[String], rules: &[(Str
     )
     .expect(INFALLIBLE);
     writeln!(o, "pub(crate) static RULES: [Rule; {}] = [", rules.len()).expect(INFALLIBLE);
-    for (id, rule) in rules {
-        values::write_rule(o, vocabulary, id, rule);
-    }
-    o.push_str("];\n");
-    writeln!(o, "pub(super) static DEFINITIONS: [RuleDefinition; {}] = [", rules.len()).expect(INFALLIBLE);
     for (category, (id, rule)) in categories.iter().zip(rules) {
-        values::write_definition(o, vocabulary, category, id, rule);
+        values::write_rule(o, vocabulary, category, id, rule);
     }
     o.push_str("];\n");
     let shown = comma_list(rules, |(_, rule)| values::shown_example_expr(rule));

@@ -26,11 +26,8 @@ pub(super) fn generate_rule_enums(rules: &[(String, RuleFile)]) -> String {
         ("SuppressionRule", "about comments that silence others", |native| *native == Native::Suppression),
     ] {
         let attributes = "#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]";
-        writeln!(
-            out,
-            "/// The native rules that are {description}.\n{attributes}\npub(crate) enum {name} {{"
-        )
-        .expect(INFALLIBLE);
+        writeln!(out, "/// The native rules that are {description}.\n{attributes}\npub enum {name} {{")
+            .expect(INFALLIBLE);
         for (index, (id, rule)) in
             rules.iter().enumerate().filter(|(_, (_, rule))| rule.native.as_ref().is_some_and(is_member))
         {
@@ -92,7 +89,7 @@ pub(super) fn generate_dispatch(rules: &[(String, RuleFile)]) -> String {
 }
 
 /// Maps each message variant name to the ids of the rules that use it.
-pub(super) fn variants_in_use(rules: &[(String, RuleFile)]) -> BTreeMap<&str, BTreeSet<&str>> {
+fn variants_in_use(rules: &[(String, RuleFile)]) -> BTreeMap<&str, BTreeSet<&str>> {
     let mut variants: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (id, rule) in rules {
         let title = rule.fix.as_ref().and_then(|fix| fix.title.as_ref());
@@ -111,9 +108,8 @@ pub(super) fn variants_in_use(rules: &[(String, RuleFile)]) -> BTreeMap<&str, BT
 /// Generates the `Variant` enum, which has a variant for every named message alternative in the rule files.
 pub(super) fn generate_variant_enum(rules: &[(String, RuleFile)]) -> String {
     let attributes = "#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]";
-    let mut out = format!(
-        "/// Selects one of a rule's alternative messages.\n{attributes}\npub(crate) enum Variant {{\n"
-    );
+    let mut out =
+        format!("/// Selects one of a rule's alternative messages.\n{attributes}\npub enum Variant {{\n");
     let mut arms = String::new();
     for (variant, rules) in variants_in_use(rules) {
         let rules: Vec<&str> = rules.into_iter().collect();

@@ -4,10 +4,9 @@ use std::fmt::Write as _;
 
 use super::{
     format::{
-        self, Assigned, Compute, Example, KeyRef, Literal, Native, ParsedPiece, QuantitySpec, RuleFile,
-        RuleGroup, Sentence, Template, Test,
+        self, Assigned, Compute, Example, FixSpec, KeyRef, Literal, Native, ParsedPiece, QuantitySpec,
+        RuleFile, Sentence, Template, Test,
     },
-    frozen,
     grade::Severity,
     natives::variant_name,
     rust::{INFALLIBLE, camel_case, comma_list, key_constant, option_expr},
@@ -15,10 +14,66 @@ use super::{
 };
 use crate::kafka::family_of;
 
-pub(super) fn write_rule(out: &mut String, vocabulary: &Vocabulary, id: &str, rule: &RuleFile) {
-    let sentence = |text| sentence_expr(text, TypeSet::Frozen);
-    let roles: Vec<String> = rule.roles.iter().map(|role| format!("Role::{role:?}")).collect();
-    let predicate = if let Some(require) = &rule.require {
+pub(super) fn write_rule(
+    out: &mut String,
+    vocabulary: &Vocabulary,
+    category: &str,
+    id: &str,
+    rule: &RuleFile,
+) {
+    let max_severity =
+        [rule.severest, rule.severity_if_complete].into_iter().flatten().fold(rule.severity, Severity::max);
+    let opt_out = option_expr(rule.opt_out.as_ref(), |own| {
+        format!("OptOut {{ starts_with: {:?}, gives_up: GivesUp::{:?} }}", own.starts_with, own.gives_up)
+    });
+    let when = rule.when.iter().map(|(key, test)| format!("({}, {})", key_ref_expr(key), test_expr(test)));
+
+    let fields = [
+        ("id", format!("{id:?}")),
+        ("title", format!("{:?}", rule.title)),
+        ("severity", format!("Severity::{:?}", rule.severity)),
+        ("severest", format!("Severity::{max_severity:?}")),
+        (
+            "severity_if_complete",
+            format!("Severity::{:?}", rule.severity_if_complete.unwrap_or(rule.severity)),
+        ),
+        ("outcome", format!("Outcome::{:?}", rule.outcome)),
+        ("category", format!("{category:?}")),
+        ("groups", format!("&[{}]", comma_list(&rule.groups, |group| format!("RuleGroup::{group:?}")))),
+        ("status", format!("RuleStatus::{:?}", rule.status)),
+        ("policy", format!("&[{}]", comma_list(&rule.policy, |flag| format!("PolicyFlag::{flag:?}")))),
+        ("roles", format!("&[{}]", comma_list(&rule.roles, |role| format!("Role::{role:?}")))),
+        ("clients", format!("VersionSet::from_bits({:#x})", java_release_bits(vocabulary, rule))),
+        (
+            "other_releases",
+            format!("VersionSet::from_other_bits({:#x})", other_release_bits(vocabulary, rule)),
+        ),
+        ("applies", format!("Applies::{:?}", rule.applies)),
+        ("texts", texts_expr(rule)),
+        ("opt_out", opt_out),
+        ("why", format!("{:?}", rule.why.trim())),
+        ("sources", format!("&{:?}", rule.sources)),
+        ("at", option_expr(rule.at.as_ref(), key_ref_expr)),
+        ("when", format!("&[{}]", when.collect::<Vec<_>>().join(", "))),
+        ("predicate", predicate_expr(vocabulary, id, rule)),
+        ("needs_partner", matches!(rule.native, Some(Native::Pair(_))).to_string()),
+        ("only_misspelt", rule.only_misspelt.to_string()),
+        ("yields_to", format!("&{:?}", rule.yields_to)),
+        ("explains_refusals", rule.explains_refusals.to_string()),
+        ("fix", option_expr(rule.fix.as_ref(), recipe_expr)),
+        ("bad", example_slice_expr(&rule.bad)),
+        ("good", example_slice_expr(&rule.good)),
+    ];
+
+    out.push_str("    Rule {\n");
+    for (name, value) in fields {
+        writeln!(out, "        {name}: {value},").expect(INFALLIBLE);
+    }
+    out.push_str("    },\n");
+}
+
+fn predicate_expr(vocabulary: &Vocabulary, id: &str, rule: &RuleFile) -> String {
+    if let Some(require) = &rule.require {
         let (key, test) = require.iter().next().expect("`require` has one test, as RuleFile::read checks");
         format!("Predicate::Require({}, {})", key_ref_expr(key), test_expr(test))
     } else if let Some(unread) = &rule.unread {
@@ -31,145 +86,42 @@ pub(super) fn write_rule(out: &mut String, vocabulary: &Vocabulary, id: &str, ru
             option_expr(rule.depends, |severity| format!("Severity::{severity:?}"))
         )
     } else {
-        let (kind, name) =
-            (native_kind(rule).expect("one way is given, as RuleFile::read checks"), variant_name(id));
-        if frozen::has_variant(&format!("{kind}Rule"), &name) {
-            format!("Predicate::Native(frozen::Native::{kind}(frozen::{kind}Rule::{name}))")
-        } else {
-            "Predicate::Unread(&[])".to_owned()
-        }
-    };
-    let fix = rule.fix.as_ref().map(|fix| {
-        let set = fix
-            .set
-            .iter()
-            .map(|(key, value)| format!("({}, {})", key_constant(&key.0), assigned_expr(value)));
-        let rename = fix
-            .rename
-            .iter()
-            .map(|(from, to)| format!("({}, {})", key_constant(&from.0), key_constant(&to.0)));
-        format!(
-            "Recipe {{ safe: {}, title: {}, set: &[{}], remove: &[{}], rename: &[{}] }}",
-            fix.safe,
-            option_expr(fix.title.as_ref(), sentence),
-            set.collect::<Vec<_>>().join(", "),
-            comma_list(&fix.remove, |key| key_constant(&key.0)),
-            rename.collect::<Vec<_>>().join(", ")
-        )
-    });
-    let max_severity =
-        [rule.severest, rule.severity_if_complete].into_iter().flatten().fold(rule.severity, Severity::max);
-    let fields = [
-        ("id", format!("{id:?}")),
-        ("title", format!("{:?}", rule.title)),
-        ("severity", format!("Severity::{:?}", rule.severity)),
-        ("severest", format!("Severity::{max_severity:?}")),
-        (
-            "severity_if_complete",
-            format!("Severity::{:?}", rule.severity_if_complete.unwrap_or(rule.severity)),
-        ),
-        ("outcome", format!("Outcome::{:?}", rule.outcome)),
-        (
-            "groups",
-            if rule.groups.contains(&RuleGroup::Security) { "frozen::Group::ALL" } else { "&[]" }.to_owned(),
-        ),
-        ("roles", format!("&[{}]", roles.join(", "))),
-        ("clients", format!("VersionSet::from_bits({:#x})", java_release_bits(vocabulary, rule))),
-        ("applies", format!("Applies::{:?}", rule.applies)),
-        ("message", sentence(&rule.message)),
-        ("label", option_expr(rule.label.as_ref(), sentence)),
-        ("help", option_expr(rule.help.as_ref(), sentence)),
-        ("help_otherwise", option_expr(rule.help_otherwise.as_ref(), sentence)),
-        ("related", option_expr(rule.related.as_ref(), |text| template_expr(text, TypeSet::Frozen))),
-        ("why", format!("{:?}", rule.why.trim())),
-        ("sources", format!("&{:?}", rule.sources)),
-        ("at", option_expr(rule.at.as_ref(), key_ref_expr)),
-        (
-            "when",
-            format!(
-                "&[{}]",
-                rule.when
-                    .iter()
-                    .map(|(k, t)| format!("({}, {})", key_ref_expr(k), test_expr(t)))
-                    .collect::<Vec<_>>()
-                    .join(", ")
-            ),
-        ),
-        ("predicate", predicate),
-        ("only_misspelt", rule.only_misspelt.to_string()),
-        ("yields_to", format!("&{:?}", rule.yields_to)),
-        ("explains_refusals", rule.explains_refusals.to_string()),
-        ("fix", option_expr(fix, |fix| fix)),
-        ("bad", example_slice_expr(&rule.bad)),
-        ("good", example_slice_expr(&rule.good)),
-    ];
-    write_struct(out, "Rule", &fields);
-}
-
-/// Writes the private `RuleDefinition` of a rule.
-pub(super) fn write_definition(
-    out: &mut String,
-    vocabulary: &Vocabulary,
-    category: &str,
-    id: &str,
-    rule: &RuleFile,
-) {
-    let sentence = |text| sentence_expr(text, TypeSet::Current);
-    let texts = format!(
-        "RuleTexts {{ message: {}, label: {}, help: {}, help_otherwise: {}, related: {}, fix_title: {} }}",
-        sentence(&rule.message),
-        option_expr(rule.label.as_ref(), sentence),
-        option_expr(rule.help.as_ref(), sentence),
-        option_expr(rule.help_otherwise.as_ref(), sentence),
-        option_expr(rule.related.as_ref(), |text| template_expr(text, TypeSet::Current)),
-        option_expr(rule.fix.as_ref().and_then(|fix| fix.title.as_ref()), sentence),
-    );
-    let fields = [
-        ("category", format!("{category:?}")),
-        ("groups", format!("&[{}]", comma_list(&rule.groups, |group| format!("RuleGroup::{group:?}")))),
-        ("status", format!("RuleStatus::{:?}", rule.status)),
-        (
-            "native",
-            option_expr(native_kind(rule), |kind| {
-                format!("NativeRule::{kind}({kind}Rule::{})", variant_name(id))
-            }),
-        ),
-        ("needs_partner", matches!(rule.native, Some(Native::Pair(_))).to_string()),
-        ("policy", format!("&[{}]", comma_list(&rule.policy, |flag| format!("PolicyFlag::{flag:?}")))),
-        (
-            "other_releases",
-            format!("VersionSet::from_other_bits({:#x})", other_release_bits(vocabulary, rule)),
-        ),
-        ("other_message", option_expr(rule.other_families.message.as_ref(), sentence)),
-        ("other_help", option_expr(rule.other_families.help.as_ref(), sentence)),
-        (
-            "opt_out",
-            option_expr(rule.opt_out.as_ref(), |own| {
-                format!(
-                    "OptOut {{ starts_with: {:?}, gives_up: GivesUp::{:?} }}",
-                    own.starts_with, own.gives_up
-                )
-            }),
-        ),
-        ("texts", texts),
-    ];
-    write_struct(out, "RuleDefinition", &fields);
-}
-
-fn native_kind(rule: &RuleFile) -> Option<&'static str> {
-    Some(match rule.native.as_ref()? {
-        Native::Client(_) => "Client",
-        Native::File(_) | Native::Pair(_) | Native::Problem(_) | Native::External => "File",
-        Native::Suppression => "Suppression",
-    })
-}
-
-fn write_struct(out: &mut String, name: &str, fields: &[(&str, String)]) {
-    writeln!(out, "    {name} {{").expect(INFALLIBLE);
-    for (name, value) in fields {
-        writeln!(out, "        {name}: {value},").expect(INFALLIBLE);
+        let kind = match rule.native.as_ref().expect("one way is given, as RuleFile::read checks") {
+            Native::Client(_) => "Client",
+            Native::File(_) | Native::Pair(_) | Native::Problem(_) | Native::External => "File",
+            Native::Suppression => "Suppression",
+        };
+        format!("Predicate::Native(NativeRule::{kind}({kind}Rule::{}))", variant_name(id))
     }
-    out.push_str("    },\n");
+}
+
+fn recipe_expr(fix: &FixSpec) -> String {
+    let set =
+        fix.set.iter().map(|(key, value)| format!("({}, {})", key_constant(&key.0), assigned_expr(value)));
+    let rename =
+        fix.rename.iter().map(|(from, to)| format!("({}, {})", key_constant(&from.0), key_constant(&to.0)));
+    format!(
+        "Recipe {{ safe: {}, set: &[{}], remove: &[{}], rename: &[{}] }}",
+        fix.safe,
+        set.collect::<Vec<_>>().join(", "),
+        comma_list(&fix.remove, |key| key_constant(&key.0)),
+        rename.collect::<Vec<_>>().join(", ")
+    )
+}
+
+fn texts_expr(rule: &RuleFile) -> String {
+    format!(
+        "RuleTexts {{ message: {}, label: {}, help: {}, help_otherwise: {}, related: {}, fix_title: {}, \
+         other_message: {}, other_help: {} }}",
+        sentence_expr(&rule.message),
+        option_expr(rule.label.as_ref(), sentence_expr),
+        option_expr(rule.help.as_ref(), sentence_expr),
+        option_expr(rule.help_otherwise.as_ref(), sentence_expr),
+        option_expr(rule.related.as_ref(), template_expr),
+        option_expr(rule.fix.as_ref().and_then(|fix| fix.title.as_ref()), sentence_expr),
+        option_expr(rule.other_families.message.as_ref(), sentence_expr),
+        option_expr(rule.other_families.help.as_ref(), sentence_expr),
+    )
 }
 
 /// Returns the Java client releases that a rule applies to, as `VersionSet` bits.
@@ -263,50 +215,25 @@ fn assigned_expr(value: &Assigned) -> String {
     }
 }
 
-/// The set of types that generated templates use: the current private ones, or the frozen ones in the
-/// library's `compat` module.
-#[derive(Clone, Copy, PartialEq)]
-enum TypeSet {
-    Current,
-    Frozen,
-}
-
-impl TypeSet {
-    fn path_prefix(self) -> &'static str {
-        if self == Self::Frozen { "frozen::" } else { "" }
-    }
-
-    fn has_variant(self, name: &str, variant: &str) -> bool {
-        self == Self::Current || frozen::has_variant(name, variant)
-    }
-}
-
-fn sentence_expr(sentence: &Sentence, types: TypeSet) -> String {
-    let prefix = types.path_prefix();
-    let path = if types == TypeSet::Frozen { "frozen::Sentence" } else { "MessageTemplate" };
+fn sentence_expr(sentence: &Sentence) -> String {
     if let Sentence::One(text) = sentence {
-        return format!("{path}::One({})", template_expr(text, types));
+        return format!("MessageTemplate::One({})", template_expr(text));
     }
     let variants = sentence.texts().filter_map(|(variant, text)| Some((camel_case(variant?), text)));
-    let texts: Vec<String> = variants
-        .filter(|(variant, _)| types.has_variant("Variant", variant))
-        .map(|(variant, text)| format!("({prefix}Variant::{variant}, {})", template_expr(text, types)))
-        .collect();
-    format!("{path}::Variants(&[{}])", texts.join(", "))
+    let texts: Vec<String> =
+        variants.map(|(variant, text)| format!("(Variant::{variant}, {})", template_expr(text))).collect();
+    format!("MessageTemplate::Variants(&[{}])", texts.join(", "))
 }
 
-fn template_expr(text: &Template, types: TypeSet) -> String {
-    let prefix = types.path_prefix();
-    let path = if types == TypeSet::Frozen { "frozen::Piece" } else { "MessagePiece" };
+fn template_expr(text: &Template) -> String {
     let pieces = format::parse_template(&text.0).expect("a template, as RuleFile::read checks");
     let pieces = comma_list(&pieces, |piece| match piece {
-        ParsedPiece::Text(text) => format!("{path}::Text({text:?})"),
-        ParsedPiece::Value(key) => format!("{path}::Value({})", key_ref_expr(&KeyRef((*key).to_owned()))),
-        ParsedPiece::Written(key) => format!("{path}::Written({})", key_constant(key)),
-        ParsedPiece::Argument(argument) if types.has_variant("Argument", &format!("{argument:?}")) => {
-            format!("{path}::Argument({prefix}Argument::{argument:?})")
+        ParsedPiece::Text(text) => format!("MessagePiece::Text({text:?})"),
+        ParsedPiece::Value(key) => {
+            format!("MessagePiece::Value({})", key_ref_expr(&KeyRef((*key).to_owned())))
         }
-        ParsedPiece::Argument(argument) => format!("{path}::Text(\"{{{}}}\")", argument.name()),
+        ParsedPiece::Written(key) => format!("MessagePiece::Written({})", key_constant(key)),
+        ParsedPiece::Argument(argument) => format!("MessagePiece::Argument(Argument::{argument:?})"),
     });
     format!("&[{pieces}]")
 }

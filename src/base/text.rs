@@ -6,8 +6,6 @@ use std::{
 };
 
 use crate::base::version::VersionSet;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::text::*;
 
 /// Keeps a text for the rest of the run, for the public types that hold a `&'static str`. Each distinct text is kept
 /// once, so the caller must have only a few.

@@ -32,8 +32,6 @@ use std::{ffi::OsString, process::ExitCode};
 
 use clap::{ColorChoice, CommandFactory};
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::cli::*;
 use crate::engine::lint::Notices;
 pub use args::Cli;
 use args::{Command, suggest_subcommand};

@@ -45,8 +45,6 @@ mod tables {
     include!(concat!(env!("OUT_DIR"), "/kafka_tables.rs"));
 }
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::kafka::*;
 pub use tables::{KEY_COUNT, key};
 
 /// The SASL mechanisms that Kafka ships.

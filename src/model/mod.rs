@@ -4,4 +4,4 @@ pub mod classify;
 pub mod effective;
 pub(crate) mod family;
 pub mod framework;
-pub(crate) mod resolve;
+pub mod resolve;

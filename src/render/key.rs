@@ -9,8 +9,6 @@ use super::{
     join_and,
 };
 use crate::base::sort::sorted_unique;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::render_key::*;
 use crate::kafka::{Client, Default, KeyId, Validator};
 
 /// Describes a key. `rules` are the ids of the related rules.

@@ -33,8 +33,6 @@ pub use topic::write_topic;
 pub use xml::escape_xml;
 
 use crate::base::text::is_name_char;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::render::*;
 pub use crate::{
     analysis::report::{LazySequence, write_json},
     base::source::{escaped, is_unsafe, push_escaped},

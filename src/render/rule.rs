@@ -96,10 +96,10 @@ pub fn write_list_json(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
             severity: rule.severity.name(),
             severest: rule.severest.name(),
             outcome: rule.outcome.name(),
-            category: rule.category(),
-            status: rule.definition().status.into(),
+            category: rule.category,
+            status: rule.status.into(),
             families: rule.releases().families().map(Family::name).collect(),
-            groups: rule.definition().groups.iter().map(|group| group.name()).collect(),
+            groups: rule.groups.iter().map(|group| group.name()).collect(),
             roles: rule.roles.iter().map(|role| role.name()).collect(),
             clients: rule
                 .clients
@@ -116,7 +116,7 @@ pub fn write_list_json(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
 /// Lists the rules with their titles, as a table if the output is wide enough and otherwise on two lines
 /// each. The groups come last.
 pub fn write_list(rules: &[&Rule], style: TextStyle, out: &mut dyn Write) -> io::Result<()> {
-    let categories = group_by_key(rules.iter().map(|rule| (rule.category(), *rule)));
+    let categories = group_by_key(rules.iter().map(|rule| (rule.category, *rule)));
     let bold = if style.color { Style::new().bold() } else { Style::new() };
     for (index, (category, members)) in categories.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
@@ -125,11 +125,8 @@ pub fn write_list(rules: &[&Rule], style: TextStyle, out: &mut dyn Write) -> io:
     }
 
     for group in RuleGroup::ALL {
-        let members: Vec<&str> = rules
-            .iter()
-            .filter(|rule| rule.definition().groups.contains(group))
-            .map(|rule| rule.id)
-            .collect();
+        let members: Vec<&str> =
+            rules.iter().filter(|rule| rule.groups.contains(group)).map(|rule| rule.id).collect();
         if !members.is_empty() {
             let text = format!("group:{}, {}: {}", group.name(), group.description(), join_and(&members));
             writeln!(out, "\n{}", style.fill(&text, "", "    "))?;
@@ -183,7 +180,6 @@ fn describe_condition(rule: &Rule) -> String {
                 if keys.is_empty() { String::new() } else { format!(" because of {}", join_and(&keys)) };
             parts.push(format!("the client fails to start{about}: {}", reasons.join("; or ")));
         }
-        #[expect(deprecated, reason = "the match must cover the variant")]
         Predicate::Native(_) => {}
     }
     join_and(&parts)

@@ -88,7 +88,7 @@ impl RuleEntry {
 
 /// Formats the range of a rule's severities, such as `warning to error`.
 pub(super) fn format_severity(rule: &Rule) -> String {
-    let status = if rule.definition().status == RuleStatus::Preview { " (preview)" } else { "" };
+    let status = if rule.status == RuleStatus::Preview { " (preview)" } else { "" };
     if rule.severest > rule.severity {
         format!("{} to {}{status}", rule.severity.name(), rule.severest.name())
     } else {

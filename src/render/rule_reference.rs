@@ -10,7 +10,7 @@ use crate::{analysis::rule::Rule, base::sort::group_by_key};
 
 /// Writes a section for each category: a table of its rules, and then their entries.
 pub(crate) fn write(rules: &[&Rule], out: &mut dyn Write) -> io::Result<()> {
-    let categories = group_by_key(rules.iter().map(|rule| (rule.category(), *rule)));
+    let categories = group_by_key(rules.iter().map(|rule| (rule.category, *rule)));
     for (index, (category, members)) in categories.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
         writeln!(out, "{gap}# Rules: {category}\n\n| Rule | Severity | Problem |\n|---|---|---|")?;

@@ -15,8 +15,6 @@ use super::{
     warnings::input_warnings_for,
     window::{Verdict, Window},
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window_answer::*;
 use crate::{analysis::finding::Severity, base::rule_id, base::version::VersionSet};
 
 /// The solver's result for one pipeline.

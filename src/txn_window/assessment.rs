@@ -9,8 +9,6 @@ use super::{
     inputs::{Inputs, KEY_LIMIT},
     millis::Millis,
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window_assessment::*;
 
 /// A reason why a timeout is outside the window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumDiscriminants)]

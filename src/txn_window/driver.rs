@@ -9,8 +9,6 @@ use super::{
     inputs::{DEFAULT_TIMEOUT, InputName, PAUSE_ALIAS},
     millis::Millis,
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window_driver::*;
 use crate::{
     base::version::{Family, Version, release},
     kafka::{Client, key},

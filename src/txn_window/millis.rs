@@ -7,8 +7,6 @@ use serde::Serialize;
 
 use super::decimal::{Decimal, DecimalError};
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window_millis::*;
 use crate::kafka::{KeyId, family::Trait};
 
 /// The longest accepted duration, 100 years. This keeps all computed values well within an `i64`.

@@ -61,6 +61,3 @@ pub mod window;
 
 #[cfg(test)]
 pub(crate) mod testing;
-
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window::*;

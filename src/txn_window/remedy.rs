@@ -8,8 +8,6 @@ use super::{
     millis::Millis,
     window::{Verdict, Window},
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window_remedy::*;
 
 /// A change that is sufficient on its own to make the required timeout fit in the window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

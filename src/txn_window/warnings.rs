@@ -7,8 +7,6 @@ use super::{
     note::Note,
     request::Sample,
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::txn_window_warnings::*;
 
 /// Returns notes about suspicious inputs, and about a latency sample that is too small.
 #[must_use]

@@ -21,8 +21,6 @@ pub(crate) use self::verify::{SideEffect, verify, verify_fixes};
 pub use self::write::{WriteError, write_new, write_over};
 #[cfg(feature = "system")]
 pub(crate) use self::write::{create_new, lock_directories, require_replaceable, write_report};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::fix::*;
 use crate::{analysis::finding::Finding, base::source::Source, input::document::Document, input::reader};
 
 /// The maximum number of fix rounds, after which the fixes are assumed to undo each other. Each round applies

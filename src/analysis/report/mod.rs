@@ -29,8 +29,6 @@ pub use regressions::retain_regressions;
 pub(crate) use review::{GateNotice, Review};
 pub use secrets::{Secrets, SecretsCache};
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::report::*;
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::suppress::Suppressed,

@@ -52,7 +52,7 @@ impl Advice {
     pub(super) fn from_rule(id: &str, help: Option<&str>) -> Self {
         let Some(help) = help else { return Self::default() };
 
-        let declared = rule(id).and_then(|rule| rule.definition().opt_out);
+        let declared = rule(id).and_then(|rule| rule.opt_out);
         let start = declared.and_then(|opt_out| help.find(opt_out.starts_with));
         let removal = help.split_once("remove ").map(|(_, object)| {
             object

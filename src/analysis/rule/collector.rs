@@ -438,7 +438,7 @@ impl Rendered {
 fn has_constant_texts(rule: &Rule) -> bool {
     let is_plain = |piece: &MessagePiece| matches!(piece, MessagePiece::Text(_));
     let is_constant = |sentence: MessageTemplate| matches!(sentence, MessageTemplate::One(text) if text.iter().all(is_plain));
-    let texts = &rule.definition().texts;
+    let texts = &rule.texts;
     // The exception of a start-up failure depends on the release.
     rule.fix.is_none()
         && rule.outcome != Outcome::RefusesToStart

@@ -72,7 +72,7 @@ pub fn suggest_rule(name: &str) -> Option<&'static str> {
 
 fn needs_external_context(rule: &Rule) -> bool {
     // The rules about requirements also depend on flags and on the base revision.
-    if rule.definition().needs_partner || rule.category() == "requirements" {
+    if rule.needs_partner || rule.category == "requirements" {
         return true;
     }
     let requires = match &rule.predicate {

@@ -18,15 +18,14 @@ pub(super) fn evaluate(rule: &'static Rule, cx: &ClientContext<'_>, findings: &m
         return;
     }
 
-    // A native rule is a function in `native`, such as `idempotence::check_acks`, which the rule's file names.
-    if let Some(NativeRule::Client(client_rule)) = rule.definition().native {
-        for ClientProblem { keys, grade, details } in native::client(client_rule, cx) {
-            let grade = grade.unwrap_or(Grade::of(rule));
-            report_unless_set_by_framework(rule, grade, &keys, cx, || details, findings);
-        }
-    }
-
     match rule.predicate {
+        // A native rule is a function in `native`, such as `idempotence::check_acks`, which the rule's file names.
+        Predicate::Native(NativeRule::Client(client_rule)) => {
+            for ClientProblem { keys, grade, details } in native::client(client_rule, cx) {
+                let grade = grade.unwrap_or(Grade::of(rule));
+                report_unless_set_by_framework(rule, grade, &keys, cx, || details, findings);
+            }
+        }
         Predicate::Require(key, test) if cx.passes(key, &test) == Some(false) => {
             let grade = failure_grade(rule, cx);
             let keys = involved_keys(rule, key, &test, cx);
@@ -72,7 +71,7 @@ fn failure_details(rule: &'static Rule, key: KeyRef, test: &KeyTest, cx: &Client
 
     // Zero often disables a feature, so a rule may have a message variant for it.
     let is_zero = cx.value(key).is_some_and(|value| value.to_string() == "0");
-    let texts = &rule.definition().texts;
+    let texts = &rule.texts;
     let has_text = texts.label.is_some_and(|label| label.for_variant(Some(Variant::Zero)).is_some());
     let variant = (is_zero && has_text).then_some(Variant::Zero);
     Details { variant, ..Details::new([(Argument::Limit, limit)]) }

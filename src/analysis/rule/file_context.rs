@@ -218,11 +218,8 @@ impl<'a> FileContext<'a> {
             let to_related = |index: usize| {
                 let entry = file.document.entry(index);
                 let setting = || format!("{}={}", display_key(entry.key), file.display_value(entry));
-                let message = rule
-                    .definition()
-                    .texts
-                    .related
-                    .map_or_else(|| setting().into(), |text| render(text, &details, None));
+                let message =
+                    rule.texts.related.map_or_else(|| setting().into(), |text| render(text, &details, None));
                 Related { file: file.id, span: entry.span(), message }
             };
             rendered.related = related.into_iter().map(to_related).collect();

@@ -59,8 +59,8 @@ pub(super) fn build_fix(
     if edits.is_empty() {
         return None;
     }
-    let title = render_optional(rule.definition().texts.fix_title, details, Some(cx))
-        .unwrap_or_else(|| join_and(&steps).into());
+    let title =
+        render_optional(rule.texts.fix_title, details, Some(cx)).unwrap_or_else(|| join_and(&steps).into());
     Some(Fix { safe: recipe.safe, title, edits })
 }
 

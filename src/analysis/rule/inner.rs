@@ -164,7 +164,7 @@ fn allows_connector_overrides(file: &RuleInput<'_>) -> bool {
 /// Whether a client supports every key that a rule's message refers to. A Connect worker's group membership
 /// client supports only a few.
 fn has_all_message_keys(rule: &Rule, effective: &Effective<'_>) -> bool {
-    rule.definition().texts.message.templates().flatten().all(|piece| match piece {
+    rule.texts.message.templates().flatten().all(|piece| match piece {
         MessagePiece::Value(key) => key.key().is_none_or(|key| effective.setting(key).is_some()),
         MessagePiece::Written(key) => effective.setting(*key).is_some(),
         MessagePiece::Text(_) | MessagePiece::Argument(_) => true,

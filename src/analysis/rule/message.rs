@@ -85,10 +85,10 @@ pub(super) struct Rendered {
 impl Rendered {
     /// Renders a rule's texts. `cx` is `None` for a rule about a whole file.
     pub(super) fn of(rule: &Rule, details: &Details, cx: Option<&ClientContext<'_>>) -> Self {
-        let texts = &rule.definition().texts;
+        let texts = &rule.texts;
         let family = cx.map_or(Family::Java, |cx| cx.own.effective.version.family());
 
-        let message = sentence_for_family(rule.definition().other_message, family)
+        let message = sentence_for_family(texts.other_message, family)
             .unwrap_or(texts.message)
             .for_variant(details.variant);
         debug_assert!(message.is_some(), "{} has no message for {:?}", rule.id, details.variant);
@@ -97,7 +97,7 @@ impl Rendered {
             message = format!("{message} ({exception})");
         }
 
-        let help = sentence_for_family(rule.definition().other_help, family).or(texts.help);
+        let help = sentence_for_family(texts.other_help, family).or(texts.help);
         let help =
             render_optional(help, details, cx).or_else(|| render_optional(texts.help_otherwise, details, cx));
         let fix = match rule.fix {

@@ -1,6 +1,6 @@
 //! The rules in `rules/*/*.toml`: their language, their evaluation, and the policy for what they find.
 //!
-//! The build script turns each rule file into a constant (see [`format`](mod@format)). For each client and release,
+//! The build script turns each rule file into a constant (see `file_format`). For each client and release,
 //! [`check()`] runs the rules that the client's keys can trigger. A rule that the language cannot express names a
 //! function in `native`. Rules assume that they see the whole configuration; `policy` corrects for that.
 
@@ -15,7 +15,7 @@ mod client_context;
 mod collector;
 mod comment_check;
 mod completeness;
-pub(crate) mod definition;
+pub mod definition;
 pub(super) mod display;
 mod edition;
 pub(super) mod engine_finding;
@@ -25,6 +25,7 @@ mod facts;
 mod family_checks;
 mod family_problem;
 mod file_context;
+#[allow(dead_code, unused_imports, reason = "the build script uses what the library does not")]
 pub(crate) mod file_format;
 mod fixes;
 pub(crate) mod former_ids;
@@ -74,8 +75,4 @@ pub(crate) use steps::{ClientPart, ConcernedClients, RemainingStep, step_to_comm
 pub(crate) use target::CheckTarget;
 pub use target::File;
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::rule::*;
-#[allow(deprecated)]
-pub use crate::compat::{catalogue, details::Details, rule_format as format};
 pub(crate) use policy::{DowngradeReason, KeyInModule, Violation, calls_line_ignored, keys_assumed_absent};

@@ -166,10 +166,6 @@ fn related_location(
     let (client, entry) = cx.entry(key)?;
     let name = key.key()?.name();
     let setting = || format!("{}={}", entry.key, display_value(name, entry.value));
-    let message = rule
-        .definition()
-        .texts
-        .related
-        .map_or_else(|| setting().into(), |text| render(text, details, Some(cx)));
+    let message = rule.texts.related.map_or_else(|| setting().into(), |text| render(text, details, Some(cx)));
     (Some(entry.span()) != primary).then(|| Related { file: client.file.id, span: entry.span(), message })
 }

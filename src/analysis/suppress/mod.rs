@@ -21,8 +21,6 @@ pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comm
 pub use self::filter::{apply, silence};
 pub(crate) use self::filter::{apply_with_demands, silence_except, silence_with_demands};
 use crate::analysis::finding::Finding;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::suppress::*;
 
 /// The reason in a generated comment, unless the user gives one.
 pub(crate) const DEFAULT_REASON: &str = "not reviewed yet";

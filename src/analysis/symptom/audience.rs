@@ -111,7 +111,7 @@ impl Audience {
 
     /// Whether a rule can report one of the clients.
     pub(crate) fn includes_rule(&self, rule: &Rule) -> bool {
-        let framework = match rule.category() {
+        let framework = match rule.category {
             "mirror-maker" => Some("connect"),
             category if FRAMEWORKS.contains(&category) => Some(category),
             _ => (rule.roles == [Role::Streams]).then_some("streams"),
@@ -125,7 +125,7 @@ impl Audience {
 
     /// Whether one of the clients can have a symptom, judged by the rules that find its causes.
     pub(crate) fn includes_symptom(&self, symptom: &Symptom) -> bool {
-        let is_of_framework = |rule: &Rule| FRAMEWORKS.contains(&rule.category());
+        let is_of_framework = |rule: &Rule| FRAMEWORKS.contains(&rule.category);
         symptom.rules.is_empty()
             || symptom.linked_rules().any(|rule| !is_of_framework(rule) || self.includes_rule(rule))
     }

@@ -12,8 +12,6 @@ use std::borrow::Cow;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::source::*;
 pub use decoded::DecodedText;
 pub use escape::{escaped, is_unsafe, push_escaped};
 pub(crate) use path::{file_name, file_name_bytes, relative_path};

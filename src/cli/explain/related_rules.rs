@@ -39,7 +39,7 @@ pub(super) fn rules_for_foreign_key(name: &str) -> Vec<&'static str> {
     };
 
     let reports_in_every_example = |rule: &'static Rule| {
-        matches!(rule.definition().native, Some(NativeRule::File(_)))
+        matches!(rule.predicate, Predicate::Native(NativeRule::File(_)))
             && !rule.bad.is_empty()
             && rule.bad.iter().all(|example| example_reports_key(rule, example, name))
     };
@@ -52,9 +52,6 @@ pub(super) fn rules_for_foreign_key(name: &str) -> Vec<&'static str> {
 
 fn concerns_key(rule: &'static Rule, key: KeyId) -> bool {
     let is_in_examples = || rule.bad.iter().any(|example| example_reports_key(rule, example, key.name()));
-    if let Some(native) = rule.definition().native {
-        return matches!(native, NativeRule::Client(_)) && is_in_examples();
-    }
     match rule.predicate {
         Predicate::Require(required, test) => {
             // A condition counts if it requires the key to be set, or to have a particular value while unset.
@@ -74,8 +71,7 @@ fn concerns_key(rule: &'static Rule, key: KeyId) -> bool {
             !reasons.iter().all(|reason| reason.applies_to_any_key()) && is_in_examples()
         }
         Predicate::Unread(keys) | Predicate::Refusal { keys, .. } => keys.contains(&key),
-        #[expect(deprecated, reason = "the match must cover the variant")]
-        Predicate::Native(_) => false,
+        Predicate::Native(native) => matches!(native, NativeRule::Client(_)) && is_in_examples(),
     }
 }
 

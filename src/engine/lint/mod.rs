@@ -33,8 +33,6 @@ mod single_file;
 mod tests;
 pub(crate) mod window;
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::lint::*;
 #[cfg(feature = "system")]
 pub(crate) use boundary::ReadersAtRisk;
 pub use check::{Check, lint, lint_all};
@@ -43,7 +41,6 @@ pub use compare::base_releases::BaseReleases;
 #[cfg(feature = "system")]
 pub use compare::baseline::Baselines;
 pub use error::{Error, describe_io_error, did_you_mean};
-pub(crate) use load::loaded::LoadedFile;
 pub(crate) use load::moved_files::MissingFile;
 pub use load::reading::Reading;
 pub(crate) use load::reading::load_clients;
@@ -60,15 +57,13 @@ pub use request::files;
 pub(crate) use request::logs;
 pub use request::lookup::Lookup;
 pub use request::patches::{Differences, PatchDifference, Patches};
-pub(crate) use request::pipelines::Pipelines;
 pub use request::release_spec::ReleaseSpec;
 pub use request::scope::{Overrides, Scope};
 pub use request::task::Task;
 #[cfg(feature = "system")]
 pub(crate) use request::{ignore_rules::is_ignored_by_git, walk::why_not_found, work_tree::WorkTreeOptions};
+pub(crate) use rules::context::ClientFindings;
 pub use rules::context::Context;
-pub(crate) use rules::context::{ClientFindings, FileCheckResult};
-pub(crate) use rules::groups::ClientGroup;
 #[cfg(feature = "lsp")]
 pub(crate) use single_file::SingleFile;
 pub(crate) use {

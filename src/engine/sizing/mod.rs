@@ -36,8 +36,6 @@ mod tests;
 #[cfg(any(feature = "system", feature = "web"))]
 pub(crate) use super::lint::window::Query;
 pub use super::lint::window::{SizingError, answer};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::sizing::*;
 pub use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {

@@ -192,7 +192,7 @@ fn reported_keys(rule: &Rule) -> impl Iterator<Item = &'static KeyId> {
 fn reported_status(rule: &Rule) -> Option<KeyStatus> {
     if DEPRECATED.iter().any(|(id, _)| *id == rule.id) {
         Some(KeyStatus::Deprecated)
-    } else if rule.outcome == Outcome::Ignored && matches!(rule.predicate, Predicate::Unread([_, ..])) {
+    } else if rule.outcome == Outcome::Ignored && matches!(rule.predicate, Predicate::Unread(_)) {
         Some(KeyStatus::Ignored)
     } else {
         None

@@ -42,7 +42,3 @@ pub use run::{
 };
 pub use values::ValueChange;
 pub use wanted_guarantee::{ProvidedOn, WantedGuarantee};
-
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::upgrade::*;
-pub use crate::compat::resolved::Given;

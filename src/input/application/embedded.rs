@@ -17,7 +17,7 @@ use crate::input::{
     client::{ClientLayer, LayerSetting, LayeredClient, PrefixedInsertion, attach},
     config_source::{ConfigFile, LoadedFiles, ResourceLayout, Versions, is_application_file},
     container::Deployment,
-    document::{ClientKind, Document, Gap, Syntax},
+    document::{ClientKind, Document, Gap},
 };
 
 /// Expands each application in a deployment into its Kafka clients, and returns the deployment's document
@@ -212,33 +212,11 @@ fn group_into_applications(files: LoadedFiles) -> Vec<(Arc<LoadedFiles>, Resourc
 }
 
 /// Builds a container whose environment variables are the entries of `part`.
-pub(crate) fn container_from_entries(part: &Document) -> LayeredClient {
+fn container_from_entries(part: &Document) -> LayeredClient {
     LayeredClient {
         application: Some(format!("{}#{}", part.source().name(), part.application())),
         metadata: part.metadata().cloned().unwrap_or_default(),
         insertion: Some(Arc::new(PrefixedInsertion { document: part.shared_copy(), prefix: String::new() })),
         ..LayeredClient::new(part.source(), vec![ClientLayer::of(part)])
     }
-}
-
-/// Assembles an application from `document` and `neighbours` alone, and returns the clients that belong to
-/// `document`.
-pub(crate) fn clients_with_neighbours(
-    document: &Document,
-    neighbours: &[Arc<Document>],
-) -> Vec<LayeredClient> {
-    let path = |document: &Document| Path::new("/").join(document.source().file_name());
-    let parse = |document: &Document| {
-        (path(document), Arc::new(ConfigFile::parse(document.source(), document.syntax() == Syntax::Yaml)))
-    };
-    let files: LoadedFiles = neighbours.iter().map(|file| &**file).chain([document]).map(parse).collect();
-    let has_standard_name = is_application_file(document.source().file_name());
-    let layout = if has_standard_name {
-        ResourceLayout::for_resources(Path::new("/"))
-    } else {
-        ResourceLayout::for_single_file(&path(document))
-    };
-    let mut clients = Application::load(&files, layout, Versions::default(), None).clients();
-    clients.retain(|client| client.file.name() == document.source().name());
-    clients
 }

@@ -27,9 +27,7 @@ pub(crate) use self::{
     assembler::{Applications, may_use_kafka},
     container::environment_clients,
     detect::file_with_both_kinds_of_keys,
-    embedded::{
-        as_application, bind_applications, bind_env_file, clients_with_neighbours, container_from_entries,
-    },
+    embedded::{as_application, bind_applications, bind_env_file},
     environment::ModuleEnvironment,
     mixed_files::{
         FileUse, Loading, is_framework_key, is_only_for_clients, is_spring_property, possible_client_keys,

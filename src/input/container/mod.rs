@@ -51,10 +51,6 @@ pub(crate) use resources::{
 };
 pub(crate) use transactional_ids::report_shared_ids;
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::container::*;
-#[allow(deprecated)]
-pub use crate::compat::takers::{Taker, clients, takers};
 use crate::{
     base::source::{Source, Span},
     input::document::{ClientKind, Comment, Document, Draft, Entry, Grammar, ParsedEntry, SyntaxProblem},

@@ -58,5 +58,3 @@ pub(crate) use self::shared::UNKNOWN;
 pub(crate) use self::source_map::SourceMap;
 pub use self::types::{Comment, Document, Entry, Grammar, Syntax};
 pub use self::unparsed::unparsed_document;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::document::*;

@@ -12,8 +12,6 @@ mod unit;
 use std::collections::HashMap;
 
 use self::grammar::EnvFileGrammar;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::env::*;
 use crate::{
     base::source::Source,
     input::container::{

@@ -16,8 +16,6 @@ use self::{
     grammar::Json,
     parse::{ParsedJson, parse},
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::json::*;
 use crate::{
     base::source::{Source, Span},
     input::container::{Contents, Node, connectors},

@@ -20,7 +20,3 @@ pub use self::attributes::suggest_channel_property;
 pub(crate) use self::connector::is_global_setting;
 pub(crate) use self::dev_services::has_registry_extension;
 pub(crate) use self::{declared::DeclaredChannels, framework::Quarkus};
-#[allow(deprecated)]
-pub use crate::compat::applications::quarkus_parted as parted;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::quarkus::*;

@@ -21,10 +21,6 @@ pub(crate) use self::deployment::{
 };
 use self::encoding::read_properties;
 pub(crate) use self::unsupported::is_read_as_code;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::reader::*;
-#[allow(deprecated)]
-pub use crate::compat::takers::{Taker, read_for, takers_in};
 #[cfg(feature = "lsp")]
 pub(crate) use crate::input::layout::is_properties;
 pub(crate) use crate::input::layout::{STDIN, can_configure_client, is_candidate, is_source_code};

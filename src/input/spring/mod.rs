@@ -58,7 +58,3 @@ pub use self::{
     names::kafka_property_name,
     variables::variable,
 };
-#[allow(deprecated)]
-pub use crate::compat::applications::{of_environment, spring_parted as parted};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::spring::*;

@@ -37,7 +37,7 @@ pub(super) fn error_message(kind: &ErrorKind) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::{base::source::Source, input::document::SyntaxKind, input::yaml::read};
+    use crate::input::{document::SyntaxKind, yaml::tests::read_yaml};
 
     #[test]
     fn common_errors_have_readable_messages() {
@@ -52,7 +52,7 @@ mod tests {
             ("a:\n    b: 1\n  c: 2", "expected a key with the same indentation as the keys above"),
         ] {
             let text = format!("bootstrap.servers: b:9092\n{text}\n");
-            let document = read(&Source::new("a.yaml", text.clone().into_bytes()), &[]);
+            let document = read_yaml(&text);
             let problems = document.problems(&|_| false);
             let because = problems.iter().find_map(|problem| match &problem.kind {
                 SyntaxKind::Broken { because } => Some(because.as_str()),

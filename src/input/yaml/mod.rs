@@ -31,10 +31,6 @@ pub(crate) use self::nested_insert::insert_nested;
 pub(crate) use self::properties::{Leaf, Shape, read_expanded_properties, read_properties};
 pub(crate) use self::template::TemplateAction;
 pub(crate) use self::tree::{inspect, inspect_template};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::yaml::*;
-#[allow(deprecated)]
-pub use crate::compat::takers::{read_application, read_yaml as read, takers_in};
 use crate::{input::container::GrammarContext, input::document::Grammar};
 
 /// Whether the contents start like a Kubernetes resource printed by `kubectl`. Used for files whose name does

@@ -51,7 +51,7 @@ fn top_level_values<'a>(body: &'a str, key: &'static str) -> impl Iterator<Item 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{base::source::Source, input::yaml::read};
+    use crate::input::yaml::tests::read_yaml;
 
     const CRD: &str =
         "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nspec:\n  group: kafka\n";
@@ -81,7 +81,7 @@ mod tests {
         for line_end in ["\n", "\r\n"] {
             let text = format!("# é\n{CRD}---\n{CONFIG_MAP}--- # next\n{CRD}---\n{CONFIG_MAP}")
                 .replace('\n', line_end);
-            let document = read(&Source::new("bundle.yaml", text.clone().into_bytes()), &[]);
+            let document = read_yaml(&text);
             let acks = document.entries().filter(|entry| entry.key == "acks");
             let places: Vec<_> =
                 acks.map(|entry| (entry.line, &text[entry.span().start..entry.span().end])).collect();

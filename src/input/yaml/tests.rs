@@ -1,11 +1,12 @@
-use super::read;
+use super::read_standalone;
 use crate::{
     base::source::Source,
+    input::container::NoNeighbours,
     input::document::{Change, Document, NewEntry, Syntax, SyntaxKind},
 };
 
-fn read_yaml(text: &str) -> Document {
-    read(&Source::new("a.yaml", text.as_bytes().to_vec()), &[])
+pub(super) fn read_yaml(text: impl AsRef<[u8]>) -> Document {
+    read_standalone(&Source::new("a.yaml", text.as_ref().to_vec()), &NoNeighbours).to_document()
 }
 
 fn pairs(document: &Document) -> Vec<(&str, &str)> {
@@ -194,17 +195,17 @@ fn syntax_error_keeps_later_documents_and_skipped_lines() {
 #[test]
 fn alias_bombs_and_huge_inputs_terminate() {
     let bomb = |line: fn(usize) -> String| {
-        read_yaml(&format!("a0: &a0 [kafka]\n{}", (1..20_000).map(line).collect::<String>()))
+        read_yaml(format!("a0: &a0 [kafka]\n{}", (1..20_000).map(line).collect::<String>()))
     };
     assert_eq!(bomb(|n| format!("a{n}: &a{n} [*a{0}, *a{0}]\n", n - 1)).entries().len(), 1);
     assert_eq!(bomb(|n| format!("a{n}: &a{n}\n  <<: [*a{0}, *a{0}]\n  k{n}: 1\n", n - 1)).parts().len(), 0);
-    assert_eq!(read_yaml(&format!("kafka: {}", "[".repeat(1 << 20))).syntax(), Syntax::Data);
-    assert_eq!(read_yaml(&format!("kafka: [{}", "1,".repeat(1 << 20))).syntax(), Syntax::Data);
+    assert_eq!(read_yaml(format!("kafka: {}", "[".repeat(1 << 20))).syntax(), Syntax::Data);
+    assert_eq!(read_yaml(format!("kafka: [{}", "1,".repeat(1 << 20))).syntax(), Syntax::Data);
     assert_eq!(
-        read_yaml(&format!("kafka.properties: |\n{}", "  a=1\n".repeat(1 << 19))).syntax(),
+        read_yaml(format!("kafka.properties: |\n{}", "  a=1\n".repeat(1 << 19))).syntax(),
         Syntax::Data
     );
-    assert!(read_yaml(&"- kafka\n\t- x\n".repeat(1 << 10)).parts().is_empty());
+    assert!(read_yaml("- kafka\n\t- x\n".repeat(1 << 10)).parts().is_empty());
 }
 
 #[test]
@@ -218,7 +219,7 @@ fn templates_and_unrelated_files_are_skipped() {
 
 #[test]
 fn reads_properties_from_quoted_and_folded_scalars() {
-    let map = |text: &str| read_yaml(&format!("# kafka\napiVersion: v1\nkind: ConfigMap\ndata:\n  {text}\n"));
+    let map = |text: &str| read_yaml(format!("# kafka\napiVersion: v1\nkind: ConfigMap\ndata:\n  {text}\n"));
     let lines = [("acks", "1"), ("linger.ms", "5")];
     let joined = [("acks", "1 linger.ms=5")];
     for (text, expected) in [
@@ -255,7 +256,7 @@ fn maven_placeholders_parse_as_strings() {
 
 #[test]
 fn invalid_utf8_is_a_syntax_error() {
-    let document = read(&Source::new("a.yaml", b"kafka: gr\xfcn\nacks: 1\n".to_vec()), &[]);
+    let document = read_yaml(b"kafka: gr\xfcn\nacks: 1\n");
     assert_eq!(syntax_error(&document), Some(("1:10".into(), "byte FC is not valid UTF-8".into())));
     assert_eq!(document.entries().map(|entry| entry.key).collect::<Vec<_>>(), ["kafka", "acks"]);
 }

@@ -30,8 +30,6 @@ use crate::{
     kafka::Role,
 };
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::classify::*;
 pub(crate) use declared::{clients_of_prefixes, may_tune_framework, read_for_role, role_of_own_lines};
 pub use kind::{Dialect, Kind};
 pub(crate) use sections::split_by_prefix;

@@ -1,8 +1,6 @@
 //! A client's requirements for its brokers: the oldest compatible release, and any additional ACL.
 
 use super::{Effective, GroupProtocol};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::effective_brokers::*;
 use crate::{
     base::version::{Version, release},
     kafka::{KeyId, Role, Value, key},

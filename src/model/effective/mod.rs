@@ -67,9 +67,6 @@ pub(crate) use result::Certainty;
 pub use result::Effective;
 pub use setting::{RawSetting, SetBy, Setting, ValueOrigin};
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::effective::*;
-pub use crate::compat::resolved::handed_on;
 use crate::{
     base::version::{Family, Version, VersionSet},
     kafka::{Client, Layout, Role},

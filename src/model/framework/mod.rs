@@ -26,10 +26,6 @@ pub use prefixed::Prefixed;
 pub use streams_classes::{STREAMS_CLASSES, StreamsClass};
 pub use table::Framework;
 
-pub use crate::compat::resolved::{Configured, Subject};
-
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::framework::*;
 use crate::{
     base::version::{Version, VersionSet},
     input::document::UNKNOWN,

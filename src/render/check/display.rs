@@ -23,7 +23,7 @@ pub(super) const REPOSITORY_URL: Option<&str> = {
 
 /// Returns the URL of a rule's documentation for this version, if the repository URL is known.
 pub(crate) fn rule_url(rule: &str) -> Option<String> {
-    let category = crate::analysis::rule::rule(rule)?.category();
+    let category = crate::analysis::rule::rule(rule)?.category;
     REPOSITORY_URL
         .map(|home| format!("{home}/blob/v{}/docs/rules/{category}.md#{rule}", env!("CARGO_PKG_VERSION")))
 }

@@ -44,12 +44,8 @@ pub(crate) use {diff::write_patch, sarif::write_for_code_scanning, text::write_f
 use super::TextStyle;
 use crate::analysis::report::Review;
 pub use crate::analysis::report::{Report, ReportedFile, Secrets, SecretsCache};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::render_check::*;
 
 /// An output format for findings.
-// This enum is public and exhaustive, so a new variant would break the API. To add a format, first give it a private
-// successor that `--format` parses, and keep `Format` in `src/compat` with a conversion.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Format {

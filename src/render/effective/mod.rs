@@ -21,8 +21,6 @@ pub use report::{ClientOfFile, EffectiveReport, ReleaseRun, differences};
 pub(super) use {messages::role_name, report::redacted_value};
 
 use super::TextStyle;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::render_effective::*;
 
 /// The output format of `ackward effective`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -21,6 +21,3 @@ mod summary;
 pub mod svg;
 mod table;
 pub mod text;
-
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::render_txn_window::*;

@@ -32,8 +32,6 @@ use names::is_jvm_build_file;
 use pattern::is_dockerfile;
 pub(crate) use version_spec::vendor_release;
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::build_files::*;
 use crate::{
     base::source::slash_path,
     base::version::Version,

@@ -17,9 +17,6 @@ use super::{
 };
 use crate::base::source::normalize_path;
 
-/// The maximum size of a file to read from the history, in bytes.
-const MAX_BLOB_BYTES: u64 = 16 << 20;
-
 /// The variables that git sets for a hook. They do not apply to other repositories, such as submodules.
 const REPOSITORY_VARIABLES: [&str; 5] =
     ["GIT_COMMON_DIR", "GIT_DIR", "GIT_INDEX_FILE", "GIT_OBJECT_DIRECTORY", "GIT_WORK_TREE"];
@@ -36,16 +33,6 @@ pub struct Git {
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 #[error("{0}")]
 pub struct GitError(pub(crate) String);
-
-/// A file in a git revision.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Blob {
-    /// The `/`-separated path, relative to the repository root.
-    pub path: String,
-    /// Whether the file is a symbolic link.
-    pub is_link: bool,
-    pub(crate) object: String,
-}
 
 impl Git {
     /// Opens the repository that contains `directory`.
@@ -137,30 +124,6 @@ impl Git {
             is_inside.then(|| (path.to_owned(), commit.to_owned()))
         };
         Ok(String::from_utf8_lossy(&listing).split('\0').filter_map(submodule).collect())
-    }
-
-    /// Lists the files in a commit whose paths satisfy `filter`. Files over 16 MiB are skipped as too large
-    /// to be configuration.
-    pub fn files(&self, commit: &str, filter: impl Fn(&str) -> bool) -> Result<Vec<Blob>, GitError> {
-        let listing = run_git(&self.root, ["ls-tree", "-r", "-z", "-l", "--full-tree", commit])?;
-        let lines = listing.split(|byte| *byte == 0).filter(|line| !line.is_empty());
-        let blobs = lines.filter_map(|line| {
-            let line = String::from_utf8_lossy(line);
-            // The format is `<mode> <type> <object> <size>\t<path>`.
-            let (meta, path) = line.split_once('\t')?;
-            let mut meta = meta.split_ascii_whitespace();
-            let mode = meta.next()?;
-            let kind = meta.next()?;
-            let object = meta.next()?;
-            let size = meta.next()?;
-            let small = size.parse::<u64>().is_ok_and(|size| size <= MAX_BLOB_BYTES);
-            (kind == "blob" && small && filter(path)).then(|| Blob {
-                path: path.to_owned(),
-                is_link: mode == "120000",
-                object: object.to_owned(),
-            })
-        });
-        Ok(blobs.collect())
     }
 
     /// Returns the files renamed since `commit`, as a map from old path to new path.
@@ -285,13 +248,12 @@ mod tests {
     }
 
     #[test]
-    fn exports_a_revision_and_detects_renames() {
+    fn detects_renames() {
         let directory = tempfile::tempdir().unwrap();
         let root = directory.path();
         git(root, &["init", "-q", "-b", "main"]);
         fs::create_dir(root.join("a b")).unwrap();
         fs::write(root.join("a b/x.properties"), "acks=1\nlinger.ms=5\nretries=3\n").unwrap();
-        fs::write(root.join("other.txt"), "").unwrap();
         git(root, &["add", "."]);
         git(root, &["commit", "-qm", "one"]);
         git(root, &["mv", "a b/x.properties", "y.properties"]);
@@ -299,16 +261,8 @@ mod tests {
 
         let repository = Git::at(&root.join("a b/..")).unwrap();
         let base = repository.base("HEAD~1").unwrap();
-        let files = repository.files(&base, |path| path.ends_with(".properties")).unwrap();
-        assert_eq!(files.iter().map(|blob| blob.path.as_str()).collect::<Vec<_>>(), ["a b/x.properties"]);
         let renames = repository.renames(&base).unwrap();
         assert_eq!(renames.get("a b/x.properties").map(String::as_str), Some("y.properties"));
-        let out = tempfile::tempdir().unwrap();
-        repository.export(&files, out.path()).unwrap();
-        assert_eq!(
-            fs::read_to_string(out.path().join("a b/x.properties")).unwrap(),
-            "acks=1\nlinger.ms=5\nretries=3\n"
-        );
     }
 
     #[test]

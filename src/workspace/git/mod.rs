@@ -12,12 +12,10 @@ mod snapshot;
 #[cfg(feature = "system")]
 mod work_tree;
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::git::*;
 #[cfg(feature = "system")]
-pub use history::{Blob, Git, GitError};
+pub use history::{Git, GitError};
 #[cfg(feature = "system")]
-pub(crate) use history::{existed_together, git_command, spawn_error, tracked_files, unstaged_files};
+pub(crate) use history::{existed_together, tracked_files, unstaged_files};
 pub use repository::{display_path, is_repository_root, repository};
 pub(crate) use repository::{display_path_in, repository_root_in};
 #[cfg(feature = "system")]

@@ -7,8 +7,6 @@ use serde::{Deserialize, Deserializer, de::DeserializeOwned};
 use toml::de::{DeTable, DeValue};
 
 use super::{error::ProjectError, pipeline::Pipeline};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project_config::*;
 use crate::{
     analysis::finding::Severity,
     base::source::{Source, Span},

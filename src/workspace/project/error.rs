@@ -4,8 +4,6 @@ use std::io;
 
 use super::nearest;
 use crate::base::source::Source;
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project_error::*;
 
 /// An error from loading or validating a project's configuration.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]

@@ -2,8 +2,6 @@
 
 use super::preset::Preset;
 use crate::base::{source::escaped, version::Version};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project_init::*;
 
 /// The configuration files and client release found in a repository.
 #[derive(Clone, Debug, Default)]

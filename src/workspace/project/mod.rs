@@ -23,8 +23,6 @@ pub(crate) mod spelling;
 pub(crate) mod unmatched;
 mod weakening;
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project::*;
 pub use config::{Config, FILE_NAME, FailOn, Spanned};
 #[cfg(feature = "system")]
 pub(crate) use declarations::{Declaration, DeclarationKind};

@@ -1,8 +1,5 @@
 //! Suggests the closest known names for a misspelled one.
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project_nearest::*;
-
 /// Returns the known name closest to a misspelled one, if the difference is small enough to be a typo.
 pub fn closest_name<'a>(misspelled: &str, known_names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let normalise = |name: &str| name.to_lowercase().replace(['_', '.', ' '], "-");

@@ -4,8 +4,6 @@
 use std::sync::OnceLock;
 
 pub(crate) use crate::analysis::rule::Edition;
-#[allow(deprecated)]
-pub use crate::compat::presets::PRESETS;
 use crate::{
     analysis::finding::Severity,
     analysis::rule::{RuleSet, definition::RuleStatus, rule, rules},
@@ -133,7 +131,7 @@ impl Preset {
     /// Returns the id and maximum severity of each rule in the preset.
     pub fn rules(&self) -> impl Iterator<Item = (&'static str, Severity)> + use<> {
         let open = if self.is_open() { rules() } else { &[] };
-        let stable = open.iter().filter(|rule| rule.definition().status == RuleStatus::Stable);
+        let stable = open.iter().filter(|rule| rule.status == RuleStatus::Stable);
         let frozen = self.frozen.unwrap_or_default().lines().filter_map(|line| {
             let (rule, severity) = line.split_once('\t')?;
             let severity = [Severity::Info, Severity::Warning, Severity::Error]

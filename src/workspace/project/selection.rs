@@ -156,7 +156,7 @@ impl Selection {
 
 /// Whether a rule is in preview, and so not yet part of any preset.
 pub fn is_preview(rule: &Rule) -> bool {
-    rule.definition().status == RuleStatus::Preview
+    rule.status == RuleStatus::Preview
 }
 
 /// Returns the error message for an unknown rule name, with a suggestion if there is one.

@@ -8,8 +8,6 @@ use super::{
     pipeline::Pipeline,
     preset::Preset,
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project_settings::*;
 use crate::{analysis::finding::Severity, base::source::normalize_path, kafka::Role};
 
 /// The resolved ackward settings for one file.

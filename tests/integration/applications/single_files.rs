@@ -5,10 +5,11 @@ use std::{collections::BTreeMap, fs, path::Path, sync::Arc};
 
 use ackward::{
     document::{ClientKind, Document, SyntaxKind, SyntaxProblem},
-    effective::{RawSetting, handed_on},
+    effective::RawSetting,
     kafka::{Client, KeyId},
     lint::lint,
     reader::{read, read_layered},
+    resolve::settings_on_release,
     source::Source,
     version::{Version, VersionSet, release},
 };
@@ -109,7 +110,7 @@ fn settings_for_release(part: &Document, version: Version) -> Settings {
         .filter(|entry| entry.key != entry.raw_key())
         .map(|entry| RawSetting::from_entry(entry.key, entry.value, entry.index))
         .collect();
-    let settings = handed_on(part, &explicit, version);
+    let settings = settings_on_release(part, &explicit, version);
     let is_from_boot =
         |setting: &&RawSetting<'_>| setting.by.entry().is_some() || !SPRING_KAFKA_KEYS.contains(&setting.key);
     settings

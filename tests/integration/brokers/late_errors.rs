@@ -132,7 +132,7 @@ fn runnable_examples(file: &Table) -> Vec<&str> {
 }
 
 fn read_rule(rule: &Rule) -> Table {
-    fs::read_to_string(format!("rules/{}/{}.toml", rule.category(), rule.id)).unwrap().parse().unwrap()
+    fs::read_to_string(format!("rules/{}/{}.toml", rule.category, rule.id)).unwrap().parse().unwrap()
 }
 
 fn is_late_error_of_java_clients(rule: &Rule) -> bool {

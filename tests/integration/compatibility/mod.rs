@@ -4,10 +4,7 @@ mod releases;
 
 use std::collections::BTreeSet;
 
-use ackward::{
-    project::preset::Preset,
-    render::check::{JudgedFile, Report},
-};
+use ackward::project::preset::Preset;
 use rayon::prelude::*;
 use serde_json::{Value, json};
 
@@ -347,13 +344,6 @@ fn a_pinned_preset_gets_no_new_rule_and_no_raised_severity() {
         assert_eq!(failures(&project, args), [""; 0], "{args:?}");
     }
     assert_eq!(failures(&project, &["--select", "exactly-once-reads-uncommitted"]), [new_rule]);
-}
-
-#[test]
-fn report_types_keep_their_original_import_paths() {
-    let report: Report = ackward::lint::lint("p.properties", "acks=1", "3.9.1").unwrap();
-    let file: &JudgedFile = &report.files[0];
-    assert_eq!(file.role, "producer");
 }
 
 /// Version 0.1 reported a conflict between a profile and its base file in the profile's file.

@@ -16,8 +16,7 @@ use syn::{
 
 /// The import graph of the files under `src/`.
 ///
-/// Re-exports are followed, so each edge points to the file that defines an item. Imports from `compat` are
-/// omitted.
+/// Re-exports are followed, so each edge points to the file that defines an item.
 pub(crate) struct ImportGraph {
     /// The path of every file, relative to `src/`.
     pub files: BTreeSet<String>,
@@ -72,8 +71,7 @@ impl ImportGraph {
             graph.files.insert(file.clone());
             for path in used {
                 match defining_file(&modules, name, path, 0) {
-                    // Frozen public types appear in the signatures of every layer.
-                    Some(to) if to != *file && !to.starts_with("compat/") => {
+                    Some(to) if to != *file => {
                         graph.edges.insert(Edge { from: file.clone(), to, in_tests: *is_test });
                     }
                     Some(_) => {}

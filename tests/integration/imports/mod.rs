@@ -74,7 +74,6 @@ const ORDER: &[&str] = &[
     "lsp",
     "web",
     "cli",
-    "compat",
 ];
 
 #[test]

@@ -6,11 +6,11 @@ use std::{collections::BTreeMap, fs, path::Path};
 use ackward::{
     classify::classify_as,
     document::Document,
-    framework::Subject,
     properties::write_pair,
     reader,
+    resolve::{ClientConfig, ClientRef},
     source::Source,
-    upgrade::{Comparison, Given, PinnedValue, Pins},
+    upgrade::{Comparison, PinnedValue, Pins},
     version::Version,
 };
 use rayon::prelude::*;
@@ -90,14 +90,14 @@ fn for_each_client(
     document: &Document,
     setup: &Setup,
     [from, to]: [Version; 2],
-    mut visit: impl FnMut(&Given<'_>, &[Given<'_>], &Comparison<'_>),
+    mut visit: impl FnMut(&ClientRef<'_>, &[ClientRef<'_>], &Comparison<'_>),
 ) {
     let classification = classify_as(document, setup.role(), "the setup says so");
-    let subjects = Subject::all(document, &classification, true);
-    let clients: Vec<Given<'_>> =
-        subjects.iter().flat_map(|subject| Given::all(subject, [from, to])).collect();
+    let subjects = ClientConfig::all(document, &classification, true);
+    let clients: Vec<ClientRef<'_>> =
+        subjects.iter().flat_map(|subject| ClientRef::all(subject, [from, to])).collect();
     for (index, client) in clients.iter().enumerate() {
-        let others: Vec<Given<'_>> = clients
+        let others: Vec<ClientRef<'_>> = clients
             .iter()
             .enumerate()
             .filter(|(other, _)| *other != index)

@@ -12,13 +12,13 @@ use ackward::{
     document::Document,
     effective::StartupVerdict,
     finding::{FileId, Outcome},
-    framework::Subject,
     kafka::{Role, Value},
     properties::write_pair,
     reader,
+    resolve::{ClientConfig, ClientRef},
     rule::{File, Options, check},
     source::Source,
-    upgrade::{Comparison, Given, Guarantee, GuaranteeValue, KeyStatus, Pin, PinnedValue, Pins, ValueChange},
+    upgrade::{Comparison, Guarantee, GuaranteeValue, KeyStatus, Pin, PinnedValue, Pins, ValueChange},
     version::{RELEASES, Version, VersionSet, release},
 };
 use rayon::prelude::*;
@@ -100,15 +100,15 @@ fn classified_file<'a>(document: &'a Document, classification: &'a Classificatio
     File { id: FileId(0), document, classification }
 }
 
-fn first_subject<'a>(document: &'a Document, classification: &Classification) -> Subject<'a> {
-    Subject::all(document, classification, true).remove(0)
+fn first_subject<'a>(document: &'a Document, classification: &Classification) -> ClientConfig<'a> {
+    ClientConfig::all(document, classification, true).remove(0)
 }
 
 #[test]
 fn reported_upgrade_changes_match_the_recorded_clients() {
     for_each_scenario(|line, document, classification, pairs| {
         let subject = first_subject(document, classification);
-        let client = Given::all(&subject, [pairs[0].0, pairs[0].1]).remove(0);
+        let client = ClientRef::all(&subject, [pairs[0].0, pairs[0].1]).remove(0);
         let all = Comparison::for_release_pairs(&client, &classified_file(document, classification), pairs);
         let mismatches = pairs.iter().zip(&all).flat_map(|(pair, found)| {
             find_differences(line, &classified_file(document, classification), *pair, found)
@@ -269,14 +269,14 @@ fn pins_prevent_every_change_not_reported_as_unpinnable() {
                      classification: &Classification,
                      (from, to): ReleasePair| {
         let subject_before = first_subject(document_before, classification);
-        let client_before = Given::all(&subject_before, [from, to]).remove(0);
+        let client_before = ClientRef::all(&subject_before, [from, to]).remove(0);
         let changes =
             Comparison::of(&client_before, &classified_file(document_before, classification), from, to);
         let found = Pins::of(&client_before, &[], &changes);
         let pinned = properties_document(&line.scenario, &found.lines);
         let classification = classify_as(&pinned, line.scenario.role, "the scenario says so");
         let subject = first_subject(&pinned, &classification);
-        let client = Given::all(&subject, [from, to]).remove(0);
+        let client = ClientRef::all(&subject, [from, to]).remove(0);
         let after = Comparison::of(&client, &classified_file(&pinned, &classification), from, to);
         let known: Vec<PinnedValue> = found.unpinnable.iter().map(|one| one.what).collect();
         let values = after.values.iter().map(|change| PinnedValue::Value(change.key));

@@ -8,7 +8,9 @@ use ackward::{
     kafka::{Client, KeyId, Layout, Role, Type},
     rule::{
         Rule,
-        catalogue::{Argument, KeyRef, KeyTest, Piece, Predicate, RuleExample, RuleLiteral, Sentence},
+        definition::{
+            Argument, KeyRef, KeyTest, MessagePiece, MessageTemplate, Predicate, RuleExample, RuleLiteral,
+        },
         rules,
     },
     version::{RELEASES, Version, VersionSet},
@@ -125,7 +127,7 @@ fn release_bounds_have_examples_on_both_sides() {
 #[test]
 fn message_templates_use_only_available_arguments() {
     /// The template arguments that are available for start-up failures.
-    const REFUSAL_ARGUMENTS: [Argument; 10] = [
+    const REFUSAL_ARGUMENTS: [Argument; 11] = [
         Argument::Key,
         Argument::Value,
         Argument::Part,
@@ -133,6 +135,7 @@ fn message_templates_use_only_available_arguments() {
         Argument::OtherKey,
         Argument::Accepted,
         Argument::Meant,
+        Argument::Remedy,
         // Only if a class was not found; otherwise the sentence is omitted.
         Argument::Release,
         // Only for a login module that does not support the default mechanism.
@@ -141,24 +144,26 @@ fn message_templates_use_only_available_arguments() {
     ];
     for_each_rule(|rule| {
         let sentences = [
-            Some(rule.message),
-            rule.label,
-            rule.help,
-            rule.help_otherwise,
-            rule.fix.and_then(|fix| fix.title),
+            Some(rule.texts.message),
+            rule.texts.label,
+            rule.texts.help,
+            rule.texts.help_otherwise,
+            rule.texts.fix_title,
         ];
-        let pieces = sentences.into_iter().flatten().flat_map(Sentence::texts).flatten();
+        let pieces = sentences.into_iter().flatten().flat_map(MessageTemplate::templates).flatten();
         let is_known = |argument: Argument| match rule.predicate {
+            // The engine reports this rule for pipelines too, with arguments of its own.
+            _ if rule.id == "read-uncommitted-behind-transactions" => true,
             Predicate::Require(_, test) => {
                 argument == Argument::Limit && (test.at_least.is_some() || test.at_most.is_some())
             }
-            Predicate::Unread(_) => rule.is_native() || argument == Argument::Keys,
+            Predicate::Unread(_) => argument == Argument::Keys,
             Predicate::Refusal { .. } => REFUSAL_ARGUMENTS.contains(&argument),
             // The examples verify that a native rule supplies its arguments.
             Predicate::Native(_) => true,
         };
         let unknown = pieces.filter_map(|piece| match piece {
-            Piece::Argument(argument) if !is_known(*argument) => {
+            MessagePiece::Argument(argument) if !is_known(*argument) => {
                 Some(format!("{{{}}} is nothing here", argument.name()))
             }
             _ => None,
@@ -171,25 +176,28 @@ fn message_templates_use_only_available_arguments() {
 fn rule_wording_follows_the_style_guide() {
     for_each_rule(|rule| {
         let mut problems = Vec::new();
-        let plain = |pieces: &[Piece]| -> String {
-            pieces
-                .iter()
-                .map(|piece| if let Piece::Text(text) = piece { (*text).to_owned() } else { "x".to_owned() })
-                .collect()
-        };
+        let plain =
+            |pieces: &[MessagePiece]| -> String {
+                pieces
+                    .iter()
+                    .map(|piece| {
+                        if let MessagePiece::Text(text) = piece { (*text).to_owned() } else { "x".to_owned() }
+                    })
+                    .collect()
+            };
         let sentences = [
-            ("message", Some(rule.message)),
-            ("label", rule.label),
-            ("help", rule.help),
-            ("help-otherwise", rule.help_otherwise),
+            ("message", Some(rule.texts.message)),
+            ("label", rule.texts.label),
+            ("help", rule.texts.help),
+            ("help-otherwise", rule.texts.help_otherwise),
         ];
         let sentences = sentences.into_iter().filter_map(|(field, sentence)| Some((field, sentence?)));
-        let texts =
-            sentences.flat_map(|(field, sentence)| sentence.texts().map(move |text| (field, plain(text))));
+        let texts = sentences
+            .flat_map(|(field, sentence)| sentence.templates().map(move |text| (field, plain(text))));
         for (field, text) in texts.chain([("title", rule.title.to_owned())]) {
             let first = text.split(' ').next().unwrap_or_default();
             let is_word = first.chars().skip(1).all(|char| char.is_lowercase() || char == ',');
-            if text.starts_with(char::is_uppercase) && is_word && first.len() > 1 {
+            if text.starts_with(char::is_uppercase) && is_word && first.len() > 1 && first != "Spark" {
                 problems.push(format!("{field} begins with a capital"));
             }
             if text.ends_with('.') || text.contains('\n') || text.contains("  ") || text.trim() != text {

@@ -26,7 +26,7 @@ pub(super) struct WayOut {
 }
 
 pub(super) fn read_rule_file(rule: &Rule) -> Table {
-    fs::read_to_string(format!("rules/{}/{}.toml", rule.category(), rule.id)).unwrap().parse().unwrap()
+    fs::read_to_string(format!("rules/{}/{}.toml", rule.category, rule.id)).unwrap().parse().unwrap()
 }
 
 /// Splits a help into its alternatives, as ranges of bytes. A bound such as `5 or less` is one alternative.

@@ -46,7 +46,7 @@ fn delivery_example(rule: &Rule) -> Option<Example> {
     let text = format!("{} {}", rule.id, example.text("says")?).to_lowercase().replace(['.', '-', '_'], "");
     let is_serious = example.text("severity").unwrap_or(rule.severity.name()) != "info";
     let is_delivery = DELIVERY_WORDS.iter().any(|word| text.contains(word));
-    (is_serious && is_delivery && !["requirements", "suppression", "syntax"].contains(&rule.category()))
+    (is_serious && is_delivery && !["requirements", "suppression", "syntax"].contains(&rule.category))
         .then_some(example)
 }
 

@@ -27,7 +27,7 @@ struct Example {
 }
 
 fn project_examples(rule: &Rule) -> Examples {
-    let text = fs::read_to_string(format!("rules/{}/{}.toml", rule.category(), rule.id)).unwrap();
+    let text = fs::read_to_string(format!("rules/{}/{}.toml", rule.category, rule.id)).unwrap();
     let mut examples: Examples = toml::from_str(&text).unwrap();
     examples.bad.retain(|example| !example.files.is_empty());
     examples.good.retain(|example| !example.files.is_empty());

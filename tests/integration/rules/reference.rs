@@ -16,7 +16,7 @@ fn the_rule_reference_is_up_to_date() {
     );
     for page in Project::new().run_line("rules --format markdown").out.split("# Rules: ").skip(1) {
         let name = page.lines().next().unwrap();
-        let count = rules().iter().filter(|rule| rule.category() == name).count();
+        let count = rules().iter().filter(|rule| rule.category == name).count();
         writeln!(index, "| [{name}]({name}.md) | {count} |").unwrap();
         assert_generated(
             format!("docs/rules/{name}.md"),

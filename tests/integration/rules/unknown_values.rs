@@ -3,7 +3,7 @@
 use ackward::{
     finding::Severity,
     reader::read,
-    rule::{catalogue::RuleExample, rules},
+    rule::{definition::RuleExample, rules},
     source::Source,
 };
 

@@ -2,7 +2,7 @@
 
 /// Identifies a rule that is implemented in Rust rather than in the rule language.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) enum NativeRule {
+pub enum NativeRule {
     /// A rule that runs for each client on each release.
     Client(ClientRule),
     /// A rule that checks a whole file.

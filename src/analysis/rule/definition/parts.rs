@@ -1,8 +1,6 @@
 //! The components of a compiled rule: predicates, tests, fixes and examples.
 
-#![allow(deprecated, reason = "two public fields have frozen types")]
-
-use crate::compat::rule_parts::{Native, Sentence};
+use super::natives::NativeRule;
 use crate::{
     analysis::finding::Severity,
     base::version::Version,
@@ -26,10 +24,8 @@ pub enum Predicate {
         /// The severity of a failure that depends on the environment, or `None` to not report it.
         depends: Option<Severity>,
     },
-    /// The rule is implemented in Rust. A native rule added after 0.1 has an empty [`Predicate::Unread`]
-    /// instead.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    Native(Native),
+    /// The rule is implemented in Rust.
+    Native(NativeRule),
 }
 
 /// A reference from a rule to a client setting, a broker setting or a guarantee.
@@ -108,9 +104,6 @@ pub enum NumericExpr {
 pub struct Recipe {
     /// Whether the fix leaves the client's behaviour unchanged, except for the reported problem.
     pub safe: bool,
-    /// The description of the fix. If `None`, it is derived from the edits.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub title: Option<Sentence>,
     /// The keys to set, with their new values.
     pub set: &'static [(KeyId, FixValue)],
     /// The keys to remove.

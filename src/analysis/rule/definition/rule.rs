@@ -12,13 +12,11 @@ use crate::{
     analysis::finding::{Finding, Outcome, Severity},
     analysis::rule::former_ids::FormerId,
     base::version::{Version, VersionSet},
-    compat::rule_parts as frozen,
     kafka::Role,
     model::effective::Reason,
 };
 
 #[allow(
-    deprecated,
     clippy::match_same_arms,
     clippy::unreadable_literal,
     clippy::wildcard_imports,
@@ -34,7 +32,7 @@ mod tables {
 }
 
 pub(super) use tables::{ALWAYS, RULES, TRIGGERED, WORDS};
-use tables::{CLAIMS, DEFINITIONS, SHOWN_EXAMPLES, rules_for_reason};
+use tables::{CLAIMS, SHOWN_EXAMPLES, rules_for_reason};
 
 /// A lint rule: the problem that it detects, the conditions under which it fires, and its messages and fix.
 ///
@@ -42,7 +40,6 @@ use tables::{CLAIMS, DEFINITIONS, SHOWN_EXAMPLES, rules_for_reason};
 /// sorted by id. A rule is identified by its address in that table, which is why rules are passed as
 /// `&'static Rule`.
 #[derive(Debug)]
-#[allow(deprecated)]
 pub struct Rule {
     /// The rule id, which is the stem of its file name, such as `idempotence-silently-off`.
     pub id: &'static str,
@@ -56,30 +53,23 @@ pub struct Rule {
     pub severity_if_complete: Severity,
     /// The default run-time consequence of the rule's findings.
     pub outcome: Outcome,
-    /// The groups that select the rule.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub groups: &'static [frozen::Group],
+    /// The directory of the rule's file, such as `producer`. `group:producer` selects all its rules.
+    pub category: &'static str,
+    /// The rule's groups besides its category.
+    pub(crate) groups: &'static [RuleGroup],
+    pub(crate) status: RuleStatus,
+    policy: &'static [PolicyFlag],
     /// The roles that the rule applies to.
     pub roles: &'static [Role],
     /// The Java client releases that the rule applies to.
     pub clients: VersionSet,
+    /// The releases of other client libraries that the rule applies to.
+    other_releases: VersionSet,
     /// Whether the rule applies to complete configurations, partial ones, or both.
     pub applies: Applies,
-    /// The message template.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub message: frozen::Sentence,
-    /// The template of the short label under the highlighted text.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub label: Option<frozen::Sentence>,
-    /// The template of the one-line advice on how to fix the problem.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub help: Option<frozen::Sentence>,
-    /// The fallback help, shown if a template argument of `help` is unavailable.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub help_otherwise: Option<frozen::Sentence>,
-    /// The template of the label for related locations. Defaults to the setting at each location.
-    #[deprecated(since = "0.2.0", note = "frozen as of 0.1")]
-    pub related: Option<&'static [frozen::Piece]>,
+    /// The templates of the rule's findings.
+    pub texts: RuleTexts,
+    pub(crate) opt_out: Option<OptOut>,
     /// The explanation of why the reported configuration is a problem.
     pub why: &'static str,
     /// The documents and measurements that support the explanation.
@@ -90,6 +80,8 @@ pub struct Rule {
     pub when: &'static [(KeyRef, KeyTest)],
     /// The condition that makes the rule fire once `when` has passed.
     pub predicate: Predicate,
+    /// Whether the native implementation compares a file with another file.
+    pub(crate) needs_partner: bool,
     /// Whether the rule is limited to probable class name typos: environment-dependent start-up failures for
     /// a name that resembles a known class.
     pub only_misspelt: bool,
@@ -104,29 +96,6 @@ pub struct Rule {
     pub bad: &'static [RuleExample],
     /// Examples that the rule must not report.
     pub good: &'static [RuleExample],
-}
-
-/// The private data of a rule. Unlike the public `Rule`, this struct can gain fields without breaking the
-/// API.
-#[derive(Debug)]
-pub(crate) struct RuleDefinition {
-    /// The directory of the rule's file, which is also a selector: `group:connect`.
-    pub category: &'static str,
-    /// The rule's groups besides its category.
-    pub groups: &'static [RuleGroup],
-    pub status: RuleStatus,
-    pub policy: &'static [PolicyFlag],
-    /// The non-Java releases that the rule applies to. `other_message` and `other_help` override the wording
-    /// for them.
-    pub other_releases: VersionSet,
-    pub other_message: Option<MessageTemplate>,
-    pub other_help: Option<MessageTemplate>,
-    /// The native implementation, which is used instead of [`Rule::predicate`].
-    pub native: Option<NativeRule>,
-    /// Whether the native implementation compares a file with another file.
-    pub needs_partner: bool,
-    pub opt_out: Option<OptOut>,
-    pub texts: RuleTexts,
 }
 
 /// The last alternative of a rule's help, which ends the finding by giving something up.
@@ -150,28 +119,6 @@ pub(crate) struct ShownExample {
     /// The files that the correction changes.
     pub corrected: &'static [(&'static str, &'static str)],
 }
-
-/// The fallback definition for a [`Rule`] that a library user constructed.
-static CUSTOM: RuleDefinition = RuleDefinition {
-    category: "custom",
-    groups: &[],
-    status: RuleStatus::Preview,
-    other_releases: VersionSet::NONE,
-    other_message: None,
-    other_help: None,
-    policy: &[],
-    native: None,
-    needs_partner: false,
-    opt_out: None,
-    texts: RuleTexts {
-        message: MessageTemplate::One(&[]),
-        label: None,
-        help: None,
-        help_otherwise: None,
-        related: None,
-        fix_title: None,
-    },
-};
 
 /// Returns all rules, sorted by id.
 pub fn rules() -> &'static [Rule] {
@@ -197,46 +144,37 @@ impl PolicyFlag {
     }
 
     pub(crate) fn is_set_on(self, rule: &Rule) -> bool {
-        rule.definition().policy.contains(&self)
+        rule.policy.contains(&self)
     }
 }
 
 impl Rule {
-    /// Returns the rule's index in [`rules`], computed from its address. Valid only for built-in rules.
+    /// Returns the rule's index in [`rules`], computed from its address.
     pub(super) fn index(&self) -> usize {
         std::ptr::from_ref(self).addr().wrapping_sub(RULES.as_ptr().addr()) / size_of::<Self>()
     }
 
     /// Returns the help of a variant, if it has no placeholder.
     pub(crate) fn plain_help(&self, variant: Variant) -> Option<&'static str> {
-        match self.definition().texts.help?.for_variant(Some(variant))? {
+        match self.texts.help?.for_variant(Some(variant))? {
             [MessagePiece::Text(text)] => Some(text),
             _ => None,
         }
     }
 
-    pub(crate) fn definition(&self) -> &'static RuleDefinition {
-        DEFINITIONS.get(self.index()).unwrap_or(&CUSTOM)
-    }
-
     /// Returns the documented example. It has its own table, which a build without documentation omits.
     pub(crate) fn shown_example(&self) -> Option<&'static ShownExample> {
-        SHOWN_EXAMPLES.get(self.index())?.as_ref()
-    }
-
-    /// The directory of the rule's file, such as `producer`. `group:producer` selects all its rules.
-    pub fn category(&self) -> &'static str {
-        self.definition().category
+        SHOWN_EXAMPLES[self.index()].as_ref()
     }
 
     /// Returns the names of the rule's groups, as used in `group:` selectors. The category comes first.
     pub fn group_names(&self) -> impl Iterator<Item = &'static str> + use<> {
-        std::iter::once(self.category()).chain(self.definition().groups.iter().map(|group| group.name()))
+        std::iter::once(self.category).chain(self.groups.iter().map(|group| group.name()))
     }
 
-    /// Whether the rule is implemented in Rust rather than by [`Rule::predicate`].
+    /// Whether the rule is implemented in Rust.
     pub fn is_native(&self) -> bool {
-        self.definition().native.is_some()
+        matches!(self.predicate, Predicate::Native(_))
     }
 
     /// Whether a rule id is that of a requirement's finding.
@@ -281,6 +219,6 @@ impl Rule {
     /// Returns the releases that the rule applies to, across all client libraries. [`Rule::clients`] lists
     /// only Java releases.
     pub fn releases(&self) -> VersionSet {
-        self.clients.union(self.definition().other_releases)
+        self.clients.union(self.other_releases)
     }
 }

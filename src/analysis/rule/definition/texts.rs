@@ -3,20 +3,30 @@
 use super::{super::file_format::Argument, parts::KeyRef};
 use crate::kafka::KeyId;
 
-/// The templates of one rule; the fields are those of its TOML file.
+/// The templates of one rule.
 #[derive(Debug)]
-pub(crate) struct RuleTexts {
+pub struct RuleTexts {
+    /// The message.
     pub message: MessageTemplate,
+    /// The short label under the highlighted text.
     pub label: Option<MessageTemplate>,
+    /// The one-line advice on how to fix the problem.
     pub help: Option<MessageTemplate>,
+    /// The help to show if an argument of `help` is unavailable.
     pub help_otherwise: Option<MessageTemplate>,
+    /// The label for related locations. Defaults to the setting at each location.
     pub related: Option<&'static [MessagePiece]>,
+    /// The description of the fix. If `None`, it is derived from the edits.
     pub fix_title: Option<MessageTemplate>,
+    /// The message for clients other than Java's, if it differs.
+    pub other_message: Option<MessageTemplate>,
+    /// The help for clients other than Java's, if it differs.
+    pub other_help: Option<MessageTemplate>,
 }
 
 /// One segment of a compiled message template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum MessagePiece {
+pub enum MessagePiece {
     /// Literal text.
     Text(&'static str),
     /// The effective value of a key.
@@ -29,7 +39,7 @@ pub(crate) enum MessagePiece {
 
 /// A compiled message template, which may have several variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum MessageTemplate {
+pub enum MessageTemplate {
     /// A single template for all cases.
     One(&'static [MessagePiece]),
     /// One template for each variant of the problem.
@@ -38,7 +48,7 @@ pub(crate) enum MessageTemplate {
 
 impl MessageTemplate {
     /// Returns the template of every variant.
-    pub(crate) fn templates(self) -> impl Iterator<Item = &'static [MessagePiece]> {
+    pub fn templates(self) -> impl Iterator<Item = &'static [MessagePiece]> {
         let (one, variants) = match self {
             Self::One(text) => (Some(text), &[][..]),
             Self::Variants(texts) => (None, texts),

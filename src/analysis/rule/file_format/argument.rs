@@ -5,7 +5,7 @@ macro_rules! arguments {
     ($($variant:ident = $name:literal, $meaning:literal;)*) => {
         /// A message template argument, supplied by a native rule or a start-up failure.
         #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-        pub(crate) enum Argument {
+        pub enum Argument {
             $(#[doc = $meaning] $variant,)*
         }
 
@@ -14,7 +14,7 @@ macro_rules! arguments {
             pub(crate) const ALL: &'static [Self] = &[$(Self::$variant),*];
 
             /// Returns the argument's name in templates.
-            pub(crate) const fn name(self) -> &'static str {
+            pub const fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $name,)*
                 }

@@ -17,7 +17,7 @@ use super::validated::KeyRef;
 #[derive(Clone, PartialEq, Debug, Default, Deserialize)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub struct Test {
+pub(crate) struct Test {
     /// Whether the file sets the key.
     pub written: Option<bool>,
     /// The required value; strings are case-insensitive.
@@ -38,7 +38,7 @@ pub struct Test {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema), schemars(untagged))]
 #[allow(missing_docs, reason = "the names are self-explanatory")]
-pub enum Literal {
+pub(crate) enum Literal {
     Boolean(bool),
     Number(i64),
     Text(String),
@@ -48,7 +48,7 @@ pub enum Literal {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema), schemars(untagged))]
 #[cfg_attr(ackward_schema, schemars(rename = "Quantity"))]
-pub enum QuantitySpec {
+pub(crate) enum QuantitySpec {
     /// A constant: `5`
     Number(i64),
     /// The value of a key: `"linger.ms"`
@@ -61,7 +61,7 @@ pub enum QuantitySpec {
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
-pub enum Compute {
+pub(crate) enum Compute {
     /// The sum of the operands.
     Sum(Vec<QuantitySpec>),
     /// The largest operand.
@@ -74,7 +74,7 @@ pub enum Compute {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema), schemars(untagged))]
 #[allow(missing_docs, reason = "the names are self-explanatory")]
-pub enum Assigned {
+pub(crate) enum Assigned {
     Literal(Literal),
     Compute(Compute),
 }

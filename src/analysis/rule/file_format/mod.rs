@@ -15,15 +15,15 @@ use std::{collections::BTreeMap, fmt};
 
 use serde::Deserialize;
 
-pub(crate) use argument::Argument;
-pub use language::{Assigned, Compute, Literal, QuantitySpec, Test};
+pub use argument::Argument;
+pub(crate) use language::{Assigned, Compute, Literal, QuantitySpec, Test};
 pub(crate) use metadata::{GivesUp, PolicyFlag, RuleGroup, RuleStatus};
-pub use native::Function;
+pub(crate) use native::Function;
 pub(crate) use native::Native;
 pub(crate) use template::{ParsedPiece, parse_template};
-pub use template::{Sentence, Template};
+pub(crate) use template::{Sentence, Template};
 use validated::FamilyName;
-pub use validated::{Key, KeyPattern, KeyRef, Range, Reason, Release};
+pub(crate) use validated::{Key, KeyPattern, KeyRef, Range, Reason, Release};
 
 use super::{
     grade::{Outcome, Severity},
@@ -188,7 +188,7 @@ pub enum Applies {
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 #[serde(rename = "Fix")]
-pub struct FixSpec {
+pub(crate) struct FixSpec {
     /// Whether the fix leaves the client's other behaviour unchanged.
     pub safe: bool,
     /// An imperative description. By default it is derived from the edits.
@@ -324,7 +324,7 @@ impl Example {
 
 /// An error in a rule file, with its position.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RuleFileError {
+pub(crate) struct RuleFileError {
     /// The one-based line number.
     pub line: usize,
     /// The one-based column, in characters.

@@ -25,7 +25,7 @@ pub(crate) enum Native {
 
 checked! {
     /// The path of a function in `src/analysis/rule/native`: `security::check_login_module`.
-    pub Function, |text| {
+    pub(crate) Function, |text| {
         let is_letter = |byte: u8| byte.is_ascii_lowercase() || byte == b'_';
         let is_name = |name: &str| !name.is_empty() && name.bytes().all(is_letter);
         let is_path = text.contains("::") && text.split("::").all(is_name);

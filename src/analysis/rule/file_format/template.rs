@@ -16,13 +16,13 @@ checked! {
     /// A message template: `{acks}` is the key's effective value, `{acks:written}` the text in the file, and
     /// `{{` a literal brace.
     #[cfg_attr(ackward_schema, schemars(transform = explain_arguments))]
-    pub Template, |text| parse_template(text).map(drop)
+    pub(crate) Template, |text| parse_template(text).map(drop)
 }
 
 /// A message template, or several variants from which the rule's code selects one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema), schemars(untagged))]
-pub enum Sentence {
+pub(crate) enum Sentence {
     /// One template for all cases.
     One(Template),
     /// One template for each variant of the problem.
@@ -100,7 +100,7 @@ fn parse_placeholder(name: &str) -> Result<ParsedPiece<'_>, String> {
 
 impl Sentence {
     /// Returns each template with the name of its variant, if it has one.
-    pub fn texts(&self) -> impl Iterator<Item = (Option<&str>, &Template)> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = (Option<&str>, &Template)> {
         let (single, variants) = match self {
             Self::One(template) => (Some(template), None),
             Self::Variants(variants) => (None, Some(variants)),

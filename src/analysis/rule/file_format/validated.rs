@@ -25,11 +25,11 @@ pub(super) use checked;
 
 checked! {
     /// A client key that exists in at least one release.
-    pub Key, check_key
+    pub(crate) Key, check_key
 }
 checked! {
     /// A key, or a key prefix such as `ssl.*`.
-    pub KeyPattern, |text| match text.strip_suffix(".*") {
+    pub(crate) KeyPattern, |text| match text.strip_suffix(".*") {
         Some(stem) if vocabulary::is_key_prefix(&format!("{stem}.")) => Ok(()),
         Some(_) => Err(format!("no key begins with `{text}`")),
         None => check_key(text),
@@ -40,7 +40,7 @@ checked! {
     /// file, even if the client uses another; `producer:acks` and `consumer:group.id` for another file of the
     /// pipeline; `broker:transaction.max.timeout.ms` for a known broker setting; `default-broker:…` for
     /// Kafka's default if the setting is unknown; or `guarantee:ordered`.
-    pub KeyRef, |text| match text.split_once(':') {
+    pub(crate) KeyRef, |text| match text.split_once(':') {
         None => check_key(text),
         Some(("producer" | "consumer" | "written", key)) => check_key(key),
         Some(("broker" | "default-broker", key)) if vocabulary::is_broker_key(key) => Ok(()),
@@ -57,7 +57,7 @@ checked! {
 }
 checked! {
     /// A start-up failure reason, as named in JSON output: `below-min`.
-    pub Reason, |text| {
+    pub(crate) Reason, |text| {
         if vocabulary::is_reason(text) { Ok(()) } else { Err(format!("unknown refusal reason `{text}`")) }
     }
 }
@@ -81,11 +81,11 @@ impl FamilyName {
 
 checked! {
     /// A release: `3.9.1`.
-    pub Release, check_release
+    pub(crate) Release, check_release
 }
 checked! {
     /// An inclusive range of releases: `2.1.0..4.0.1`, `2.1.0..`, `..2.0.1`, or a single release.
-    pub Range, |text| match text.split_once("..") {
+    pub(crate) Range, |text| match text.split_once("..") {
         None => check_release(text),
         Some(("", "")) => Err("`..` has no end".into()),
         Some((first, last)) => {

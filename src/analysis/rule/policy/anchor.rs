@@ -33,7 +33,7 @@ pub(super) fn assign_location(finding: &mut Finding, input: &RuleInput<'_>) {
     if let Some(index) = finding.related.iter().position(|related| related.file == finding.file) {
         let cause = finding.related.remove(index);
         finding.span = Some(cause.span);
-        if rule(finding.rule).is_some_and(|rule| rule.definition().texts.related.is_some()) {
+        if rule(finding.rule).is_some_and(|rule| rule.texts.related.is_some()) {
             finding.label = Some(cause.message);
             return;
         }

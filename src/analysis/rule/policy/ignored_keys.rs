@@ -26,7 +26,7 @@ const COSTLY_NAMES: &str = "blacklist builtinfeatures commit delivery gapless ht
 /// Whether a finding says that no client reads its key under that name.
 pub(super) fn calls_key_unread(finding: &Finding) -> bool {
     let is_unread = finding.outcome == Outcome::Ignored || PolicyFlag::MisnamedKey.applies_to(finding);
-    let is_about_keys = || rule(finding.rule).is_some_and(|rule| rule.category() == "keys");
+    let is_about_keys = || rule(finding.rule).is_some_and(|rule| rule.category == "keys");
     (is_unread && is_about_keys())
         || matches!(
             finding.rule,

@@ -5,7 +5,7 @@ use crate::{
     analysis::rule::{
         advice::{Advice, Removal},
         completeness::unprefixed_key,
-        definition::{GuaranteeRef, KeyRef, NativeRule, PolicyFlag, rule},
+        definition::{GuaranteeRef, KeyRef, NativeRule, PolicyFlag, Predicate, rule},
         display::display_key,
     },
     base::{rule_id, version::Version},
@@ -120,6 +120,7 @@ fn has_no_default(key: KeyId) -> bool {
 
 /// Whether a finding is about the client's behaviour, not about the text of the file.
 pub(super) fn is_about_client_behaviour(finding: &Finding) -> bool {
-    rule(finding.rule)
-        .is_some_and(|rule| matches!(rule.definition().native, None | Some(NativeRule::Client(_))))
+    rule(finding.rule).is_some_and(|rule| {
+        !matches!(rule.predicate, Predicate::Native(NativeRule::File(_) | NativeRule::Suppression(_)))
+    })
 }

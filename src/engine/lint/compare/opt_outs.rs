@@ -27,7 +27,7 @@ pub(super) fn remove_opt_outs(
 
     for index in 0..report.findings.len() {
         let finding = &report.findings[index];
-        let Some(opt_out) = rule(finding.rule).and_then(|rule| rule.definition().opt_out) else { continue };
+        let Some(opt_out) = rule(finding.rule).and_then(|rule| rule.opt_out) else { continue };
         let Some(subject) = subjects.get(&finding.file).and_then(|in_file| in_file.get(finding)) else {
             continue;
         };

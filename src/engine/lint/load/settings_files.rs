@@ -267,7 +267,7 @@ pub(crate) fn superseded_findings(findings: &[(ClientId, &Finding)], inventory: 
         }
 
         matches!(finding.outcome, Outcome::WeakerGuarantee | Outcome::RefusesToStart | Outcome::FailsLater)
-            && rule(finding.rule).is_some_and(|rule| rule.category() != "syntax")
+            && rule(finding.rule).is_some_and(|rule| rule.category != "syntax")
             && finding.roles.iter().all(|role| {
                 *is_private
                     .entry((id.file, *role))

@@ -13,8 +13,6 @@ use super::{
     scope::Scope,
     walk::{WalkEntry, walk},
 };
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::lint_files::*;
 use crate::{
     base::source::{Source, normalize_path, slash_path},
     base::vfs::{Disk, FileKind, FileSystem, Listings, MAX_FILE_SIZE},

@@ -11,7 +11,6 @@ use crate::{
     },
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
-    compat::engine::Retired,
     engine::lint::load::moved_files::MissingFile,
     engine::lint::{
         Error, ReleaseOrigin,
@@ -38,10 +37,6 @@ pub struct Context {
     pub facts: Option<BrokerFacts>,
     /// The `ackward.toml` pipelines that contain the requested files.
     pub pipelines: Pipelines,
-    /// Unused since 0.2.
-    pub bases: Retired,
-    /// Unused since 0.2.
-    pub takers: Retired,
 }
 
 /// The result of checking one file in isolation.
@@ -87,7 +82,6 @@ impl Context {
             pipelines: Pipelines::of(inputs, lookup, |pipeline, directory| {
                 MissingFile::error(pipeline, &pipeline.name, directory, lookup)
             })?,
-            ..Self::default()
         })
     }
 

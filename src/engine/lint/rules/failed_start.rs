@@ -66,7 +66,7 @@ impl FailedStarts {
         let conflicting = failing_releases(true);
         let failing = failing_releases(false);
 
-        if !conflicting.is_empty() && rule(finding.rule).is_some_and(|rule| rule.category() == "producer") {
+        if !conflicting.is_empty() && rule(finding.rule).is_some_and(|rule| rule.category == "producer") {
             finding.clients = finding.clients.difference(conflicting);
             if finding.clients.is_empty() {
                 return false;

@@ -8,8 +8,6 @@ pub use assessment::{
 };
 pub(crate) use assessment::{fits_with_advice, headline_with_advice, poll_constraint};
 
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::render_txn_window_messages::*;
 use crate::txn_window::{
     advice::Advice,
     answer::Answer,

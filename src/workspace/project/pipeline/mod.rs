@@ -15,8 +15,6 @@ use std::{
 use schemars::JsonSchema;
 
 pub use self::values::{BrokerSettingValue, Duration, Factor};
-#[cfg_attr(not(ackward_semver), doc(hidden))]
-pub use crate::compat::renamed::project_pipeline::*;
 use crate::{
     kafka::Role,
     txn_window::{

@@ -137,7 +137,7 @@ fn follow(mistake: &str, project: &Project, args: &[String], corrected: &Correct
 
 /// Whether a rule reports how a line is written. The others, such as `auto-commit-before-processing`, advise another edit.
 fn is_about_text(rule: &str) -> bool {
-    let category = ackward::rule::rule(rule).unwrap().category();
+    let category = ackward::rule::rule(rule).unwrap().category;
     ["syntax", "keys", "values", "spring", "quarkus", "streams", "connect"].contains(&category)
         && !rule.contains("auto-commit")
 }
