@@ -7,8 +7,6 @@ use crate::project::Project;
 /// A released version of ackward.
 pub(super) struct Release {
     pub(super) commit: &'static str,
-    /// The default preset of that version, which its project pins.
-    pub(super) preset: &'static str,
     /// The findings in its project that it did not report.
     pub(super) missed: &'static [&'static str],
 }
@@ -21,26 +19,25 @@ const STREAMS_DEFAULT: &[&str] =
 pub(super) static RELEASES: [Release; 15] = [
     Release {
         commit: "f210034",
-        preset: "2026.1",
         missed: &[
             "1.1.0/bootstrap-servers-missing-0-complete/producer.properties retries-left-at-zero",
             "3.9.1/session-timeout-above-default-maximum-0/consumer.properties idle-connection-below-request-timeout",
         ],
     },
-    Release { commit: "cc7fb8a", preset: "2026.1", missed: &[] },
-    Release { commit: "a4be2af", preset: "2026.2", missed: &[] },
-    Release { commit: "c000bdc", preset: "2026.3", missed: &[] },
-    Release { commit: "a7bde36", preset: "2026.4", missed: &[] },
-    Release { commit: "3645176", preset: "2026.5", missed: &[] },
-    Release { commit: "c1330e0", preset: "2026.6", missed: &[] },
-    Release { commit: "710fb30", preset: "2027.1", missed: STREAMS_DEFAULT },
-    Release { commit: "cd7e404", preset: "2027.2", missed: STREAMS_DEFAULT },
-    Release { commit: "20151c2", preset: "2027.3", missed: STREAMS_DEFAULT },
-    Release { commit: "ade3002", preset: "2027.4", missed: STREAMS_DEFAULT },
-    Release { commit: "ab7e85f", preset: "2027.4", missed: STREAMS_DEFAULT },
-    Release { commit: "e1573ed", preset: "2027.4", missed: &[] },
-    Release { commit: "931d6af", preset: "2027.4", missed: &[] },
-    Release { commit: "ba2e02c", preset: "2027.4", missed: &[] },
+    Release { commit: "cc7fb8a", missed: &[] },
+    Release { commit: "a4be2af", missed: &[] },
+    Release { commit: "c000bdc", missed: &[] },
+    Release { commit: "a7bde36", missed: &[] },
+    Release { commit: "3645176", missed: &[] },
+    Release { commit: "c1330e0", missed: &[] },
+    Release { commit: "710fb30", missed: STREAMS_DEFAULT },
+    Release { commit: "cd7e404", missed: STREAMS_DEFAULT },
+    Release { commit: "20151c2", missed: STREAMS_DEFAULT },
+    Release { commit: "ade3002", missed: STREAMS_DEFAULT },
+    Release { commit: "ab7e85f", missed: STREAMS_DEFAULT },
+    Release { commit: "e1573ed", missed: &[] },
+    Release { commit: "931d6af", missed: &[] },
+    Release { commit: "ba2e02c", missed: &[] },
 ];
 
 impl Release {
