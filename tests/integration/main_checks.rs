@@ -113,13 +113,9 @@ fn help_uses_the_key_syntax_of_the_file() {
 #[test]
 fn the_default_bug_is_reported_for_a_producer_that_no_line_configures() {
     let listener = application("@KafkaListener(topics = \"a\", groupId = \"a\") void take(String record) {}");
-    for (code, preset, is_reported) in
-        [(&sender(""), "2027.1", true), (&sender(""), "2026.6", false), (&listener, "2027.1", false)]
-    {
-        let config = ("ackward.toml", &*format!("preset = '{preset}'\n"));
-        let run = Project::with(&[config, ("pom.xml", &pom("2.6.2", &[])), SETTINGS, (MAIN, code)])
-            .run_line("check");
-        assert_eq!(run.out.contains("idempotence-default-not-applied"), is_reported, "{preset}: {}", run.out);
+    for (code, is_reported) in [(&sender(""), true), (&listener, false)] {
+        let run = Project::with(&[("pom.xml", &pom("2.6.2", &[])), SETTINGS, (MAIN, code)]).run_line("check");
+        assert_eq!(run.out.contains("idempotence-default-not-applied"), is_reported, "{}", run.out);
     }
 }
 
@@ -127,18 +123,17 @@ fn the_default_bug_is_reported_for_a_producer_that_no_line_configures() {
 fn the_default_bug_is_reported_for_streams_without_exactly_once() {
     let spring = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.streams.application-id=totals\n";
     let plain = |line: &str| format!("bootstrap.servers=k:9092\napplication.id=totals\n{line}\n");
-    for (name, text, release, preset, is_reported) in [
-        ("a.properties", plain(""), "3.0.0", "2027.1", true),
-        ("a.properties", plain("producer.acks=all"), "3.1.0", "2027.4", true),
-        ("application.properties", spring.into(), "3.0.0", "2027.4", true),
-        ("a.properties", plain(""), "3.0.0", "2026.6", false),
-        ("a.properties", plain(""), "3.0.1", "2027.4", false),
-        ("a.properties", plain("processing.guarantee=exactly_once_v2"), "3.0.0", "2027.4", false),
-        ("a.properties", plain("processing.guarantee=${MODE}"), "3.0.0", "2027.4", false),
-        ("a.properties", plain("producer.enable.idempotence=true"), "3.0.0", "2027.4", false),
-        ("a.properties", WORKER.into(), "3.0.0", "2027.4", false),
+    for (name, text, release, is_reported) in [
+        ("a.properties", plain(""), "3.0.0", true),
+        ("a.properties", plain("producer.acks=all"), "3.1.0", true),
+        ("application.properties", spring.into(), "3.0.0", true),
+        ("a.properties", plain(""), "3.0.1", false),
+        ("a.properties", plain("processing.guarantee=exactly_once_v2"), "3.0.0", false),
+        ("a.properties", plain("processing.guarantee=${MODE}"), "3.0.0", false),
+        ("a.properties", plain("producer.enable.idempotence=true"), "3.0.0", false),
+        ("a.properties", WORKER.into(), "3.0.0", false),
     ] {
-        let config = format!("client = '{release}'\npreset = '{preset}'\n");
+        let config = format!("client = '{release}'\n");
         let project = Project::with(&[("ackward.toml", &config), (name, &text)]);
 
         let out = project.run_line("check").out;

@@ -55,14 +55,11 @@ fn delivery_setting_without_a_client_is_listed_as_unchecked() {
     let text =
         "db:\n  isolation_level: read_committed\nkafka:\n  stacks: 2\n  writer:\n    requiredAcks: 1\n";
     let project = Project::repository(&[("config.yaml", text), ("tests/config.yaml", text)]);
-    let listed = |arguments: &str| -> Vec<String> {
-        let report = project.json(&format!("check {arguments}"));
-        let gaps = report["not_checked"].as_array().into_iter().flatten();
-        gaps.map(|gap| format!("{} {}", gap["path"], gap["because"]).replace('"', "")).collect()
-    };
-    assert_eq!(listed("."), ["config.yaml acks is set, but no client is known to receive it (line 6)"]);
-    project.write("ackward.toml", "preset = \"2026.2\"\n");
-    assert_eq!(listed("."), [""; 0]);
+    let report = project.json("check .");
+    let gaps = report["not_checked"].as_array().into_iter().flatten();
+    let listed: Vec<_> =
+        gaps.map(|gap| format!("{} {}", gap["path"], gap["because"]).replace('"', "")).collect();
+    assert_eq!(listed, ["config.yaml acks is set, but no client is known to receive it (line 6)"]);
 }
 
 #[test]

@@ -55,8 +55,6 @@ fn a_stray_key_is_reported_once_with_a_place_that_works() {
         let found = helps(&project);
         let without_steps: Vec<_> = found.iter().filter_map(|help| help.split("; ").next()).collect();
         assert_eq!(without_steps, [help], "{key}");
-        project.write("ackward.toml", "preset = '2026.5'\n");
-        assert!(helps(&project).is_empty(), "{key}");
         assert!(helps(&application(&format!("{place}={value}"))).is_empty(), "{place}");
     }
 }

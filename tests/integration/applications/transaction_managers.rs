@@ -58,13 +58,11 @@ fn findings_match_the_running_applications() {
 }
 
 #[test]
-fn it_is_reported_from_any_file_and_from_preset_2026_5() {
+fn it_is_reported_from_any_file() {
     let project = jdbc_project();
     for path in [FEES, PROPERTIES] {
         assert!(message(&project, path).unwrap().contains("Fees.java:12"), "{path}");
     }
-    project.write("ackward.toml", "preset = \"2026.4\"\n");
-    assert_eq!(message(&project, "."), None);
 }
 
 #[test]

@@ -250,27 +250,6 @@ fn the_hook_blocks_the_commit_that_starts_transactions_and_no_later_one() {
     }
 }
 
-#[test]
-fn plain_pairs_keep_the_findings_of_the_previous_preset() {
-    let grid = Grid::load();
-    let cases = grid.cases();
-    let is_plain = |client: &Client| client.name.starts_with("plain") || client.name == "declared";
-    let mut compared = 0;
-    for case in one_in(7, cases.iter().filter(|case| is_plain(case.writer) && is_plain(case.reader))) {
-        let project = case.project(true);
-        let now = boundary_findings(&project.run_line("--client all --format json"));
-        project.write("ackward.toml", format!("preset = '2027.3'\n{}", project.read("ackward.toml")));
-        assert_eq!(
-            now,
-            boundary_findings(&project.run_line("--client all --format json")),
-            "{}",
-            case.describe()
-        );
-        compared += now.len();
-    }
-    assert!(compared >= sample_size(1, 6), "only {compared} findings were compared");
-}
-
 const INPUTS: &str = "--commit-interval 1s --commit-latency 1s --restart 1s --visibility 14m";
 
 /// Runs `check` on a sample of the grid's writers, and reports all failures at once.

@@ -211,18 +211,6 @@ fn a_pipeline_says_that_a_producer_may_use_transactions() {
     let has_note = |flags| project.run_line(flags).err.contains("pipeline books: no consumer was compared");
     assert_eq!([has_note(""), has_note("-v")], [true, true]);
     assert_eq!(places(&project, ""), [""; 0]);
-
-    project.write("ackward.toml", format!("preset = '2027.3'\n{}", project.read("ackward.toml")));
-    assert_eq!([has_note(""), has_note("-v")], [false, true]);
-}
-
-#[test]
-fn an_older_preset_compares_only_plain_files_and_still_names_the_risk() {
-    let project = spring_reader();
-    project.write("ackward.toml", format!("preset = '2027.3'\n{}", project.read("ackward.toml")));
-    let run = project.run(&[]);
-    run.assert_status(0);
-    assert!(printed(&run).contains(AT_RISK), "{}", run.out);
 }
 
 #[test]
@@ -243,11 +231,6 @@ fn a_run_over_the_project_rejects_a_pipeline_whose_files_are_all_missing() {
     project.commit();
     project.write("ackward.toml", "");
     project.run_line("--tracked --diff-base HEAD").assert_status(0);
-
-    project.write("ackward.toml", format!("preset = '2027.3'\n{config}"));
-    let run = project.run(&["--quiet"]);
-    run.assert_status(0);
-    assert!(run.line().starts_with("warning: ackward.toml:2:1: pipeline books: gone/"), "{}", run.err);
 }
 
 #[test]

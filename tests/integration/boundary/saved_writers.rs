@@ -41,7 +41,6 @@ fn the_reader_is_reported_and_the_timeout_is_not_whichever_file_is_named() {
 fn a_producer_that_cannot_get_an_id_is_no_writer() {
     for (config, line) in [
         (PIPELINE.to_owned(), ""),
-        (format!("preset = '2027.3'\n{PIPELINE}{WINDOW}"), ""),
         (format!("complete = true\n{PIPELINE}{WINDOW}"), ""),
         (format!("{PIPELINE}{WINDOW}"), "enable.idempotence=false"),
         (format!("{PIPELINE}{WINDOW}"), "acks=1"),

@@ -35,8 +35,6 @@ fn the_sentence_names_three_services_and_verbose_output_all() {
         "bootstrap.servers=k:9092\ntransactional.id=x\ninclude=/etc/x.properties\n",
     );
     transcript += &sentence("w x a");
-    project.write("ackward.toml", "client = '3.9.1'\npreset = '2027.3'");
-    transcript += &sentence("w a");
     assert_snapshot(
         &transcript,
         snapbox::str![[r#"
@@ -46,8 +44,6 @@ w/producer.properties writes in transactions, but consumers in a/consumer.proper
 If they read its topics, set isolation.level=read_committed and enable.auto.commit=false, or pair them in a [[pipeline]].
 w/producer.properties and x/producer.properties may write in transactions, but consumers in a/consumer.properties read aborted records too.
 If they read those topics, set isolation.level=read_committed, or pair them in a [[pipeline]].
-w/producer.properties writes in transactions, but consumers in a/consumer.properties read aborted records too.
-If they read its topics, set isolation.level=read_committed, or pair them in a [[pipeline]] under preset 2027.4.
 
 "#]],
     );
@@ -108,13 +104,8 @@ fn a_writer_that_is_paired_with_another_service_no_longer_counts() {
     let window = "[[pipeline]]\nname = 'p'\nproducer = 'ledger/producer.properties'\n";
     project.write("ackward.toml", window);
     assert_eq!(count_sentences(&project, ""), 1);
-    for preset in ["2027.3", "2027.4"] {
-        project.write(
-            "ackward.toml",
-            format!("preset = '{preset}'\n{window}consumer = 'recon/consumer.properties'"),
-        );
-        assert_eq!(count_sentences(&project, ""), 0, "{preset}");
-    }
+    project.write("ackward.toml", format!("{window}consumer = 'recon/consumer.properties'"));
+    assert_eq!(count_sentences(&project, ""), 0);
 }
 
 #[test]

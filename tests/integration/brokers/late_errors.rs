@@ -29,11 +29,10 @@ struct Row {
 }
 
 /// Returns the errors and warnings for the settings of a row.
-fn findings(row: &Row, client: &str, config: &str) -> Vec<Value> {
+fn findings(row: &Row, client: &str) -> Vec<Value> {
     let name = format!("{}.properties", row.role);
     let address = if row.settings.contains("bootstrap.servers") { "" } else { "bootstrap.servers=k:9092\n" };
-    let project =
-        Project::repository(&[(&name, &format!("{address}{}", row.settings)), ("ackward.toml", config)]);
+    let project = Project::repository(&[(&name, &format!("{address}{}", row.settings))]);
     let flag = |fact: &str| match fact.strip_prefix("release=") {
         Some(release) => format!(" --broker-version {release}"),
         None => format!(" --broker-set {fact}"),
@@ -50,7 +49,7 @@ fn no_error_works_and_every_failure_is_reported_with_its_outcome() {
     let mut wrong = Vec::new();
     for row in rows::<Row>("late-errors") {
         for client in &row.clients {
-            let found = findings(&row, client, "");
+            let found = findings(&row, client);
             let is_right = if row.outcome == "works" {
                 found.iter().all(|finding| finding["severity"] != "error")
             } else {
@@ -70,41 +69,21 @@ fn no_error_works_and_every_failure_is_reported_with_its_outcome() {
 }
 
 #[test]
-fn a_mistake_that_works_is_a_warning_and_stays_an_error_under_an_older_preset() {
+fn a_mistake_that_works_is_a_warning() {
     let mut rules = BTreeSet::new();
     for row in rows::<Row>("late-errors") {
         if row.control || row.origin == "login" || row.outcome != "works" {
             continue;
         }
-        for (config, expected) in [("", "warning"), ("preset = '2027.3'", "error")] {
-            let found = findings(&row, &row.clients[0], config);
-            let own = found.iter().find(|finding| finding["rule"] == row.origin);
-            assert_eq!(own.map(|finding| &finding["severity"]), Some(&expected.into()), "{}", row.settings);
-        }
+        let found = findings(&row, &row.clients[0]);
+        let own = found.iter().find(|finding| finding["rule"] == row.origin);
+        assert_eq!(own.map(|finding| &finding["severity"]), Some(&"warning".into()), "{}", row.settings);
         rules.insert(row.origin);
     }
     assert_eq!(
         Vec::from_iter(rules),
         ["brokers-without-feature", "security-protocol-missing", "streams-class-unusable"]
     );
-}
-
-#[test]
-fn an_older_preset_keeps_the_number_and_severity_of_its_findings() {
-    let serde = "application.id=a\ndefault.key.serde=org.apache.kafka.common.serialization.StringSerializer";
-    for (rule, settings, flags, expected) in [
-        ("streams-class-unusable", serde, "--client 2.8.2,3.9.1", "error"),
-        ("brokers-without-feature", "acks=all", "--client 0.10.2.2..2.1.0 --broker-version 4.4.0", "error"),
-        ("security-protocol-missing", "acks=all\nsasl.username=a", "--client librdkafka-2.16.0", "warning"),
-    ] {
-        let project = Project::repository(&[
-            ("client.properties", &format!("bootstrap.servers=a:9092,b:9092\n{settings}")),
-            ("ackward.toml", "preset = '2027.3'"),
-        ]);
-        let report = project.json(&format!("client.properties {flags}"));
-        let own = report["findings"].as_array().unwrap().iter().filter(|finding| finding["rule"] == rule);
-        assert_eq!(own.map(|finding| &finding["severity"]).collect::<Vec<_>>(), [expected], "{rule}");
-    }
 }
 
 #[test]

@@ -137,9 +137,6 @@ fn checking_a_pom_checks_only_the_modules_that_inherit_from_it() {
     let mut inside = project.command(&["../parent/pom.xml", "--format=json"]);
     let inside = Run::of(inside.current_dir(project.path().join("app")), b"");
     assert_eq!(paths_with_problems(&inside), ["config/producer.properties"]);
-    project.write(expected[0], INVALID.as_bytes());
-    project.write("ackward.toml", b"preset = \"2026.1\"");
-    assert_eq!(check(&["parent/pom.xml"]), expected);
 }
 
 #[test]

@@ -176,7 +176,7 @@ fn columns_count_characters_and_edits_count_bytes() {
 }
 
 #[test]
-fn sibling_files_are_paired_automatically_except_under_the_old_preset() {
+fn sibling_files_are_paired_automatically() {
     let producer = format!("{}transactional.id=t-1\nacks=all\n", ACKS_1.replace("acks=1\n", ""));
     let consumer = "bootstrap.servers=broker-1:9092\ngroup.id=g\nenable.auto.commit=false\n";
     let project = Project::with(&[
@@ -205,11 +205,6 @@ fn sibling_files_are_paired_automatically_except_under_the_old_preset() {
     assert_eq!(rules(&["."]).len(), 1);
     assert_eq!(rules(&["c.properties"]), rules(&["."]));
     assert!(rules(&["other/c.properties"]).is_empty());
-    project.write("ackward.toml", b"preset = \"2026.1\"\n");
-    assert_eq!(rules(&["p.properties", "c.properties"]).len(), 1);
-    assert!(rules(&["p.properties", "other/c.properties"]).is_empty());
-    assert!(rules(&["."]).is_empty());
-    assert!(rules(&["c.properties"]).is_empty());
 }
 
 #[test]

@@ -37,8 +37,6 @@ fn a_release_range_warns_like_a_release_list() {
         assert_prints(&project, &format!("--client {client}"), 1, &["(not idempotent on 3.0.0)"]);
     }
     assert_prints(&project, "--client all", 1, &["warning[idempotence-default-not-applied]"]);
-    project.write("ackward.toml", "preset = '2026.3'");
-    assert_prints(&project, "--client 3.0.0..3.0.2", 0, &["1 info was hidden"]);
 }
 
 #[test]
@@ -73,10 +71,8 @@ fn findings_are_not_merged_if_the_project_relies_on_their_rule_ids() {
     let both = ["idempotence-silently-off:2", "idempotence-silently-off-by-retries:3"];
     assert_eq!(findings(&project, ""), both[..1]);
     assert_eq!(findings(&project, "--ignore idempotence-silently-off"), both[1..]);
-    for config in ["preset = '2026.3'", "severity.idempotence-silently-off-by-retries = 'error'"] {
-        project.write("ackward.toml", config);
-        assert_eq!(findings(&project, ""), both, "{config}");
-    }
+    project.write("ackward.toml", "severity.idempotence-silently-off-by-retries = 'error'");
+    assert_eq!(findings(&project, ""), both);
 }
 
 #[test]
@@ -122,8 +118,6 @@ fn producer_and_consumer_are_paired_by_name_when_either_is_checked() {
         for name in [producer, consumer] {
             assert_eq!(project.json(&format!("{name}.properties"))["findings"], expected);
         }
-        project.write("ackward.toml", "preset = '2026.3'");
-        assert_eq!(findings(&project, ""), [""; 0]);
     }
 }
 

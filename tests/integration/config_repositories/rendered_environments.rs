@@ -284,10 +284,7 @@ fn a_change_to_a_chart_that_never_renders_is_reported() {
         chart.0.write("chart/values-dev.yaml", "level: \"-1\"\n");
         assert!(chart.finding(check, "not-checked").contains("renders neither"));
         chart.finding(&format!("{check} chart/values-dev.yaml"), "not-checked");
-        chart.0.write("ackward.toml", "preset = \"2026.4\"\n");
         chart.0.git(&["add", "."]);
-        assert!(chart.assert_status(check, 0).contains("renders neither"));
-        chart.0.write("ackward.toml", "");
         chart.assert_status(&format!("{check} --add-suppressions=accepted"), 0);
     }
 }
@@ -677,14 +674,11 @@ fn local_dependencies_are_rendered_with_their_chart() {
 
 #[test]
 fn an_environment_that_names_no_stage_is_held_to_every_profile() {
-    for (file, preset, status) in [("common", "2026.5", 1), ("common", "2026.4", 0), ("qa2-eu", "2026.5", 0)]
-    {
+    for (file, status) in [("common", 1), ("qa2-eu", 0)] {
         let chart = Repository::chart(".Values.level");
         chart.0.write("chart/values-prod.yaml", "level: all\n");
         chart.0.write(&format!("chart/values-{file}.yaml"), "level: \"1\"\n");
-        let config =
-            format!("preset = '{preset}'\n[[require]]\nprofiles = ['prod']\nguarantees = ['acks-all']\n");
-        chart.0.write("ackward.toml", config);
+        chart.0.write("ackward.toml", "[[require]]\nprofiles = ['prod']\nguarantees = ['acks-all']\n");
         chart.assert_status("check --ignore idempotence-silently-off", status);
     }
 }

@@ -134,21 +134,13 @@ fn an_override_counts_where_a_client_refers_to_it() {
 }
 
 #[test]
-fn an_override_is_not_followed_if_it_repeats_the_value_or_the_preset_is_old() {
+fn an_override_is_not_followed_if_it_repeats_the_value() {
     let orders = "spring.kafka.producer.acks: ${shop.durability}\nshop.durability: all\n";
 
-    for (preset, value, expected) in
-        [("2026.4", "1", "orders null"), ("2026.4", "all", "orders true"), ("2026.3", "1", "orders true")]
-    {
-        let settings = format!("preset = '{preset}'\n{}", DECLARED.1);
+    for (value, expected) in [("1", "orders null"), ("all", "orders true")] {
         let server = format!("spring.cloud.config.server.overrides.shop.durability: {value}\n");
-        let files = [
-            ("ackward.toml", &*settings),
-            (SERVER, &server),
-            (MODULE, IMPORT),
-            ("config/orders.yml", orders),
-        ];
-        assert_eq!(rows(&files), [expected], "{value} under {preset}");
+        let files = [DECLARED, (SERVER, &server), (MODULE, IMPORT), ("config/orders.yml", orders)];
+        assert_eq!(rows(&files), [expected], "{value}");
     }
 }
 

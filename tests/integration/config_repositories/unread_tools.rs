@@ -91,10 +91,6 @@ fn overrides_and_other_tools_fail_requirements() {
         ("unclaimed-variable", "values.yaml", "env:\n- name: SHOP_KAFKA_ACKS\n  value: '1'\n".into()),
     ] {
         assert_eq!(listed(&[(name, &text)]), (kind.into(), true), "{text}");
-        assert!(
-            !listed(&[(name, &text), ("ackward.toml", "preset = \"2026.3\"\n")]).0.contains(kind),
-            "{text}"
-        );
     }
 }
 
@@ -215,7 +211,6 @@ fn any_resource_with_a_broker_address_is_listed() {
     ] {
         assert_eq!(listed(&[("a.yaml", &text)]).0, expected, "{text}");
     }
-    assert_eq!(listed(&[("a.yaml", &consumer), ("ackward.toml", "preset = \"2026.3\"\n")]).0, "");
     assert_eq!(listed(&[("a.yaml", &consumer), ("b/go.mod", "module b\n")]).0, "other-tool");
 }
 

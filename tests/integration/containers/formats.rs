@@ -3,8 +3,7 @@
 use super::{NONE, assert_findings, effective_values, problems, run_json};
 use crate::project::Project;
 
-/// Asserts that the file has one finding, on `line`, that `--fix` leaves the file unchanged, and that preset
-/// 2026.1 does not report it.
+/// Asserts that the file has one finding, on `line`, and that `--fix` leaves the file unchanged.
 #[track_caller]
 fn assert_read_only(name: &str, text: &str, line: usize) {
     let project = Project::repository(&[(name, text)]);
@@ -14,8 +13,6 @@ fn assert_read_only(name: &str, text: &str, line: usize) {
         "{text}"
     );
     assert_eq!(project.read(name), text);
-    project.write("ackward.toml", "preset = \"2026.1\"\n");
-    assert_findings(&project, &[], &NONE);
 }
 
 fn helm_template(lines: &str) -> String {

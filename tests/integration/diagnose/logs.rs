@@ -175,14 +175,10 @@ fn too_many_distinct_dumps_fail_the_run() {
 }
 
 #[test]
-fn logs_are_read_only_when_named_and_not_under_an_older_preset() {
+fn logs_are_read_only_when_named() {
     let log = recorded_log("3.9.1", DOWNGRADED);
     assert_eq!(run_ackward(&["."], &[("app.log", &log)]).status, 0);
     assert_eq!(run_ackward(&["app.log"], &[("app.log", &log)]).status, 1);
-    assert_eq!(
-        run_ackward(&["app.log"], &[("app.log", &log), ("ackward.toml", "preset = \"2026.1\"")]).status,
-        0
-    );
 }
 
 #[test]

@@ -138,13 +138,9 @@ fn a_login_module_without_a_mechanism_is_reported_at_its_line() {
 }
 
 #[test]
-fn the_first_preset_does_not_check_librdkafka_files() {
+fn a_value_out_of_range_in_a_librdkafka_file_is_an_error() {
     let file = ("rdkafka.properties", "bootstrap.servers=k\nmessage.timeout.ms=-1\n");
     assert_eq!(problems(&Project::repository(&[file]), ""), ["2 error value-out-of-range"]);
-    assert_eq!(
-        problems(&Project::repository(&[file, ("ackward.toml", "preset = \"2026.1\"\n")]), ""),
-        [""; 0]
-    );
 }
 
 #[test]

@@ -167,15 +167,6 @@ fn commands_use_the_setting_names_of_the_go_library() {
 }
 
 #[test]
-fn an_older_preset_lists_go_clients_as_not_checked() {
-    let code = format!("{HEAD}\nvar w = &kafka.Writer{{Topic: \"t\"}}\n");
-    let report =
-        Project::repository(&[("app.go", &code), ("ackward.toml", "preset = \"2026.2\"\n")]).json("check");
-    assert_eq!(rows(&report["findings"], &["rule"]), [""; 0]);
-    assert!(report["not_checked"].to_string().contains("kafka-go client settings"));
-}
-
-#[test]
 fn clients_in_unsupported_languages_never_meet_a_requirement() {
     for (name, code) in [
         (

@@ -166,14 +166,12 @@ fn the_sections_of_an_ini_file_are_separate_clients_and_are_not_edited() {
     let text = "[heartbeat]\nacks = 1\nlinger.ms = 0\n\n[producer]\nbootstrap.servers = kafka:9092\n\
                 enable.idempotence = true\nlinger.ms = 200\nkey.serializer = a.Text\nvalue.serializer = a.Text\n";
     let fix = ["--fix", "--unsafe-fixes"];
-    for config in ["", "preset = '2026.1'"] {
-        let project = Project::with(&[("ackward.toml", config), ("station.config", text)]);
-        assert_eq!(check(&project, &fix).findings(), ["idempotence-silently-off:2"], "{config}");
-        project.write("requirements.txt", b"confluent-kafka==2.13.0\n");
-        let run = project.run(&["--fix", "--unsafe-fixes", "--format", "json"]);
-        assert!(run.findings().iter().all(|finding| !finding.starts_with("duplicate-key")));
-        assert_eq!(project.read("station.config"), text);
-    }
+    let project = Project::with(&[("station.config", text)]);
+    assert_eq!(check(&project, &fix).findings(), ["idempotence-silently-off:2"]);
+    project.write("requirements.txt", b"confluent-kafka==2.13.0\n");
+    let run = project.run(&["--fix", "--unsafe-fixes", "--format", "json"]);
+    assert!(run.findings().iter().all(|finding| !finding.starts_with("duplicate-key")));
+    assert_eq!(project.read("station.config"), text);
     // Java does merge the sections of a properties file.
     let project = Project::with(&[("producer.properties", text)]);
     assert!(check(&project, &fix).findings().contains(&"duplicate-key:8".to_owned()));

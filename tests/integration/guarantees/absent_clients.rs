@@ -37,25 +37,19 @@ fn a_workload_with_an_address_for_a_role_is_not_checked() {
         );
         let project = Project::with(&[CLIENT, ("mailer.yaml", &manifest)]);
         project.run_line(REQUIRE).assert_status(status);
-        project.write("ackward.toml", "preset = '2026.6'\n");
-        project.run_line(REQUIRE).assert_status(0);
     }
 }
 
 #[test]
 fn a_host_with_a_brokers_port_is_an_address_under_any_name_with_kafka() {
-    for (line, preset, status) in [
-        ("KAFKA_LETTERS_BINDER_BROKER: 'bus.example.test:9093'", "2027.2", 1),
-        ("KAFKA_TARGET: a:9092,b:9092", "2027.2", 1),
-        ("KAFKA_TARGET: a:9092", "2027.1", 0),
-        ("KAFKA_METRICS: prometheus:9090", "2027.2", 0),
-        ("KAFKA_PORTS: 9092:9092", "2027.2", 0),
+    for (line, status) in [
+        ("KAFKA_LETTERS_BINDER_BROKER: 'bus.example.test:9093'", 1),
+        ("KAFKA_TARGET: a:9092,b:9092", 1),
+        ("KAFKA_METRICS: prometheus:9090", 0),
+        ("KAFKA_PORTS: 9092:9092", 0),
     ] {
         let values = format!("app:\n  image: example/mailer:1\n  env:\n    {line}\n");
-        let project = Project::repository(&[
-            ("ackward.toml", &format!("preset = '{preset}'")),
-            ("mailer/values.yaml", &values),
-        ]);
-        assert_eq!(project.run_line(REQUIRE).status, status, "{line} under {preset}");
+        let project = Project::repository(&[("mailer/values.yaml", &values)]);
+        assert_eq!(project.run_line(REQUIRE).status, status, "{line}");
     }
 }

@@ -202,12 +202,6 @@ fn invalid_declarations_are_rejected_at_their_line() {
 }
 
 #[test]
-fn released_presets_do_not_link_workloads() {
-    let preset = ("ackward.toml", "preset = '2026.3'\n");
-    assert_eq!(rows(&[preset, PLACEHOLDER, (MANIFEST, &workload("ledger", "x", WEAK))]), [DEFAULT_ROW]);
-}
-
-#[test]
 fn an_unapplied_variable_makes_a_default_unknown() {
     for (text, expected) in [
         ("env:\n  LEDGER_ACKS: '1'\n", UNKNOWN_ROW),

@@ -49,7 +49,6 @@ fn only_findings_with_one_cause_are_merged() {
         // The duplicate is the cause of the loss only if it is the weak line.
         (REQUIRE, "acks=all\nacks=1", 1),
         (REQUIRE, "acks=1\nlinger.ms=1\nlinger.ms=2", 2),
-        (&format!("preset = '2026.3'\n{REQUIRE}"), "acks=1", 4),
     ] {
         let out = output(&changed(config, lines), "concise");
         assert_eq!(out.lines().count(), expected, "{out}");
@@ -121,19 +120,6 @@ fn a_finding_about_several_demands_needs_each_of_them() {
         Project::with(&[("client.properties", "bootstrap.servers=k:1\nrequest.timeout.ms=20000\n")]);
     project.run_line("check --require idempotent,ordered --add-suppressions=admin").assert_status(0);
     project.run_line("check --require idempotent,acks-all").assert_status(1);
-}
-
-#[test]
-fn comments_and_baselines_of_an_older_preset_keep_their_meaning() {
-    for (write, read) in
-        [("--add-suppressions=old", "-v"), ("--write-baseline", "--baseline ackward-baseline.json")]
-    {
-        let project = changed(&format!("preset = '2026.3'\n{REQUIRE}"), "acks=1");
-        project.run_line(&format!("check {write}"));
-        assert!(!project.read(FILE).contains("not-met:"));
-        project.write("ackward.toml", format!("client = '3.9.1'\n{REQUIRE}"));
-        assert_eq!(findings(&project, read, ""), [""; 0]);
-    }
 }
 
 #[test]

@@ -110,12 +110,11 @@ fn an_override_makes_only_the_cells_unknown_that_it_can_change() {
 }
 
 #[test]
-fn an_older_preset_gains_weak_values_but_no_doubt() {
-    for (value, preset, status) in [("1", "2026.5", 1), ("${x}", "2026.5", 0), ("${x}", "2026.6", 1)] {
+fn a_weak_or_unknown_value_of_a_variable_fails_a_requirement() {
+    for value in ["1", "${x}"] {
         let project =
             reading("LEVEL", 0, &[("job.nomad".into(), job("freight", &format!("LEVEL = \"{value}\"")))]);
-        project.write("ackward.toml", format!("preset = '{preset}'\n"));
-        assert_eq!(project.run_line(GATE).status, status, "{value} {preset}");
+        assert_eq!(project.run_line(GATE).status, 1, "{value}");
     }
 }
 

@@ -68,7 +68,7 @@ fn only_a_proved_client_meets_the_policy() {
 }
 
 #[test]
-fn an_assumed_yes_is_marked_and_proves_nothing_under_any_preset() {
+fn an_assumed_yes_is_marked_and_proves_nothing() {
     let written = format!("{PRODUCER}enable.idempotence=true\n");
     let project =
         Project::repository(&[("a/producer.properties", PRODUCER), ("b/producer.properties", &written)]);
@@ -76,9 +76,6 @@ fn an_assumed_yes_is_marked_and_proves_nothing_under_any_preset() {
     let text = project.run_line("guarantees").out;
     let is_marked = |name| text.lines().any(|line| line.starts_with(name) && line.contains("yes*"));
     assert!(is_marked("a/") && !is_marked("b/"), "{text}");
-    project.write("ackward.toml", format!("preset = '2026.3'\n{POLICY}"));
-    project.run_line("check").assert_status(0);
-    assert_eq!(project.json("guarantees")["clients"][0]["policy"], "unproved");
 }
 
 #[test]

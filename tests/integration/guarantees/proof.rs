@@ -12,20 +12,11 @@ fn status(config: &str, files: &[(&str, &str)]) -> i32 {
 
 #[test]
 fn requirements_reach_below_a_nested_configuration() {
-    for (root, nested, expected) in [
-        ("", "preset = '2026.3'", 1),
-        ("", "extends = '../ackward.toml'", 1),
-        ("", "root = true", 0),
-        ("preset = '2026.3'\n", "", 0),
-    ] {
-        let root = format!("{root}{REQUIRE}paths = ['./pay/**']\n");
+    for (nested, expected) in [("", 1), ("extends = '../ackward.toml'", 1), ("root = true", 0)] {
+        let root = format!("{REQUIRE}paths = ['./pay/**']\n");
         let files =
             [("ackward.toml", &*root), ("pay/ackward.toml", nested), ("pay/producer.properties", OFF)];
-        assert_eq!(
-            findings(&Project::repository(&files), "pay", "requirement").len(),
-            expected,
-            "{root}{nested}"
-        );
+        assert_eq!(findings(&Project::repository(&files), "pay", "requirement").len(), expected, "{nested}");
     }
 }
 
@@ -59,7 +50,6 @@ fn a_default_of_a_guessed_release_proves_nothing() {
         ("", "enable.idempotence=true", 0),
         ("", "transactional.id=pay", 0),
         ("client = '3.9.1'", "", 0),
-        ("preset = '2026.3'", "", 0),
     ] {
         let config = format!("{config}\n[[require]]\nguarantees = ['acks-all', 'idempotent', 'ordered']\n");
         assert_eq!(
@@ -75,7 +65,6 @@ fn an_unproved_requirement_fails_unless_its_own_severity_is_set() {
     for (config, expected) in [
         ("fail-on = 'error'", 1),
         ("fail-on = 'error'\nseverity = { requirement-not-proved = 'warning' }", 0),
-        ("fail-on = 'error'\npreset = '2026.3'", 0),
         ("fail-on = 'never'", 0),
     ] {
         let files = [("producer.properties", "bootstrap.servers=k:1\nacks=${ACKS}\n")];

@@ -176,9 +176,6 @@ fn an_empty_selection_fails_a_run_over_the_whole_project() {
         let statuses = ["--fail-on error", "pay", "pay/pom.xml", "--exclude pay"]
             .map(|flags| project.run_line(flags).status);
         assert_eq!(statuses, [1, 0, 0, 0], "{selection}");
-        project.write("ackward.toml", format!("preset = '2026.3'\n{REQUIRE}{selection}"));
-        let run = project.run_line("check");
-        assert!(run.status == 0 && run.err.contains("ackward.toml:"), "{}", run.err);
     }
     let run = project("[[override]]\npaths = ['pay/**', 'old/**']", &files).run_line("check");
     assert_eq!((run.status, run.err.matches("matches no file").count()), (0, 1));

@@ -36,10 +36,10 @@ fn implicit_defaults_can_fail_a_requirement() {
 }
 
 #[test]
-fn requirements_apply_with_any_preset_or_selection_and_are_inherited() {
+fn requirements_apply_with_any_selection_and_are_inherited() {
     for (config, flags) in [
-        ("preset = \"2026.1\"", "--require idempotent"),
-        ("preset = \"2026.2\"\nextends = \"base.toml\"", ""),
+        ("", "--require idempotent"),
+        ("extends = \"base.toml\"", ""),
         ("extends = \"base.toml\"", "--select duplicate-key"),
     ] {
         let files = [("ackward.toml", config), ("base.toml", REQUIRE), ("producer.properties", PRODUCER)];
@@ -173,7 +173,8 @@ fn fail_on_unchecked_reports_gaps_that_can_be_ignored_or_baselined() {
         project.json("check --fail-on-unchecked")["not_checked"],
         project.json("check")["not_checked"]
     );
-    let config = "preset = \"2026.2\"\nfail-on-unchecked = true\n[[override]]\npaths = [\"templates/\"]\nignore = [\"not-checked\"]\n";
+    let config =
+        "fail-on-unchecked = true\n[[override]]\npaths = [\"templates/\"]\nignore = [\"not-checked\"]\n";
     project.write("ackward.toml", config);
     assert_eq!(findings(&project, "", "not-checked"), ["error not-checked A.java:7"]);
     project.run_line("check --write-baseline");

@@ -28,7 +28,7 @@ fn unread_count(project: &Project) -> usize {
 }
 
 #[test]
-fn wrapped_producers_are_unread_from_preset_2026_4() {
+fn wrapped_producers_are_unread() {
     for file in CLIENTS {
         let project = Project::with(&[file]);
         assert_eq!(unread_count(&project), 1, "{file:?}");
@@ -37,8 +37,6 @@ fn wrapped_producers_are_unread_from_preset_2026_4() {
             1,
             "{file:?}"
         );
-        project.write("ackward.toml", "preset = \"2026.3\"\n");
-        assert_eq!(unread_count(&project), 0, "{file:?}");
     }
 }
 
@@ -67,9 +65,6 @@ fn a_topology_that_a_library_starts_is_unread() {
             project.write(file, settings);
         }
         assert_eq!(unread_count(&project), expected, "{code}{file}");
-
-        project.write("ackward.toml", "preset = '2026.3'\n");
-        assert_eq!(unread_count(&project), 0, "{code}{file}");
     }
 }
 
@@ -121,25 +116,22 @@ fn an_unread_library_may_replace_the_factory_of_spring_boot() {
 
 #[test]
 fn a_weak_value_that_leads_to_no_known_client_meets_no_requirement() {
-    for (acks, preset, guarantee, expected) in [
-        ("1", "2026.4", "idempotent", 1),
-        ("1", "2026.3", "idempotent", 0),
-        ("1", "2026.4", "read-committed", 0),
-        ("all", "2026.4", "idempotent", 0),
-    ] {
+    for (acks, guarantee, expected) in
+        [("1", "idempotent", 1), ("1", "read-committed", 0), ("all", "idempotent", 0)]
+    {
         let code = format!(
             "import com.example.Journal\nimport org.apache.kafka.clients.producer.ProducerConfig\n\
              class Setup(val journal: Journal = Journal(mapOf(ProducerConfig.ACKS_CONFIG to \"{acks}\")))\n"
         );
         let project = Project::with(&[
-            ("ackward.toml", &format!("client = '3.9.1'\npreset = '{preset}'\n")),
+            ("ackward.toml", "client = '3.9.1'\n"),
             ("producer.properties", "bootstrap.servers=k:1\nacks=all\nenable.idempotence=true\n"),
             ("consumer.properties", "bootstrap.servers=k:1\ngroup.id=g\nisolation.level=read_committed\n"),
             ("Setup.kt", &code),
         ]);
 
         let found = super::findings(&project, &format!("--require {guarantee}"), "requirement-not-proved");
-        assert_eq!(found.len(), expected, "{acks} {preset} {guarantee}: {found:?}");
+        assert_eq!(found.len(), expected, "{acks} {guarantee}: {found:?}");
     }
 }
 
@@ -161,13 +153,9 @@ class Orders { Object source = KafkaSource.builder().setBootstrapServers("k:9092
     let table = r#"return " WITH ('connector' = 'kafka', 'topic' = '" + topic + "',"
         + " 'properties.bootstrap.servers' = 'k:9092')";"#;
 
-    for (statement, preset, status) in [
-        (table, "2026.4", 1),
-        (table, "2026.3", 0),
-        (r#"return other.set("bootstrap.servers", topic);"#, "2026.4", 0),
-    ] {
+    for (statement, status) in [(table, 1), (r#"return other.set("bootstrap.servers", topic);"#, 0)] {
         let project = Project::repository(&[
-            ("ackward.toml", &format!("client = '3.9.1'\npreset = '{preset}'\n")),
+            ("ackward.toml", "client = '3.9.1'\n"),
             ("pom.xml", "<project/>"),
             ("src/main/java/Orders.java", source),
             (

@@ -230,15 +230,13 @@ fn a_requirement_accepts_the_written_answer_only_if_it_says_so() {
 
 #[test]
 fn below_an_outside_source_a_written_no_is_not_met_and_a_default_is_not_proved() {
-    for (line, preset, rule) in [
-        ("isolation-level=read_uncommitted", "2026.5", "requirement-not-met"),
-        ("isolation-level=read_uncommitted", "2026.4", "requirement-not-proved"),
-        ("group-id=a", "2026.5", "requirement-not-proved"),
+    for (line, rule) in [
+        ("isolation-level=read_uncommitted", "requirement-not-met"),
+        ("group-id=a", "requirement-not-proved"),
     ] {
         let project = spring_service("3.5.6", &format!("{VAULT}spring.kafka.consumer.{line}\n"), "");
-        project.write("ackward.toml", format!("preset = \"{preset}\"\n"));
         let found = super::findings(&project, "--require read-committed", "requirement-");
-        assert!(found.len() == 1 && found[0].contains(rule), "{line} {preset}: {found:?}");
+        assert!(found.len() == 1 && found[0].contains(rule), "{line}: {found:?}");
     }
 }
 

@@ -69,15 +69,11 @@ fn a_client_that_did_not_start_loses_nothing() {
 }
 
 #[test]
-fn doubt_is_a_notice_that_older_presets_turn_into_a_finding() {
+fn doubt_is_a_notice_in_both_directions() {
     let [known, unknown] =
         ["", "Library.adjust(p);"].map(|call| java(&format!("p.put(\"acks\", \"all\");\n{call}")));
     assert_eq!(edit("A.java", &known, &unknown), "guarantee-in-doubt");
     assert_eq!(edit("A.java", &unknown, &known), "guarantee-in-doubt");
-    let old = ("ackward.toml", "preset = '2026.5'\nclient = '3.9.1'\n");
-    assert!(
-        outcome(&[old, ("A.java", &known)], &[("A.java", &unknown)]).starts_with("guarantee-lost A.java")
-    );
 }
 
 #[test]

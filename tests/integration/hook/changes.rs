@@ -24,7 +24,7 @@ fn lost_guarantees(project: &Project, flags: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_newest_preset_reports_a_lost_guarantee_at_the_changed_line() {
+fn a_lost_guarantee_is_reported_at_the_changed_line() {
     let project = project_with_changes(
         &[("application.yml", &application_yml("all", &[]))],
         &[("application.yml", &application_yml("0", &[]))],
@@ -35,8 +35,6 @@ fn the_newest_preset_reports_a_lost_guarantee_at_the_changed_line() {
     );
     let markdown = project.run_line("check --diff-base HEAD --client 2.7.2 --format markdown").out;
     assert_eq!(markdown.matches("`acks-all`").count(), 1, "{markdown}");
-    project.write("ackward.toml", "preset = \"2026.2\"");
-    assert!(lost_guarantees(&project, "--client 2.7.2").is_empty());
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Doubt blocks only if settings files cause it, and text shows it only if a line changed.
 
-use super::{CLIENT, HOOK, edit, java, outcome, staged};
+use super::{CLIENT, HOOK, edit, java, staged};
 
 const STRONG: &str = "p.put(\"acks\", \"all\");";
 const LIBRARY: &str = "com.acme.Defaults.apply(p);";
@@ -9,8 +9,6 @@ const LIBRARY: &str = "com.acme.Defaults.apply(p);";
 fn a_removed_line_is_a_notice_if_code_may_supply_its_value() {
     let [before, after] = [STRONG, LIBRARY].map(java);
     assert_eq!(edit("A.java", &before, &after), "guarantee-in-doubt");
-    let pinned = ("ackward.toml", "client = '3.9.1'\npreset = '2027.1'\n");
-    assert!(outcome(&[pinned, ("A.java", &before)], &[("A.java", &after)]).starts_with("guarantee-lost"));
     let without_group = "bootstrap.servers=k:9092\nmax.poll.records=5\n";
     let manual = format!("{without_group}enable.auto.commit=false\n");
     assert!(edit("consumer.properties", &manual, without_group).starts_with("guarantee-lost"));

@@ -81,15 +81,10 @@ fn channel(name: &str, acks: &str) -> String {
 }
 
 #[test]
-fn unknown_to_no_is_a_loss_from_preset_2026_4() {
+fn unknown_to_no_is_a_loss() {
     let before = deployment("other", "SPRING_KAFKA_CONSUMER_GROUP_ID", "g");
     let after = deployment("other", ISOLATION, "read_uncommitted");
     assert_blocks(&[("d.yaml", &before)], &[("d.yaml", &after)], &["may have lost `read-committed`"]);
-    assert_blocks(
-        &[("d.yaml", &before), ("ackward.toml", "preset = \"2026.3\"")],
-        &[("d.yaml", &after)],
-        &[],
-    );
 }
 
 #[test]

@@ -44,7 +44,6 @@ fn a_weaker_policy_is_a_notice_and_a_stricter_one_is_not() {
         ("", "fail-on = 'error'", "`fail-on` is `error` instead of `warning`"),
         ("", "[[override]]\npaths = ['pay/**']\nfail-on = 'never'", "`fail-on` is `never`"),
         ("", "exclude = ['pay/']", "excluding `pay/`"),
-        ("", "preset = '2026.2'", "the preset is 2026.2"),
         ("fail-on-unchecked = true", "", "`fail-on-unchecked` is no longer set"),
     ] {
         let project = committed(strict);

@@ -82,8 +82,6 @@ fn a_new_weak_value_counts_only_where_it_may_reach_production() {
             "{directory}"
         );
     }
-    let frozen = ("ackward.toml", "client = '3.9.1'\npreset = '2026.1'\n");
-    assert_eq!(outcome(&[frozen], &[("consumer.properties", weak)]), NOTICE);
 }
 
 #[test]

@@ -49,21 +49,13 @@ fn a_new_outside_source_is_a_notice_that_quiet_keeps() {
         run.err
     );
     project.run_line(&format!("{HOOK} --require idempotent")).assert_status(1);
-    assert!(!losses(&project, &[("ackward.toml", "preset = \"2026.4\"\n")]).is_empty());
 }
 
 #[test]
-fn a_loss_below_an_outside_source_counts_from_preset_2026_4() {
-    for (preset, count) in [("2026.3", 0), ("2026.4", 1), ("2026.5", 1)] {
-        let project =
-            service(&format!("{STRONG}{VAULT}"), &[("ackward.toml", &format!("preset = \"{preset}\"\n"))]);
-        let weak = format!("{}{VAULT}", STRONG.replace("read_committed", "read_uncommitted"));
-        assert_eq!(
-            losses(&project, &[(PROPERTIES, &weak)]),
-            vec![format!("{PROPERTIES}:2"); count],
-            "{preset}"
-        );
-    }
+fn a_loss_below_an_outside_source_counts() {
+    let project = service(&format!("{STRONG}{VAULT}"), &[]);
+    let weak = format!("{}{VAULT}", STRONG.replace("read_committed", "read_uncommitted"));
+    assert_eq!(losses(&project, &[(PROPERTIES, &weak)]), [format!("{PROPERTIES}:2")]);
 }
 
 #[test]

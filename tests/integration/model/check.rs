@@ -142,6 +142,4 @@ fn producer_and_consumer_are_paired_only_if_they_share_brokers_and_are_unique() 
     assert_eq!(counts(), [1; 4]);
     project.write("d.properties", consumer("a:9092,b:9092"));
     assert_eq!(counts(), [0; 4]);
-    project.write("ackward.toml", "preset = '2026.1'\n");
-    assert_eq!(counts(), [0, 0, 0, 1]);
 }

@@ -179,11 +179,9 @@ fn a_requirement_names_the_key_with_its_prefix() {
 }
 
 #[test]
-fn a_frozen_preset_reads_one_prefix() {
+fn a_weak_value_fails_a_file_with_two_prefixes() {
     let project = project(FILE, "a.bootstrap.servers=k:1\na.acks=1\nb.bootstrap.servers=k:1\nb.acks=1\n");
     project.run_line("check").assert_status(1);
-    project.write("ackward.toml", "preset = '2026.6'\n");
-    project.run_line("check").assert_status(0);
 }
 
 #[test]

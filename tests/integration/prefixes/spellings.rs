@@ -92,24 +92,21 @@ fn each_check_fires_in_each_spelling_and_its_help_ends_it() {
 }
 
 #[test]
-fn a_key_that_the_application_may_set_is_an_info_from_its_preset() {
+fn a_key_that_the_application_may_set_is_an_info() {
     for (name, text) in [
         ("application.properties", "@group-id=a\n@isolation.level=read_committed\n@auto-commit=false\n"),
         ("kafka.properties", "@group-id=a\n@isolation-level=READ_COMMITTED\n"),
         ("kafka.properties", "@bootstrap.servers=k:9092\n@isolation.level=read_committed\n"),
     ] {
-        for (preset, expected) in [("2027.2", &["info"][..]), ("2027.1", &[])] {
-            let config = format!("client = '3.9.1'\npreset = '{preset}'");
-            let report = Project::with(&[
-                ("ackward.toml", &config),
-                (name, &text.replace('@', "shop.kafka.consumer.")),
-            ])
-            .json("check");
-            let found: Vec<_> = findings_in(&report, name, READ_COMMITTED)
-                .iter()
-                .map(|one| one["severity"].as_str().unwrap())
-                .collect();
-            assert_eq!(found, expected, "{preset}: {text}");
-        }
+        let report = Project::with(&[
+            ("ackward.toml", "client = '3.9.1'"),
+            (name, &text.replace('@', "shop.kafka.consumer.")),
+        ])
+        .json("check");
+        let found: Vec<_> = findings_in(&report, name, READ_COMMITTED)
+            .iter()
+            .map(|one| one["severity"].as_str().unwrap())
+            .collect();
+        assert_eq!(found, ["info"], "{text}");
     }
 }

@@ -74,25 +74,20 @@ fn only_a_prefix_that_looks_like_a_client_is_a_gap() {
     let split = "kafka.common.bootstrap.servers=k:9092\nkafka.a.consumer.enable.auto.commit=false";
     let plain = "bootstrap.servers=k:9092\nenable.auto.commit=false";
     let others = "b.consumer.max.poll.records=1\nc.consumer.max.poll.records=1";
-    for (client, lines, preset, gaps) in [
-        (split, others, "2027.2", 1),
-        (split, others, "2027.1", 1),
-        (plain, others, "2027.2", 1),
-        (plain, others, "2027.1", 0),
-        (split, "ldap.admin.group.id=42\nexport.batch.size=500\nb.consumer.threads=2", "2027.2", 0),
-        (split, "kafka.b.group.id=b", "2027.2", 1),
-        (split, "pay.bootstrap-servers=k:9092\npay.group-id=b", "2027.2", 1),
-        (split, "pay.group.id=b\npay.auto.offset.reset=earliest", "2027.2", 1),
-        (plain, "kafka.group.id=a", "2027.2", 0),
-        (plain, "group.id=a\nkafka.group.id=b", "2027.2", 1),
-        (plain, "group.consumer.session.timeout.ms=45000", "2027.2", 0),
+    for (client, lines, gaps) in [
+        (split, others, 1),
+        (plain, others, 1),
+        (split, "ldap.admin.group.id=42\nexport.batch.size=500\nb.consumer.threads=2", 0),
+        (split, "kafka.b.group.id=b", 1),
+        (split, "pay.bootstrap-servers=k:9092\npay.group-id=b", 1),
+        (split, "pay.group.id=b\npay.auto.offset.reset=earliest", 1),
+        (plain, "kafka.group.id=a", 0),
+        (plain, "group.id=a\nkafka.group.id=b", 1),
+        (plain, "group.consumer.session.timeout.ms=45000", 0),
     ] {
-        let project = Project::with(&[
-            ("ackward.toml", &format!("preset = '{preset}'")),
-            ("ferry.properties", &format!("{client}\n{lines}\n")),
-        ]);
+        let project = Project::with(&[("ferry.properties", &format!("{client}\n{lines}\n"))]);
         let run = project.run_line("check --fail-on-unchecked --format concise");
-        assert_eq!(run.out.matches("[not-checked]").count(), gaps, "{preset}: {lines}\n{}", run.out);
+        assert_eq!(run.out.matches("[not-checked]").count(), gaps, "{lines}\n{}", run.out);
     }
 }
 

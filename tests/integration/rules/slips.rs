@@ -91,12 +91,10 @@ fn every_slip_in_every_key_is_reported() {
 }
 
 #[test]
-fn an_older_preset_keeps_its_findings() {
+fn a_streams_key_without_its_unit_is_misspelt() {
     let project = Project::with(&[(
         "streams.properties",
         "application.id=a\ncommit.interval=5000\nbootstrap.servers=k:9092\n",
     )]);
     assert_eq!(project.run_line("check --format json").findings(), ["misspelt-key:2"]);
-    project.write("ackward.toml", "preset = '2026.5'\n");
-    assert!(project.run_line("check --format json").findings().is_empty());
 }

@@ -12,12 +12,6 @@ fn hidden_directories_and_tracked_files_are_read() {
     run_git(&project, &["init", "-q"]);
     run_git(&project, &["add", "-f", files[2]]);
     assert_eq!(field_values(&check(&project, &[]), "findings", "path"), [files[0], files[2]]);
-
-    project.write("ackward.toml", b"preset = \"2026.1\"\n");
-    project.write("visible.properties", INVALID.as_bytes());
-    let run = check(&project, &[]);
-    assert_eq!(field_values(&run, "findings", "path"), ["visible.properties"]);
-    assert_eq!(field_values(&run, "not_checked", "path"), [files[0], files[2]]);
 }
 
 #[test]
@@ -101,27 +95,6 @@ fn an_invalid_line_in_gradle_properties_does_not_hide_the_release() {
         ("producer.properties", INVALID),
     ]);
     assert_eq!(project.run(&["--format", "json"]).json()["files"][0]["clients"][0], "3.6.1");
-}
-
-#[test]
-fn preset_2026_1_lists_newer_input_kinds_as_not_checked() {
-    let forms = "appsettings camel curl flat-yaml flink-sql go helm hocon kotlin librdkafka-ini log micronaut \
-        python scala source-code";
-    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/secrets");
-    let (project, mut names) = (Project::with(&[("ackward.toml", "preset = \"2026.1\"\n")]), Vec::new());
-    for form in forms.split(' ') {
-        for file in root.join(form).read_dir().unwrap().map(Result::unwrap) {
-            let name = format!("{form}/{}", file.file_name().display());
-            project.write(&name, std::fs::read(file.path()).unwrap());
-            names.push(name);
-        }
-    }
-    let run = check(&project, &names.iter().map(String::as_str).chain(["-v"]).collect::<Vec<_>>());
-    assert_eq!(run.status, 0, "{}", run.out);
-    let listed = field_values(&run, "not_checked", "path");
-    names.retain(|name| !listed.contains(name));
-    assert!(names.is_empty(), "not listed: {names:?}");
-    assert!(run.err.contains("2026.2"), "{}", run.err);
 }
 
 #[test]

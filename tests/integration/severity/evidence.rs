@@ -1,5 +1,4 @@
-//! Tests that severities and fixes are limited by the evidence that settings reach a client, under every
-//! preset.
+//! Tests that severities and fixes are limited by the evidence that settings reach a client.
 
 use crate::project::Project;
 
@@ -32,19 +31,16 @@ fn severity_depends_on_the_evidence_level() {
         ["error observed idempotence-without-acks-all fix", "error observed value-not-accepted fix"];
     let inferred = ["warning inferred idempotence-without-acks-all", "info inferred value-not-accepted"];
     let test = ["info test idempotence-without-acks-all", "info test value-not-accepted"];
-    for preset in ["2026.1", "2026.2", "2026.3", "2026.4", "2026.5"] {
-        let config = format!("preset = \"{preset}\"\nclient = \"3.9.1\"\n");
-        for (path, prefix, flags, expected) in [
-            ("producer.properties", "", "", observed),
-            ("deploy/test/producer.properties", "", "", observed),
-            ("app.properties", "shop.kafka.", "", inferred),
-            ("app.properties", "shop.kafka.", "--role producer", observed),
-            ("src/test/resources/producer.properties", "", "", test),
-            ("tests/producer.properties", "", "--role producer", test),
-        ] {
-            let files = [("ackward.toml", &*config), (path, &settings(prefix))];
-            assert_eq!(findings(&files, flags), expected, "{path} {flags} under {preset}");
-        }
+    for (path, prefix, flags, expected) in [
+        ("producer.properties", "", "", observed),
+        ("deploy/test/producer.properties", "", "", observed),
+        ("app.properties", "shop.kafka.", "", inferred),
+        ("app.properties", "shop.kafka.", "--role producer", observed),
+        ("src/test/resources/producer.properties", "", "", test),
+        ("tests/producer.properties", "", "--role producer", test),
+    ] {
+        let files = [("ackward.toml", "client = '3.9.1'"), (path, &settings(prefix))];
+        assert_eq!(findings(&files, flags), expected, "{path} {flags}");
     }
 }
 

@@ -42,13 +42,6 @@ fn a_guessed_release_gives_a_warning_only_if_every_likely_release_has_a_problem(
 }
 
 #[test]
-fn the_first_preset_still_warns_about_a_failure_on_the_guessed_release() {
-    let project = project_with_settings("key.converter=a.B\nplugin.path=");
-    project.write("ackward.toml", b"preset = '2026.1'");
-    assert_reports(&project, &[], "warning framework-value-refused");
-}
-
-#[test]
 fn scala_client_config_fails_only_if_the_release_is_known() {
     let project =
         Project::with(&[("producer.properties", "metadata.broker.list=a:9092\nproducer.type=sync\n")]);

@@ -26,10 +26,6 @@ fn grade(project: &Project, path: &str, rule: &str) -> String {
     })
 }
 
-fn pin_old_preset(project: &Project) {
-    project.write("ackward.toml", format!("{CLIENT}preset = '2027.2'"));
-}
-
 fn consumer_code(input: &str, statement: &str) -> String {
     format!(
         "import java.util.Properties;\nimport org.apache.kafka.clients.consumer.*;\n\
@@ -51,8 +47,6 @@ fn code_that_only_writes_the_weak_default_confirms_the_warning() {
         let code = consumer_code("new java.io.FileReader(args[0])", statement);
         let project = module("isolation.level=read_committed", ("app/src/main/java/Main.java", &code));
         assert_eq!(grade(&project, ".", rule), expected, "{statement}");
-        pin_old_preset(&project);
-        assert_eq!(grade(&project, ".", rule), "info");
     }
 }
 
@@ -122,8 +116,6 @@ fn a_login_from_a_jaas_file_or_kerberos_is_an_info() {
     ] {
         let project = module(&format!("security.protocol=SASL_SSL\n{line}"), (path, text));
         assert_eq!(grade(&project, FILE, "jaas-config-missing"), expected, "{line}, {path}: {text}");
-        pin_old_preset(&project);
-        assert_eq!(grade(&project, FILE, "jaas-config-missing"), "warning");
     }
 }
 
@@ -146,14 +138,10 @@ fn only_the_reviewed_leftovers_are_infos() {
             );
         }
     }
-    let infos = || {
-        let report = project.json("--role producer --select old-client-name,librdkafka-name");
-        let infos = report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] == "info");
-        infos.map(|one| one["path"].as_str().unwrap().replace(".properties", "\n")).collect::<String>()
-    };
-    assert_generated("tests/integration/snapshots/harmless-leftovers.txt", &infos());
-    pin_old_preset(&project);
-    assert_eq!(infos(), "");
+    let report = project.json("--role producer --select old-client-name,librdkafka-name");
+    let infos = report["findings"].as_array().unwrap().iter().filter(|one| one["severity"] == "info");
+    let names: String = infos.map(|one| one["path"].as_str().unwrap().replace(".properties", "\n")).collect();
+    assert_generated("tests/integration/snapshots/harmless-leftovers.txt", &names);
 }
 
 #[test]
@@ -253,14 +241,12 @@ fn a_registry_that_is_missing_only_without_a_profile_is_an_info() {
 fn an_ignored_line_that_asks_for_the_default_is_an_info() {
     let streams = "bootstrap.servers=k:9092\napplication.id=a\n";
     let spring = "spring.kafka.consumer.group-id=g\nspring.kafka.consumer.";
-    let old_preset = "client = '3.9.1'\npreset = '2027.2'";
 
     for (settings, name, start, line, status) in [
         (CLIENT, "consumer", CONSUMER, "max.poll.record=500", 0),
         (CLIENT, "consumer", CONSUMER, "max.poll.record=50", 1),
         (CLIENT, "consumer", CONSUMER, "max.poll.record=500\nmax.poll.records=50", 1),
         (CLIENT, "consumer", CONSUMER, "enable.auto.comit=true", 1),
-        (old_preset, "consumer", CONSUMER, "max.poll.record=500", 1),
         ("", "consumer", CONSUMER, "max.poll.record=500", 1),
         ("", "consumer", CONSUMER, "fetch.max.waits.ms=500", 0),
         (CLIENT, "streams", streams, "max.poll.record=1000", 0),

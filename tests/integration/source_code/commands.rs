@@ -98,14 +98,6 @@ fn upgrade_and_diff_read_source_code() {
 }
 
 #[test]
-fn preset_2026_1_does_not_read_source_code() {
-    let project = sender_project(WEAK);
-    assert!(!reported_rules(&project, "").is_empty());
-    project.write("ackward.toml", "preset = \"2026.1\"\n");
-    assert!(reported_rules(&project, "").is_empty());
-}
-
-#[test]
 fn effective_agrees_with_check_that_a_client_without_serializers_fails() {
     let code = r#"var p = new Properties(); p.put("bootstrap.servers", "b:9092"); new KafkaProducer<>(p);"#;
     let effective = Project::with(&[("Sender.java", code)]).json("effective --client 3.9.1");

@@ -83,10 +83,7 @@ fn the_loop_must_use_the_consumer_that_has_auto_commit() {
     }
     let class = "class Worker:\n  def __init__(self):\n    self.c = CREATE\n  def run(self):\n    while True:\n      \
                  for m in self.c.consume(9):\n        self.store(m)\n      self.c.commit()\n";
-    let project = python(class);
-    assert!(reports_loss(&project));
-    project.write("ackward.toml", "preset = \"2026.4\"\n");
-    assert!(!reports_loss(&project));
+    assert!(reports_loss(&python(class)));
 }
 
 #[test]

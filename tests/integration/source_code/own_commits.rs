@@ -17,12 +17,11 @@ fn severities(files: &[(&str, &str)]) -> String {
 const IMPORTS: &str = "package shop;\nimport java.util.Map;\nimport org.apache.kafka.clients.consumer.*;\n";
 const LOOP: &str = "void run() { while (!stopped) { store(consumer.poll(WAIT)); STEP } }";
 
-fn java(settings: &[&str], members: &str, preset: &str) -> String {
+fn java(settings: &[&str], members: &str) -> String {
     let methods: Vec<_> = (0..).zip(settings).map(|(index, more)| {
         format!(r#"static Consumer<K, V> open{index}() {{ return new KafkaConsumer<>(Map.of("bootstrap.servers", "k:9092", "group.id", "g"{more}), k, v); }}"#)
     }).collect();
     severities(&[
-        ("ackward.toml", &format!("preset = '{preset}'\n")),
         (
             "src/main/java/shop/Clients.java",
             &format!("{IMPORTS}class Clients {{\n{}\n}}", methods.join("\n")),
@@ -45,12 +44,11 @@ fn all_consumers_of_the_module_must_commit_automatically() {
         (&["", r#", "enable.auto.commit", Flags.read()"#], ""),
         (&["", ", Flags.key(), false"], ""),
     ] {
-        assert_eq!(java(settings, &members, "2026.6"), expected, "{settings:?}");
+        assert_eq!(java(settings, &members), expected, "{settings:?}");
     }
-    assert_eq!(java(&[""], &members, "2026.5"), "");
     for other in ["@KafkaListener void on(String text) {}", "void start() { consumer = Platform.connect(); }"]
     {
-        assert_eq!(java(&[""], &format!("{members} {other}"), "2026.6"), "", "{other}");
+        assert_eq!(java(&[""], &format!("{members} {other}")), "", "{other}");
     }
 }
 
@@ -75,9 +73,9 @@ fn only_a_regular_commit_counts() {
         ("", "void rewind() { consumer.seek(partition, 0); COMMIT }", ""),
     ] {
         let members = (LOOP.replace("STEP", step) + other).replace("COMMIT", "consumer.commitSync();");
-        assert_eq!(java(&[""], &members, "2026.6"), expected, "{members}");
+        assert_eq!(java(&[""], &members), expected, "{members}");
     }
-    assert_eq!(java(&[""], "void set() { consumer.commitSync(offsets); }", "2026.6"), "", "it never polls");
+    assert_eq!(java(&[""], "void set() { consumer.commitSync(offsets); }"), "", "it never polls");
 }
 
 #[test]
@@ -158,5 +156,5 @@ fn a_helper_commits_regularly_but_a_listener_for_the_shutdown_does_not() {
     let code = "from confluent_kafka import Consumer\nc = Consumer({'group.id': 'g'})\ndef confirm(consumer):\n  consumer.commit()\nwhile True:\n  store(c.poll(1))\n  confirm(c)\n";
     assert_eq!(severities(&[("worker.py", code)]), "warning");
     let listener = "@EventListener(ContextClosedEvent.class) void save() { consumer.commitSync(); }";
-    assert_eq!(java(&[""], &(LOOP.replace("STEP", "") + listener), "2026.6"), "");
+    assert_eq!(java(&[""], &(LOOP.replace("STEP", "") + listener)), "");
 }

@@ -453,7 +453,5 @@ fn both_commands_use_the_deployed_broker_without_a_saved_window() {
             );
             assert_eq!(check.out.contains("ops/server.properties:2"), is_rejected, "{}", check.out);
         }
-        project.write("ackward.toml", "preset = '2026.5'");
-        project.run_line("a").assert_status(0);
     }
 }

@@ -54,14 +54,9 @@ fn the_default_limits_of_the_broker_apply_to_every_library() {
     }
     for (rule, files) in cases {
         assert_eq!(files.len(), ackward::rule::rule(rule).unwrap().releases().families().count(), "{rule}");
-        for ((name, text), preset) in files.iter().flat_map(|file| [(file, "2027.1"), (file, "2026.6")]) {
-            let project = Project::with(&[(name, text), ("ackward.toml", &format!("preset = '{preset}'"))]);
-            let out = project.run_line("--format concise").completed().out;
-            assert_eq!(
-                out.contains(rule),
-                preset == "2027.1" || name.ends_with("properties"),
-                "{rule}, {preset}: {text}\n{out}"
-            );
+        for (name, text) in &files {
+            let out = Project::with(&[(name, text)]).run_line("--format concise").completed().out;
+            assert!(out.contains(rule), "{rule}: {text}\n{out}");
         }
     }
 }

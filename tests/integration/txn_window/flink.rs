@@ -138,8 +138,6 @@ fn a_pyflink_sink_is_listed_as_unread() {
     let project = Project::repository(&[("job.py", source)]);
     assert_eq!(project.json("txn-window .")["undecided"], json!(["job.py:3"]));
     project.run_line("check --fail-on-unchecked").assert_status(1);
-    project.write("ackward.toml", "preset = \"2026.3\"\n");
-    project.run_line("check --fail-on-unchecked").assert_status(0);
 }
 
 #[test]

@@ -18,9 +18,7 @@ fn check_with_complete_inputs_fails_without_a_transactional_client() {
 
 #[test]
 fn a_check_without_inputs_warns_and_honours_fail_on_unchecked() {
-    for (config, status) in
-        [("", 0), ("fail-on-unchecked = true\n", 2), ("fail-on-unchecked = true\npreset = \"2026.3\"\n", 0)]
-    {
+    for (config, status) in [("", 0), ("fail-on-unchecked = true\n", 2)] {
         let project = Project::repository(&[("producer.properties", PRODUCER), ("ackward.toml", config)]);
         for path in [".", "producer.properties"] {
             let run = run_in(&project, &format!("{path} --check"));

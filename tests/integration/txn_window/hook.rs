@@ -217,13 +217,10 @@ fn an_invalid_pipeline_exits_with_2() {
 }
 
 #[test]
-fn comments_baselines_and_presets_apply_to_the_finding() {
+fn comments_and_baselines_apply_to_the_finding() {
     let project = ledger(60_000);
     project.run_line("--write-baseline known.json").completed();
     project.run_line("--baseline known.json").assert_status(0);
-    project.write("ackward.toml", format!("preset = '2026.4'\n{LEDGER_PIPELINE}"));
-    project.run_line("check").assert_status(0);
-    project.run_line(&format!("--select {RULE}")).assert_status(1);
     let project = ledger(60_000);
     project.run_line("--add-suppressions=accepted").completed();
     assert_eq!(project.json("check --client 3.9.1")["findings"], serde_json::json!([]));

@@ -54,19 +54,10 @@ fn code_pairs_a_producer_with_the_consumer_whose_offsets_it_sends() {
 fn an_unknown_consumer_is_reported() {
     let project = Project::with(&[("Relay.java", &relay("out.sendOffsetsToTransaction(offsets, group);"))]);
     assert!(run_in(&project, &format!(". {LEDGER}")).out.contains("max.poll.interval.ms was not checked"));
-    for (preset, status) in [("2026.5", 0), ("2026.6", 1)] {
-        project.write(
-            "ackward.toml",
-            format!("preset = '{preset}'\n{}", LEDGER_PIPELINE.replace("producer.properties", "Relay.java")),
-        );
-        assert_eq!(
-            project
-                .run_line("--select not-checked,transaction-timeout-does-not-fit --fail-on-unchecked")
-                .status,
-            status,
-            "{preset}"
-        );
-    }
+    project.write("ackward.toml", LEDGER_PIPELINE.replace("producer.properties", "Relay.java"));
+    project
+        .run_line("--select not-checked,transaction-timeout-does-not-fit --fail-on-unchecked")
+        .assert_status(1);
 }
 
 #[test]

@@ -254,11 +254,7 @@ fn a_saved_window_remembers_the_limits() {
     let err = project.run_line(&format!("{COMMAND} --restart 180s producer.properties --save --fix")).err;
     assert!(err.split("now passes").nth(1).unwrap().contains("max.block.ms=210000"), "{err}");
     let (saved, rule) = (project.read("ackward.toml"), "pause-reaches-client-limit");
-    for (config, expected) in [
-        ("", (0, true)),
-        ("preset = '2027.2'", (0, false)),
-        (&format!("severity.{rule} = 'warning'"), (1, true)),
-    ] {
+    for (config, expected) in [("", (0, true)), (&format!("severity.{rule} = 'warning'"), (1, true))] {
         project.write("ackward.toml", format!("{config}\n{}", &saved[saved.find("[[pipeline]]").unwrap()..]));
         let run = project.run_line("-v");
         assert_eq!((run.status, run.out.contains(rule)), expected, "{config}");

@@ -10,22 +10,19 @@ const SPRING_PROFILES: &str = "spring.kafka.producer.transaction-id-prefix: tx-\
 #[test]
 fn every_way_to_name_the_file_finds_its_saved_inputs() {
     for (timeout, status) in [(60_000, 1), (450_000, 0)] {
-        for preset in ["", "preset = '2026.1'\n"] {
-            let project = ledger(timeout);
-            project.write("ackward.toml", format!("{preset}{LEDGER_PIPELINE}"));
-            for paths in [
-                "",
-                ".",
-                "producer.properties",
-                "./producer.properties --headroom 2 --restart 3m",
-                "--producer producer.properties",
-                "--config ackward.toml producer.properties",
-                "--pipeline ledger .",
-            ] {
-                let run = run_in(&project, &format!("{paths} --check"));
-                assert_eq!(run.status, status, "{paths}: {}{}", run.out, run.err);
-                assert!(run.out.contains("window: 222 s to 470 s"), "{paths}: {}", run.out);
-            }
+        let project = ledger(timeout);
+        for paths in [
+            "",
+            ".",
+            "producer.properties",
+            "./producer.properties --headroom 2 --restart 3m",
+            "--producer producer.properties",
+            "--config ackward.toml producer.properties",
+            "--pipeline ledger .",
+        ] {
+            let run = run_in(&project, &format!("{paths} --check"));
+            assert_eq!(run.status, status, "{paths}: {}{}", run.out, run.err);
+            assert!(run.out.contains("window: 222 s to 470 s"), "{paths}: {}", run.out);
         }
     }
     run_in(&ledger(60_000), "producer.properties --check --isolated").assert_status(0);
@@ -100,8 +97,6 @@ fn a_check_without_paths_names_the_clients_without_saved_inputs() {
     );
     run_in(&project, "--check --fail-on-unchecked").assert_status(2);
     run_in(&project, "--check --fail-on-unchecked --pipeline ledger").assert_status(0);
-    project.write("ackward.toml", format!("preset = '2026.4'\n{LEDGER_PIPELINE}"));
-    run_in(&project, "--check --fail-on-unchecked").assert_status(0);
     project.write("pay/ackward.toml", LEDGER_PIPELINE);
     assert_eq!(run_in(&project, "--check").status, 1, "a nested project's window counts");
 }
@@ -129,8 +124,6 @@ fn a_saved_value_never_hides_a_weaker_one_in_the_files() {
             run.out,
             run.err
         );
-        project.write("ackward.toml", format!("preset = '2026.4'\n{config}"));
-        assert_eq!(run_in(&project, "--check").status, 0, "{saved}: the released order");
     }
 }
 

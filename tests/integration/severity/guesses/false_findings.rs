@@ -1,6 +1,6 @@
 //! Lines that look like a mistake or a client, until the rest of their file or module is read.
 
-use super::{OLD_PRESET, pom, severities};
+use super::{pom, severities};
 use crate::project::Project;
 
 const CLIENTS: &str = "org.apache.kafka:kafka-clients:3.9.1";
@@ -31,18 +31,16 @@ fn replication_factor_is_for_streams_if_the_module_uses_it() {
 #[test]
 fn a_constant_counts_where_a_getter_receives_it() {
     let names = "class Names { static final String BATCH = \"max.poll.record\"; }";
-    for (user, expected, under_old_preset) in [
-        ("", "info", "warning"),
-        ("int n = file.getProperty(Names.BATCH);", "", ""),
-        ("int n = Settings.number(Names.BATCH);", "info", "info"),
-        ("void copy() { out.put(Names.BATCH, file.getProperty(Names.BATCH)); }", "warning", "warning"),
-        ("static final String BATCH = \"size\"; int n = file.getProperty(BATCH);", "info", "warning"),
+    for (user, expected) in [
+        ("", "info"),
+        ("int n = file.getProperty(Names.BATCH);", ""),
+        ("int n = Settings.number(Names.BATCH);", "info"),
+        ("void copy() { out.put(Names.BATCH, file.getProperty(Names.BATCH)); }", "warning"),
+        ("static final String BATCH = \"size\"; int n = file.getProperty(BATCH);", "info"),
     ] {
         let settings = "bootstrap.servers=k:9092\ngroup.id=g\nmax.poll.record=5\n";
         let project = module("consumer", settings, &[names, &format!("class User {{ {user} }}")]);
         assert_eq!(severities(&project, "misspelt-key").concat(), expected, "{user}");
-        project.write("ackward.toml", OLD_PRESET);
-        assert_eq!(severities(&project, "misspelt-key").concat(), under_old_preset, "{user}");
     }
 }
 

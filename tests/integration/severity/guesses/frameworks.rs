@@ -1,7 +1,7 @@
 //! A framework's default proves a guarantee only if the build decides it, and its properties count as read only if
 //! code reads them.
 
-use super::{OLD_PRESET, answers, coordinates, pom, severities};
+use super::{answers, coordinates, pom, severities};
 use crate::project::Project;
 
 const APPLICATION: &str = "src/main/resources/application.properties";
@@ -66,20 +66,18 @@ fn the_binders_default_is_that_of_the_published_jar() {
 fn a_binder_that_the_build_does_not_decide_proves_nothing() {
     let old_bom = import(&format!("{CLOUD}:spring-cloud-dependencies:2025.1.1"));
     let written = "spring.cloud.stream.kafka.binder.required-acks=all\n";
-    for (build, line, expected, under_old_preset) in [
-        (pom("", &[BINDER, NEW_CLIENT]), "", "unknown", "yes"),
-        (pom(&boot("4.0.7"), &[BINDER]), "", "unknown", "yes"),
-        (pom(&old_bom, &[&format!("{BINDER}:5.0.2"), NEW_CLIENT]), "", "unknown", "yes"),
-        (pom(&(boot("4.0.7") + &old_bom), &[BINDER]), "", "no", "no"),
-        (pom(&boot("3.5.7"), &[BINDER]), "", "no", "no"),
-        (pom("", &[BINDER, NEW_CLIENT]), written, "yes", "yes"),
+    for (build, line, expected) in [
+        (pom("", &[BINDER, NEW_CLIENT]), "", "unknown"),
+        (pom(&boot("4.0.7"), &[BINDER]), "", "unknown"),
+        (pom(&old_bom, &[&format!("{BINDER}:5.0.2"), NEW_CLIENT]), "", "unknown"),
+        (pom(&(boot("4.0.7") + &old_bom), &[BINDER]), "", "no"),
+        (pom(&boot("3.5.7"), &[BINDER]), "", "no"),
+        (pom("", &[BINDER, NEW_CLIENT]), written, "yes"),
     ] {
         let project = Project::repository(&[("pom.xml", &build), (APPLICATION, &format!("{BINDING}{line}"))]);
         assert_eq!(answers(&project, "idempotent"), [expected], "{build}");
         let gate = project.run_line("--require idempotent --format concise");
         assert!(expected != "unknown" || gate.out.contains("required-acks"), "{}", gate.out);
-        project.write("ackward.toml", OLD_PRESET);
-        assert_eq!(answers(&project, "idempotent"), [under_old_preset], "{build}");
     }
 }
 
@@ -186,9 +184,6 @@ fn only_camels_own_endpoints_account_for_its_component() {
         || project.json("")["not_checked"].as_array().unwrap().iter().any(|gap| gap["path"] == "pom.xml");
     assert!(has_gap());
     project.run_line("--require idempotent").assert_status(1);
-    project.write("ackward.toml", OLD_PRESET);
-    assert!(!has_gap());
-    project.write("ackward.toml", "");
     project.write("src/main/java/Routes.java", route("\"kafka:orders?brokers=k:9092\""));
     assert!(!has_gap());
 }

@@ -6,8 +6,6 @@ mod law;
 
 use crate::project::Project;
 
-const OLD_PRESET: &str = "preset = '2027.3'\n";
-
 /// Returns a POM with the `elements` and the dependencies `group:artifact` or `group:artifact:version`.
 fn pom(elements: &str, dependencies: &[&str]) -> String {
     let dependencies: String = dependencies
