@@ -82,6 +82,9 @@ const MOVED: &[(&str, &[&str])] = &[
     ),
 ];
 
+/// Rules that used to report one error, where they now report an error on some releases and a warning on others.
+const SPLIT: &[&str] = &[rule_id::BROKERS_WITHOUT_FEATURE, rule_id::STREAMS_CLASS_UNUSABLE];
+
 impl FormerId {
     /// Looks up a removed rule by id.
     pub(crate) fn find(id: &str) -> Option<&'static Self> {
@@ -106,4 +109,9 @@ pub(crate) fn current_and_former_ids(finding: &Finding) -> impl Iterator<Item = 
         .chain(removed)
         .chain(moved)
         .chain(was_reordering.then_some(rule_id::REORDERING_POSSIBLE))
+}
+
+/// Whether a baseline may have one entry for this finding and another at the same place.
+pub(crate) fn may_share_entry(finding: &Finding) -> bool {
+    SPLIT.contains(&finding.rule)
 }

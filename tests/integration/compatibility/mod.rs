@@ -61,6 +61,23 @@ fn a_baseline_of_another_version_covers_only_the_recorded_value() {
 }
 
 #[test]
+fn one_baseline_entry_covers_a_mistake_that_is_an_error_on_one_release_and_a_warning_on_another() {
+    let (key, class) = ("default.key.serde", "org.apache.kafka.common.serialization.StringSerializer");
+    let entry = json!({"path": "s.properties", "rule": "streams-class-unusable", "role": "streams", "keys": {key: class}});
+    let settings = format!("bootstrap.servers=a:9092,b:9092\napplication.id=a\n{key}={class}\n");
+    let project = Project::with(&[
+        ("ackward.toml", "client = '2.8.2,3.9.1'"),
+        ("s.properties", &settings),
+        (BASELINE, &json!({"version": 1, "findings": [entry]}).to_string()),
+    ]);
+    assert_eq!(failures(&project, &[]), ["s.properties streams-class-unusable"; 2]);
+    assert_eq!(failures(&project, &["--baseline", BASELINE]), [""; 0]);
+
+    project.write("s.properties", format!("{settings}default.value.serde={class}\n"));
+    assert_eq!(failures(&project, &["--baseline", BASELINE]), ["s.properties streams-class-unusable"; 2]);
+}
+
+#[test]
 fn removed_rule_id_matches_only_its_original_findings() {
     let project = Project::with(&[
         ("producer.properties", "acks=2"),

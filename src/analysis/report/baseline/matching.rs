@@ -10,8 +10,8 @@ use crate::{
     analysis::finding::{FileId, Finding},
     analysis::report::reach::AffectedClients,
     analysis::report::{Report, client_names::ClientNames, keys::short_digest},
-    analysis::rule::former_ids::current_and_former_ids,
-    base::source::Source,
+    analysis::rule::former_ids::{current_and_former_ids, may_share_entry},
+    base::{sort::group_by_key, source::Source},
     input::document::{Document, Entry},
 };
 
@@ -103,7 +103,22 @@ pub(super) fn match_findings(
             entries.into_iter().flatten().any(|index| try_decrement(rest[*index].1))
         });
     }
+
+    cover_split_findings(report, current_entries, &mut covered);
     covered
+}
+
+/// Covers a finding if the same mistake is covered with another severity, which it has on other releases.
+fn cover_split_findings(report: &Report, current_entries: &[Known], covered: &mut [bool]) {
+    let findings = report.findings.iter().enumerate().filter(|(_, finding)| may_share_entry(finding));
+    let mistakes = findings.map(|(index, finding)| ((&current_entries[index], finding.span), index));
+    for (_, indexes) in group_by_key(mistakes) {
+        if indexes.iter().any(|index| covered[*index]) {
+            for index in indexes {
+                covered[index] = true;
+            }
+        }
+    }
 }
 
 /// Returns the setting names under which a baseline entry is indexed. An entry without keys is indexed under
