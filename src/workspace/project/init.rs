@@ -1,6 +1,5 @@
-//! Generates an initial `ackward.toml` for a repository: its release, its preset, and where to read more.
+//! Generates an initial `ackward.toml` for a repository: its release, and where to read more.
 
-use super::preset::Preset;
 use crate::base::{source::escaped, version::Version};
 
 /// The configuration files and client release found in a repository.
@@ -26,11 +25,8 @@ pub(crate) fn text_with_client(summary: &RepositorySummary, client: Option<&str>
     format!(
         "# ackward configuration. `ackward schema config` and the manual's configuration.md describe all keys.\n\
          # To see the settings for a file: ackward check --show-settings FILE\n\n\
-         {}\n\n\
-         # The frozen set of rules. Upgrading ackward adds no rules to it.\n\
-         preset = \"{}\"\n",
-        release_lines(summary, client),
-        Preset::DEFAULT.name
+         {}\n",
+        release_lines(summary, client)
     )
 }
 
@@ -69,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn the_file_pins_the_preset_and_names_no_release_of_its_own() {
+    fn the_file_names_no_preset_and_no_release_of_its_own() {
         let line = "odd\nname/pom.xml:12: kafka.version is 3.9.1".to_owned();
         let built = RepositorySummary {
             client: Some(("3.9.1".into(), line.clone())),
@@ -80,7 +76,7 @@ mod tests {
         for summary in [built, unclear, RepositorySummary::default()] {
             let config = parse(&text(&summary));
             assert!(config.client.is_none());
-            assert_eq!(config.preset.unwrap().value, Preset::DEFAULT.name);
+            assert!(config.preset.is_none());
         }
     }
 
