@@ -37,8 +37,6 @@ jobs:
             echo "::error::the tag is $TAG and Cargo.toml says $version"
             exit 1
           fi
-      - name: Check that every preset is frozen
-        run: 'tests/harness/cargo-test --test integration presets:: -- --include-ignored'
 
   build:
     name: ${{ matrix.target }}

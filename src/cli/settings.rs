@@ -263,7 +263,6 @@ fn option_rows(applied: &FileSettings) -> Vec<[String; 3]> {
         let origin = select.first().map_or(SettingSource::Default, |name| name.by.clone());
         row("select", names.join(", "), origin.to_string());
     }
-    row("preset", settings.preset.value.name.into(), settings.preset.by.to_string());
     row("preview", if settings.preview.value { "yes" } else { "no" }.into(), settings.preview.by.to_string());
 
     for step in &settings.steps {

@@ -36,7 +36,6 @@ mod mutants;
 mod oracle;
 mod packaging;
 mod prefixes;
-mod presets;
 mod properties_reader;
 mod quickstart;
 mod rules;

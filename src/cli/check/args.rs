@@ -84,7 +84,7 @@ pub struct CheckArgs {
     #[arg(long, value_name = "RULE", value_delimiter = ',', help_heading = "Rules")]
     pub ignore: Vec<String>,
 
-    /// Also run preview rules, which are in no preset yet
+    /// Also run preview rules, which may still change
     #[arg(long, help_heading = "Rules", hide_short_help = true)]
     pub preview: bool,
 

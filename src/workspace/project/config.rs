@@ -3,7 +3,10 @@
 use std::{collections::BTreeMap, ops::Range};
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
-use serde::{Deserialize, Deserializer, de::DeserializeOwned};
+use serde::{
+    Deserialize, Deserializer,
+    de::{DeserializeOwned, IgnoredAny},
+};
 use toml::de::{DeTable, DeValue};
 
 use super::{error::ProjectError, pipeline::Pipeline};
@@ -33,13 +36,14 @@ pub struct Config {
     pub client: Option<Spanned<String>>,
     /// Treat each file as a complete configuration and report missing required settings.
     pub complete: Option<Spanned<bool>>,
-    /// The name of the frozen rule set to apply. The default can change between versions of ackward.
-    pub preset: Option<Spanned<String>>,
-    /// Whether to also run the rules that are not yet in the preset.
+    /// Selects nothing. Remove it.
+    #[schemars(with = "Option<serde_json::Value>")]
+    pub preset: Option<Spanned<IgnoredAny>>,
+    /// Whether to also run the rules that are in preview.
     pub preview: Option<Spanned<bool>>,
     /// The lowest severity that causes exit status 1.
     pub fail_on: Option<Spanned<FailOn>>,
-    /// Run these rules instead of the preset: rule ids, groups such as `"group:security"`, or `"all"`.
+    /// Run these rules instead of the default ones: rule ids, groups such as `"group:security"`, or `"all"`.
     pub select: Option<Vec<Spanned<String>>>,
     /// Rules or groups to disable.
     pub ignore: Vec<Spanned<String>>,

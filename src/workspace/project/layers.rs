@@ -15,7 +15,7 @@ use super::{
     glob_index::GlobIndex,
     globs::Globs,
     pipeline::Pipeline,
-    preset::{Edition, Preset},
+    preset::Edition,
 };
 use crate::{
     analysis::rows::Requirement,
@@ -34,7 +34,7 @@ const MAX_EXTENDS_CHAIN: usize = 8;
 
 /// A loaded `ackward.toml`, together with the files that it extends.
 ///
-/// Loading validates the required version, the globs and the names of presets and rules, so resolving a
+/// Loading validates the required version, the globs and the names of rules, so resolving a
 /// file's settings cannot fail. A directory without a configuration gets a project with no layers, which
 /// gives the default settings.
 #[derive(Debug)]
@@ -152,11 +152,23 @@ impl Project {
         self.layers.iter().find_map(|layer| Some((layer, layer.exclude.matching(&file, &self.here)?)))
     }
 
-    /// Whether the preset is 2026.4 or later. Requirements then also apply to nested projects, and pass only with
-    /// proof.
+    /// Returns the advice to remove the key `preset`, for the nearest file that has it.
+    pub(crate) fn note_about_preset(&self) -> Option<String> {
+        let index = self.layers.iter().position(|layer| layer.config.preset.is_some())?;
+        let (layer, extended) = self.layers[index..].split_first()?;
+        let blocks_inherited_select =
+            layer.config.select.is_none() && extended.iter().any(|layer| layer.config.select.is_some());
+        let step = if blocks_inherited_select {
+            "replace it with `select = [\"all\"]`, or this file inherits `select`"
+        } else {
+            "remove it"
+        };
+        let line = layer.line(layer.config.preset.as_ref()?);
+        Some(format!("{}:{line}: `preset` selects nothing; {step}", layer.shown))
+    }
+
     pub(crate) fn has_strict_preset(&self) -> bool {
-        let named = self.layers.iter().find_map(|layer| Preset::named(&layer.config.preset.as_ref()?.value));
-        named.unwrap_or(Preset::DEFAULT).includes(Edition::V2026_4)
+        self.general_settings().preset.value.includes(Edition::V2026_4)
     }
 
     /// Returns the name of the first `[[service]]` that matches an absolute path.

@@ -171,20 +171,15 @@ pub fn unknown_rule(name: &str) -> String {
 }
 
 impl Layer {
-    /// Validates the names of pipelines, presets and rules, and returns any warnings.
+    /// Validates the names of pipelines and rules, and returns any warnings.
     ///
     /// An unknown rule in `select` is an error. One in `ignore` or `severity` is only a warning, because it
     /// may belong to another version of ackward.
     pub(super) fn check_names(&self) -> Result<Vec<String>, ProjectError> {
-        let Config { preset, select, ignore, severity, overrides, pipelines, .. } = &self.config;
+        let Config { select, ignore, severity, overrides, pipelines, .. } = &self.config;
         let mut names = HashSet::new();
         if let Some(duplicate) = pipelines.iter().find(|pipeline| !names.insert(&pipeline.value.name)) {
             return Err(self.error(duplicate, format!("duplicate pipeline `{}`", duplicate.value.name)));
-        }
-        if let Some(name) = preset
-            && Preset::named(&name.value).is_none()
-        {
-            return Err(self.error(name, Preset::unknown(&name.value)));
         }
 
         let is_unknown = |name: &&Spanned<String>| RuleSet::named(&name.value).is_none();

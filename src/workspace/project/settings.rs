@@ -177,10 +177,8 @@ impl Settings {
         override_if_set(&mut self.fail_on, config.fail_on.as_ref(), layer, |fail_on| *fail_on);
         override_if_set(&mut self.preview, config.preview.as_ref(), layer, |preview| *preview);
 
-        if let Some(name) = &config.preset
-            && let Some(preset) = Preset::named(&name.value)
-        {
-            self.preset = Sourced::from_layer(preset, name, layer);
+        // A stored file that has this key does not inherit `select`, and must not lose rules in silence.
+        if config.preset.is_some() {
             self.select = None;
         }
         if let Some(select) = &config.select {

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use ackward::version::Version;
+use ackward::{project::Config, source::Source, version::Version};
 
 use crate::project::{Project, Run};
 
@@ -47,23 +47,100 @@ fn excludes_apply_to_named_paths() {
 }
 
 #[test]
-fn a_preset_can_be_pinned_and_must_exist() {
+fn config_schema_is_valid_and_agrees_with_the_parser() {
+    let schema = serde_json::to_value(Config::schema()).unwrap();
+    let validator = jsonschema::validator_for(&schema).unwrap();
+    let good = [
+        "",
+        "client = \"3.9.1\"\ncomplete = true\npreset = \"2026.1\"\nselect = [\"all\"]\n[severity]\n\
+         crc-check-off = \"info\"\n",
+        "[[override]]\npaths = [\"a/*\"]\nrole = \"share-consumer\"\nfail-on = \"never\"\n",
+        "[[pipeline]]\nname = \"x\"\nproducer = \"p\"\n[pipeline.transaction]\nrestart = \"3m\"\n\
+         headroom = 1.5\n",
+    ];
+    let bad = [
+        "clinet = \"3.9.1\"",
+        "client = 3.9",
+        "fail-on = \"warn\"",
+        "[severity]\nx = \"fatal\"",
+        "[[override]]\nrole = \"producer\"",
+        "[[override]]\npaths = [\"a\"]\nrole = \"shared\"",
+        "[[pipeline]]\nproducer = \"p\"",
+    ];
+    let as_json = |text: &str| serde_json::to_value(toml::from_str::<toml::Value>(text).unwrap()).unwrap();
+    let parses = |text: &str| Config::parse(&Source::new("ackward.toml", text.into())).is_ok();
+    for text in good {
+        assert!(validator.is_valid(&as_json(text)), "the schema refuses\n{text}");
+        assert!(parses(text), "the reader refuses\n{text}");
+    }
+    for text in bad {
+        assert!(!validator.is_valid(&as_json(text)), "the schema takes\n{text}");
+        assert!(!parses(text), "the reader takes\n{text}");
+    }
+}
+
+#[test]
+fn the_key_preset_loads_with_any_value_and_selects_nothing() {
+    let repository =
+        Project::repository(&[("ackward.toml", "client = '3.0.0'\n"), ("p.properties", "acks=all")]);
+    let without_key = repository.run_line("check");
+    without_key.assert_status(1);
+
+    for value in ["'2026.1'", "'2027.4'", "'2030.9'", "2027.4", "[true]"] {
+        repository.write("ackward.toml", format!("client = '3.0.0'\npreset = {value}\n"));
+        let run = repository.run_line("check");
+        assert_eq!((run.status, &run.out), (1, &without_key.out), "{value}");
+        assert_eq!(run.err, "note: ackward.toml:2: `preset` selects nothing; remove it\n");
+        assert_eq!(repository.run_line("check --quiet").err, "");
+    }
+}
+
+#[test]
+fn several_files_with_a_preset_get_one_note() {
+    let config = "client = '3.9.1'\npreset = '2027.4'\n";
     let repository = Project::repository(&[
-        ("ackward.toml", "client = \"3.9.1\"\npreset = \"2026.1\"\n"),
+        ("a/ackward.toml", config),
+        ("a/p.properties", BAD),
+        ("b/ackward.toml", config),
+        ("b/p.properties", BAD),
+    ]);
+    assert_eq!(repository.run_line("check").err.matches("`preset`").count(), 1);
+}
+
+#[test]
+fn a_file_with_a_preset_keeps_its_rules_if_it_extends_one_that_selects() {
+    let repository = Project::repository(&[
+        ("base.toml", "client = '3.9.1'\nselect = ['duplicate-key']\n"),
+        ("ackward.toml", "extends = 'base.toml'\npreset = '2027.4'\n"),
         ("p.properties", BAD),
     ]);
-    assert_eq!(findings(&repository.run(&["--format", "json"])), [format!("p.properties {FINDING}")]);
-    // Every rule is in a frozen preset or in preview; tests/integration/presets.rs has the lists.
-    repository.write("ackward.toml", b"preset = \"2026.9\"\n");
-    let run = repository.run(&[]);
-    assert_eq!((run.status, run.out.as_str()), (2, ""));
-    assert_eq!(run.err, "error: ackward.toml:1:10: unknown preset `2026.9`; the newest is `2027.4`\n");
-    // The preset policy is documented.
-    assert!(
-        fs::read_to_string("docs/reference/compatibility.md")
-            .unwrap()
-            .contains("A frozen preset gets only corrections")
-    );
+    let run = repository.run_line("check");
+    run.assert_status(1);
+    assert!(run.err.contains("replace it with `select = [\"all\"]`"), "{}", run.err);
+
+    repository.write("ackward.toml", "extends = 'base.toml'\nselect = ['all']\n");
+    assert_eq!(repository.run_line("check").out, run.out);
+    repository
+        .write("ackward.toml", "extends = 'base.toml'\npreset = '2027.4'\nselect = ['duplicate-key']\n");
+    assert!(repository.run_line("check").err.contains("selects nothing; remove it"));
+}
+
+#[test]
+fn removing_or_changing_a_preset_does_not_weaken_the_gate() {
+    let repository = Project::repository(&[
+        ("ackward.toml", "client = '3.9.1'\npreset = '2027.4'\n"),
+        ("p.properties", BAD),
+    ]);
+    repository.commit();
+
+    for (line, notes) in [("", 0), ("preset = '2026.1'\n", 1)] {
+        repository.write("ackward.toml", format!("client = '3.9.1'\n{line}"));
+        let run = repository.run_line("check --diff-base HEAD -v");
+        run.assert_status(0);
+        let printed = format!("{}{}", run.out, run.err);
+        assert_eq!(printed.matches("preset").count(), notes, "{printed}");
+        assert!(!printed.contains("weaken"), "{printed}");
+    }
 }
 
 #[test]
@@ -108,7 +185,6 @@ fn the_nearest_configuration_is_found_and_shown() {
         ("client", "3.9.1", "ackward.toml:1"),
         ("role", "producer", "team/ackward.toml:5"),
         ("fail-on", "never", "team/ackward.toml:2"),
-        ("preset", "2027.4", "default"),
     ] {
         let line = shown
             .out
@@ -228,7 +304,7 @@ fn misplaced_configuration_gets_one_tip() {
 #[test]
 fn a_byte_order_mark_does_not_move_the_places_in_a_configuration() {
     for text in [
-        "preset = \"2026.9\"",
+        "select = [\"no-such-rule\"]",
         "fail-on = ",
         "[severity]\nidempotence-silently-of = \"error\"",
         "[[require]]\npaths = [\"*.properties\"]\nguarantees = [\"idempotent\"]",

@@ -1,10 +1,10 @@
-//! Baselines, suppression comments, rule ids and presets of released versions keep working.
+//! Baselines, suppression comments, rule ids and `ackward.toml` files of released versions keep working.
 
 mod releases;
 
 use serde_json::json;
 
-use self::releases::{RELEASES, Release};
+use self::releases::RELEASES;
 use crate::{project::Project, sample::one_in};
 
 const BASELINE: &str = "ackward-baseline.json";
@@ -27,20 +27,6 @@ fn released_baselines_cover_unchanged_files() {
         project.write(BASELINE, release.fixture(BASELINE));
         assert_eq!(failures(&project, &["--baseline", BASELINE]), release.missed, "{}", release.commit);
     }
-}
-
-#[test]
-fn the_released_baseline_of_plain_pairs_covers_them_under_the_newest_preset() {
-    let release = &Release::since("20151c2")[0];
-    let project = release.unpack("project.json");
-    project.write("ackward.toml", project.read("ackward.toml").replace("2027.3", "2027.4"));
-    project.write(BASELINE, release.fixture(BASELINE));
-    let uncovered = failures(&project, &["3.9.1/pairs"]);
-    assert_eq!(
-        uncovered.iter().filter(|line| line.ends_with("read-uncommitted-behind-transactions")).count(),
-        3
-    );
-    assert_eq!(failures(&project, &["3.9.1/pairs", "--baseline", BASELINE]), [""; 0]);
 }
 
 #[test]
@@ -93,26 +79,6 @@ fn removed_rule_id_matches_only_its_original_findings() {
     assert_eq!(failures(&project, &["--select", others]), [""; 0]);
     project.write("ackward.toml", "severity.client-value-refused = 'info'");
     assert_eq!(failures(&project, &[]), plain);
-}
-
-#[test]
-fn a_pinned_preset_gets_no_new_rule_and_no_raised_severity() {
-    let streams = "application.id=a\nbootstrap.servers=b:9092\nprocessing.guarantee=exactly_once_v2\n\
-                   main.consumer.isolation.level=read_uncommitted";
-    let project = Project::with(&[
-        ("ackward.toml", "client = '3.0.0'"),
-        ("p.properties", "acks=all"),
-        ("s.properties", streams),
-    ]);
-    let new_rule = "s.properties exactly-once-reads-uncommitted";
-    assert_eq!(failures(&project, &[]), ["p.properties idempotence-default-not-applied", new_rule]);
-    assert_eq!(failures(&project, &["--select", "group:streams"]), [new_rule]);
-
-    project.write("ackward.toml", "client = '3.0.0'\npreset = '2026.1'");
-    for args in [&[][..], &["--select", "all"], &["--select", "group:streams"], &["--preview"]] {
-        assert_eq!(failures(&project, args), [""; 0], "{args:?}");
-    }
-    assert_eq!(failures(&project, &["--select", "exactly-once-reads-uncommitted"]), [new_rule]);
 }
 
 /// Version 0.1 reported a conflict between a profile and its base file in the profile's file.

@@ -24,12 +24,12 @@ pub(super) static RELEASES: [Release; 15] = [
             "3.9.1/session-timeout-above-default-maximum-0/consumer.properties idle-connection-below-request-timeout",
         ],
     },
-    Release { commit: "cc7fb8a", missed: &[] },
-    Release { commit: "a4be2af", missed: &[] },
-    Release { commit: "c000bdc", missed: &[] },
-    Release { commit: "a7bde36", missed: &[] },
-    Release { commit: "3645176", missed: &[] },
-    Release { commit: "c1330e0", missed: &[] },
+    Release { commit: "cc7fb8a", missed: STREAMS_DEFAULT },
+    Release { commit: "a4be2af", missed: STREAMS_DEFAULT },
+    Release { commit: "c000bdc", missed: STREAMS_DEFAULT },
+    Release { commit: "a7bde36", missed: STREAMS_DEFAULT },
+    Release { commit: "3645176", missed: STREAMS_DEFAULT },
+    Release { commit: "c1330e0", missed: STREAMS_DEFAULT },
     Release { commit: "710fb30", missed: STREAMS_DEFAULT },
     Release { commit: "cd7e404", missed: STREAMS_DEFAULT },
     Release { commit: "20151c2", missed: STREAMS_DEFAULT },
@@ -42,7 +42,7 @@ pub(super) static RELEASES: [Release; 15] = [
 
 impl Release {
     /// Returns the release of `commit` and all later ones.
-    pub(super) fn since(commit: &str) -> &'static [Self] {
+    fn since(commit: &str) -> &'static [Self] {
         let position = RELEASES.iter().position(|release| release.commit == commit).expect("a release");
         &RELEASES[position..]
     }

@@ -305,6 +305,10 @@ impl Lookup {
         for notice in &project.notices {
             self.notify_once(notice, |notice| notices.warning(notice));
         }
+        if let Some(note) = project.note_about_preset() {
+            // One note is enough, however many files have the key.
+            self.notify_once("preset", |_| notices.note(&note));
+        }
 
         let mut settings = files.settings(&self.projects)?;
         if settings.client.value.trim() == "auto"
