@@ -1,6 +1,6 @@
 //! The settings that decide whether records are lost, duplicated or reordered, and where each of them matters.
 
-use DeliveryUse::{Assessed, Code, Decisive, Guarantee, RunTimeValue, Shown, SmallRye, Unclaimed};
+use DeliveryUse::{Assessed, Code, Decisive, Guarantee, RunTimeValue, Shown, SmallRye};
 
 /// A purpose for which some of the delivery settings are selected.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -20,8 +20,6 @@ pub(crate) enum DeliveryUse {
     Guarantee,
     /// `explain` derives the risk of the setting from the guarantees, and not from findings.
     Assessed,
-    /// Preset 2026.3 reports the setting if it reaches no known client. Later presets report all that have an ending.
-    Unclaimed,
 }
 
 /// The delivery settings, as `(key, uses, name endings)`. The endings identify the setting in any spelling, such as
@@ -34,9 +32,9 @@ const SETTINGS: [(&str, &[DeliveryUse], &[&str]); 14] = [
     ("enable.idempotence", EVERY_USE, &["idempotence", "idempotent"]),
     ("exactly.once.source.support", &[RunTimeValue], &["exactlyoncesourcesupport"]),
     ("isolation.level", UNLESS_ASSESSED, &["isolationlevel"]),
-    ("max.in.flight.requests.per.connection", UNLESS_UNCLAIMED, IN_FLIGHT),
+    ("max.in.flight.requests.per.connection", EVERY_USE, IN_FLIGHT),
     ("processing.guarantee", &[Decisive, RunTimeValue, Code], &["processingguarantee"]),
-    ("retries", UNLESS_UNCLAIMED, &["retries"]),
+    ("retries", EVERY_USE, &["retries"]),
     ("retry.backoff.ms", &[Decisive], &[]),
     ("transaction.timeout.ms", &[Decisive], &[]),
     ("transaction.two.phase.commit.enable", &[Decisive], &[]),
@@ -44,12 +42,8 @@ const SETTINGS: [(&str, &[DeliveryUse], &[&str]); 14] = [
 ];
 const IN_FLIGHT: &[&str] =
     &["requestsperconnection", "maxinflight", "maxinflightrequest", "maxinflightrequests", "maxopenrequests"];
-const EVERY_USE: &[DeliveryUse] =
-    &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Assessed, Unclaimed];
-const UNLESS_UNCLAIMED: &[DeliveryUse] =
-    &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Assessed];
-const UNLESS_ASSESSED: &[DeliveryUse] =
-    &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Unclaimed];
+const EVERY_USE: &[DeliveryUse] = &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee, Assessed];
+const UNLESS_ASSESSED: &[DeliveryUse] = &[Decisive, Shown, RunTimeValue, Code, SmallRye, Guarantee];
 /// The word of each key that an application's own name for the setting usually keeps.
 const STEMS: [&str; 8] =
     ["acks", "commit", "flight", "guarantee", "idempoten", "isolation", "retries", "transaction"];

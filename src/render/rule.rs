@@ -72,7 +72,7 @@ struct RuleJson {
     outcome: &'static str,
     /// The category, which is also a selector: `group:producer`.
     category: &'static str,
-    /// `stable`, or `preview` for a rule that is in no preset.
+    /// `stable`, or `preview` for a rule that runs only with `--preview`.
     status: &'static str,
     /// The client libraries that the rule checks.
     families: Vec<&'static str>,

@@ -123,10 +123,10 @@ impl Report {
             .unwrap_or_default()
     }
 
-    /// Returns the facts behind a finding about a requirement or a lost guarantee, from preset 2026.4.
+    /// Returns the facts behind a finding about a requirement or a lost guarantee.
     pub(crate) fn shortfall(&self, finding: &Finding) -> Option<Arc<Shortfall>> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
-        table.shortfall(finding).filter(|shortfall| shortfall.is_strict)
+        table.shortfall(finding)
     }
 
     /// Returns the place of the gap that lists the override at which a finding is reported.

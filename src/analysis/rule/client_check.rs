@@ -116,7 +116,7 @@ fn run_rules(target: &CheckTarget<'_>, options: &Options) -> Vec<Violation> {
         return Vec::new();
     }
 
-    let mut collector = Collector::new(target.keeps_former_errors);
+    let mut collector = Collector::default();
     let check = &mut FileContext { file: &input, clients, options, findings: &mut collector };
     if is_java(clients) {
         native::run_file_rules(&input, clients, options, check.findings);

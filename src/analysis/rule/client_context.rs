@@ -4,7 +4,6 @@ use std::borrow::Cow;
 
 use super::{
     definition::{GuaranteeRef, KeyRef, KeyTest, NumericExpr, RuleLiteral},
-    edition::Edition,
     facts::BrokerFacts,
     input::RuleInput,
 };
@@ -114,7 +113,7 @@ impl<'a> ClientContext<'a> {
             KeyRef::DefaultBroker(name) => {
                 // Only a Java client's release says something about its brokers'.
                 let release = self.own.effective.version;
-                let is_other = release.family() != Family::Java && self.own.file.edition >= Edition::V2027_1;
+                let is_other = release.family() != Family::Java;
                 self.facts
                     .default_where_unknown(name, if is_other { Version::NEWEST } else { release })
                     .map(Cow::Owned)

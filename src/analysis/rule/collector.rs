@@ -7,7 +7,7 @@ use foldhash::{HashMap, HashSet};
 use super::{
     advice::{AdviceTable, Clause},
     by_release,
-    definition::{MessagePiece, MessageTemplate, PolicyFlag, Rule, rule},
+    definition::{MessagePiece, MessageTemplate, Rule, rule},
     message::Rendered,
 };
 use crate::{
@@ -99,30 +99,19 @@ pub(super) struct Collector {
     messages: HashMap<usize, Vec<(VersionSet, Rendered)>>,
     advice: AdviceTable,
     corrections: Corrections,
-    keeps_former_errors: bool,
 }
 
 impl Collector {
-    /// Creates a collector. With `keeps_former_errors`, a warning that an older preset reports as an error is collected
-    /// as one. It then merges with the error of other releases, so a baseline's one entry still covers it.
-    pub(super) fn new(keeps_former_errors: bool) -> Self {
-        Self { keeps_former_errors, ..Self::default() }
-    }
-
     /// Adds a finding for the releases in `clients`, merging it with an equal finding of the same rule and
     /// location. Callers start with the newest release, so that its message comes first.
     pub(super) fn add(
         &mut self,
         rule: &'static Rule,
-        mut grade: Grade,
+        grade: Grade,
         site: FindingSite,
         clients: VersionSet,
         texts: impl FnOnce() -> Rendered,
     ) {
-        if self.keeps_former_errors && was_error(rule, grade, clients) {
-            grade.severity = Severity::Error;
-        }
-
         let location = (rule.id, site.file, site.span);
         let latest = self.last_index.get(&location).copied();
         if let Some(index) = latest.and_then(|last| self.find_equal(last, grade, &site)) {
@@ -370,13 +359,6 @@ impl Collector {
             }
         }
     }
-}
-
-/// Whether a warning was an error before preset 2027.4. For the other client libraries, it has always been a warning.
-fn was_error(rule: &Rule, grade: Grade, clients: VersionSet) -> bool {
-    grade.severity == Severity::Warning
-        && clients.family() == Family::Java
-        && PolicyFlag::FormerlyError.is_set_on(rule)
 }
 
 /// Merges the per-release `messages` into the message, label, help and fix of `finding`.

@@ -22,8 +22,6 @@ pub(crate) enum Proof {
     Proved,
     /// The demand holds if the outside sources set nothing, which the requirement accepts.
     AsWritten,
-    /// The demand holds on a guessed release only, which the preset accepts.
-    Assumed,
     /// There is a finding.
     Missing,
 }

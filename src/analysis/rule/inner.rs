@@ -4,7 +4,6 @@ use super::{
     client_context::{ClientContext, ClientState},
     collector::Collector,
     definition::{MessagePiece, Rule, RuleSet, rule},
-    edition::Edition,
     evaluate::evaluate,
     facts::BrokerFacts,
     input::RuleInput,
@@ -67,7 +66,7 @@ pub(super) fn check_with_worker(
     }
 
     let joined = connector_config.on_worker(worker_config);
-    let mut findings = Collector::new(connector.keeps_former_errors);
+    let mut findings = Collector::default();
     for version in clients.iter().rev() {
         let (Some(alone), Some(resolved)) = (
             connector_config.instantiate(version, options.complete),
@@ -84,7 +83,7 @@ pub(super) fn check_with_worker(
     }
     let mut findings = findings.finish().findings;
 
-    let mut without_worker = Collector::new(connector.keeps_former_errors);
+    let mut without_worker = Collector::default();
     check_inner_clients(connector, clients, options, &mut without_worker);
     let without_worker = without_worker.finish().findings;
 
@@ -110,7 +109,7 @@ fn check_inner_client(
         triggered.add_triggered(key);
     }
     // Streams leaves idempotence to the producer's default. Later releases of Connect turn it off on purpose.
-    if file.role == Role::Streams && file.edition >= Edition::V2027_1 {
+    if file.role == Role::Streams {
         triggered.add(RuleSet::from_iter(rule(rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED)));
     }
 

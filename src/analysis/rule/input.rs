@@ -8,7 +8,6 @@ use std::{
 use super::{
     completeness::{Completeness, unprefixed_key},
     display::display_value,
-    edition::Edition,
     options::Options,
     target::CheckTarget,
 };
@@ -43,7 +42,6 @@ pub(in crate::analysis) struct RuleInput<'a> {
     pub(super) is_role_given: bool,
     pub(super) is_test: bool,
     pub(super) stage: Stage,
-    pub(super) edition: Edition,
     /// The file's role, or `Shared` if it configures several clients.
     pub(super) role: Role,
     /// The settings of each role.
@@ -55,7 +53,6 @@ pub(in crate::analysis) struct RuleInput<'a> {
     /// Whether the file's role was inferred from weak evidence.
     pub(super) is_role_uncertain: bool,
     pub(super) is_beside_streams: bool,
-    pub(super) keeps_former_errors: bool,
     /// Whether the file is for the Scala clients, which Kafka shipped up to 1.1.1.
     pub(in crate::analysis) is_scala: bool,
     classification: &'a Classification,
@@ -125,9 +122,7 @@ impl<'a> RuleInput<'a> {
             is_role_given: target.is_role_given,
             is_test: target.is_test,
             is_beside_streams: target.is_beside_streams,
-            keeps_former_errors: target.keeps_former_errors,
             stage: target.stage,
-            edition: target.edition,
             role,
             is_undecided: file.classification.kind == Kind::Client,
             is_role_uncertain: file.classification.is_doubtful,

@@ -36,8 +36,6 @@ pub(crate) struct Shortfall {
     pub(crate) has_caveat: bool,
     /// Whether the client is known to fall short.
     pub(crate) is_certain: bool,
-    /// Whether the preset merges findings, and names demands in generated comments.
-    pub(crate) is_strict: bool,
     /// The clients that fall short of the requirement.
     pub(crate) clients: Vec<ClientKey>,
     /// The override that is responsible. The finding is reported there.

@@ -1,6 +1,6 @@
 //! The file or client to check, together with the context that the caller supplies.
 
-use super::{edition::Edition, options::Options};
+use super::options::Options;
 use crate::{
     analysis::finding::FileId,
     base::stage::Stage,
@@ -56,12 +56,8 @@ pub(crate) struct CheckTarget<'a> {
     pub(crate) is_test: bool,
     /// Whether the file's module is known to use Kafka Streams.
     pub(crate) is_beside_streams: bool,
-    /// Whether the file has a preset under which the warnings of some rules are still errors.
-    pub(crate) keeps_former_errors: bool,
     /// The stage that the file's path in its repository names.
     pub(crate) stage: Stage,
-    /// The file's preset. Library functions without a preset parameter use `2026.3`.
-    pub(crate) edition: Edition,
 }
 
 impl<'a> CheckTarget<'a> {
@@ -74,9 +70,7 @@ impl<'a> CheckTarget<'a> {
             is_role_given: true,
             is_test: false,
             is_beside_streams: false,
-            keeps_former_errors: false,
             stage: Stage::Unnamed,
-            edition: Edition::V2026_3,
         }
     }
 

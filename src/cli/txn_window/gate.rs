@@ -13,7 +13,6 @@ use crate::{
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
     txn_window::driver::Driver,
-    workspace::project::preset::Edition,
 };
 
 pub(super) const NO_CLIENT: &str = "the window was not checked: no transactional client was found";
@@ -52,7 +51,7 @@ impl Unchecked<'_> {
             }
             paths.extend(sizing.paths.iter().map(Path::new));
         }
-        Ok(if fails_on_unchecked(args, sizing, &paths, false)? { Status::Failed } else { status })
+        Ok(if fails_on_unchecked(args, sizing, &paths)? { Status::Failed } else { status })
     }
 }
 
@@ -66,18 +65,9 @@ fn warn_of_missing_inputs(client: &SizedClient, terminal: &mut Terminal) {
 }
 
 /// Whether an unchecked client at one of the `paths` fails the run.
-fn fails_on_unchecked(
-    args: &WindowArgs,
-    sizing: &Sizing,
-    paths: &[&Path],
-    is_whole_project: bool,
-) -> Result<bool, CliError> {
+fn fails_on_unchecked(args: &WindowArgs, sizing: &Sizing, paths: &[&Path]) -> Result<bool, CliError> {
     for path in paths {
-        let (has_key, edition) = sizing.gate_of(path)?;
-        // In presets before 2026.5, a run without a path ignores the clients that have no pipeline.
-        let is_ignored = is_whole_project && edition < Edition::V2026_5;
-        let is_required_by_key = has_key && edition >= Edition::V2026_4;
-        if !is_ignored && (args.fail_on_unchecked || is_required_by_key) {
+        if sizing.fails_on_unchecked(path)? || args.fail_on_unchecked {
             return Ok(true);
         }
     }
@@ -126,7 +116,7 @@ pub(super) fn cover_project(
         );
         unchecked.push(".".as_ref());
     }
-    fails_on_unchecked(args, sizing, &unchecked, true)
+    fails_on_unchecked(args, sizing, &unchecked)
 }
 
 /// Adds the `saved` windows of each `ackward.toml` that `pipelines` has none of.

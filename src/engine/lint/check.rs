@@ -119,7 +119,7 @@ impl Check {
         notices: &mut dyn Notices,
     ) -> Result<(Pass, Context), Error> {
         let context = Context::new(request.inputs.iter(), &request.lookup, &self.brokers)?;
-        verify_pipeline_files(request, notices)?;
+        verify_pipeline_files(request)?;
         let pass = Pass::new(request, &context, notices)?;
         Ok((pass, context))
     }

@@ -12,7 +12,6 @@ use crate::{
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, SizingError, select},
     },
     txn_window::inputs::InputName,
-    workspace::project::preset::Edition,
 };
 
 /// The transactional clients found under the requested paths.
@@ -31,12 +30,12 @@ pub(crate) struct Survey {
 }
 
 impl Sizing {
-    /// Returns the `fail-on-unchecked` key and the preset of the project that `path` belongs to.
-    pub(crate) fn gate_of(&self, path: &Path) -> Result<(bool, Edition), SizingError> {
+    /// Whether the project that `path` belongs to sets `fail-on-unchecked`.
+    pub(crate) fn fails_on_unchecked(&self, path: &Path) -> Result<bool, SizingError> {
         let path = normalize_path(self.here.join(path));
         let directory = if path.is_dir() { path.as_path() } else { path.parent().unwrap_or(&path) };
         let project = self.sizer(&[])?.lookup.project(directory)?;
-        Ok((project.fails_on_unchecked(), project.settings(&path).preset.value.edition))
+        Ok(project.fails_on_unchecked())
     }
 
     /// Whether the user supplied the inputs that client files cannot provide: the commit latency and the

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     base::sort::sorted_unique,
-    input::assembly::{Assembler, Assembly, Files, InputKind, SOURCE_CODE},
+    input::assembly::{Assembler, Assembly, Files, SOURCE_CODE},
     input::client::{LayerSetting, LayeredClient, SettingLocation},
     input::config_source::{
         ConfigFile, ConfigFiles, EXTENSIONS, ResourceLayout, is_application_file, is_yaml,
@@ -257,8 +257,7 @@ fn is_for_framework(file: &ConfigFile, application: &Application) -> bool {
     }
     let has_shared_map =
         application.framework.host() != Host::Spring && detect::has_prefix(file, &["kafka."]);
-    application.versions.inputs.contains(InputKind::OtherFrameworks)
-        && (has_shared_map || detect::has_kafka_properties(file))
+    has_shared_map || detect::has_kafka_properties(file)
 }
 
 /// Returns the line numbers from which the clients get their settings, by file name.

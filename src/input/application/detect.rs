@@ -5,7 +5,7 @@ use std::{path::Path, sync::Arc};
 use super::mixed_files::is_framework_key;
 use crate::{
     base::source::{Source, file_name},
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
     input::document::{Document, Entry, Syntax},
     input::layout::is_source_code,
@@ -50,7 +50,7 @@ pub(super) fn is_for_other_framework(file: &ConfigFile, framework: &dyn AppFrame
 }
 
 pub(super) fn framework_from_build_file(versions: &Versions) -> &'static dyn AppFramework {
-    if !versions.inputs.contains(InputKind::OtherFrameworks) || versions.get("spring-boot").is_some() {
+    if versions.get("spring-boot").is_some() {
         return &Spring;
     }
     match (versions.get("quarkus"), versions.get("micronaut-kafka")) {

@@ -13,7 +13,7 @@ use super::{
 };
 use crate::{
     base::{placeholder, source::Source},
-    input::assembly::{DeclaredService, Files, InputKind},
+    input::assembly::{DeclaredService, Files},
     input::camel,
     input::client::{ClientLayer, LayerSetting, LayerValue, LayeredClient},
     input::config_source::{
@@ -238,15 +238,12 @@ impl Application {
                 bound.clients.retain(|client| client.framework != Host::Micronaut);
                 bound.clients.extend(micronaut::bind(environment, annotated).clients);
             }
-            if self.versions.inputs.contains(InputKind::OtherFrameworks) {
-                let reads_literals =
-                    !bound.clients.is_empty() && self.versions.inputs.contains(InputKind::SeveralPrefixes);
-                bound.clients.extend(custom_prefixes::clients(
-                    environment,
-                    self.framework.host(),
-                    reads_literals,
-                ));
-            }
+            let reads_literals = !bound.clients.is_empty();
+            bound.clients.extend(custom_prefixes::clients(
+                environment,
+                self.framework.host(),
+                reads_literals,
+            ));
             bound
         };
 
@@ -326,7 +323,7 @@ impl Application {
     }
 }
 
-/// Returns the frameworks, binders and input kinds that apply to a file.
+/// Returns the frameworks and binders that apply to a file.
 pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
     let project = files.project();
     let directory = if project.reads_build_files() { path.parent() } else { None };
@@ -339,7 +336,6 @@ pub(crate) fn versions_for(path: &Path, files: &Files) -> Versions {
         has_bootstrap_starter,
         has_cloud_bus: directory.is_some_and(|directory| spring::has_cloud_bus(directory, files)),
         has_registry_extension: directory.is_some_and(|directory| has_registry_extension(directory, files)),
-        inputs: project.inputs(path),
     }
 }
 
@@ -356,9 +352,6 @@ pub(super) fn bind_with_code(
         _ => framework.bind(environment, versions),
     };
     bound.clients.extend(camel::clients(environment, versions));
-    if !versions.inputs.contains(InputKind::OtherFrameworks) {
-        bound.clients.retain(|client| matches!(client.framework, Host::Spring | Host::Quarkus));
-    }
     bound
 }
 

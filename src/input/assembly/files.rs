@@ -14,7 +14,6 @@ use super::{
     cache::Cache,
     declared::{ConfigServer, DeclaredService},
     editor_texts::EditorTexts,
-    inputs::InputKinds,
 };
 use crate::{
     base::source::{Source, normalize_path, slash_path},
@@ -58,11 +57,6 @@ pub(crate) trait ProjectInfo: Send + Sync {
     /// Returns the releases of the Java client that apply to a file, unless they are only a guess.
     fn release(&self, _file: &Path) -> Option<DeclaredReleases> {
         None
-    }
-
-    /// Returns the kinds of input that the file's preset enables.
-    fn inputs(&self, _file: &Path) -> InputKinds {
-        InputKinds::default()
     }
 
     /// Returns the root of the project that contains a directory.

@@ -10,7 +10,6 @@ mod declared;
 mod editor_texts;
 mod files;
 mod indexed_texts;
-mod inputs;
 mod merge;
 mod module_texts;
 
@@ -23,7 +22,6 @@ pub(crate) use editor_texts::KeptModules;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use files::WrittenDefault;
 pub(crate) use files::{Files, FrameworkVersion, NoProject, ProjectInfo};
-pub(crate) use inputs::{InputKind, InputKinds};
 pub(crate) use merge::{AssembledFile, merge, merge_into};
 pub(crate) use module_texts::ModuleTexts;
 

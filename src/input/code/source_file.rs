@@ -23,7 +23,7 @@ use super::{
 };
 use crate::{
     base::source::{Source, file_name},
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::document::{Gap, Limit},
     input::evidence::is_worth_searching,
     input::layout::is_test_code,
@@ -106,19 +106,14 @@ impl SourceFile {
     }
 
     /// Returns the reason why a file that may configure a client cannot be checked, if any.
-    pub(super) fn reason_to_skip(&self, files: &Files) -> Option<Gap> {
+    pub(super) fn reason_to_skip(&self) -> Option<Gap> {
         let text = self.source.bytes();
-        let is_too_large = text.len() > SIZE_LIMIT.max && imports_client_library(self.front_end, text);
-        if !self.has_marker && !is_too_large {
-            None
-        } else if files.project().inputs(&self.path).contains(InputKind::SourceCode) {
-            let is_unparsed = || text.len() <= SIZE_LIMIT.max && self.unit().is_none();
-            let unparsed =
-                || Gap::new("source-code", "source code", "the parser cannot recover from a syntax error");
-            is_too_large.then(|| SIZE_LIMIT.exceeded()).or_else(|| is_unparsed().then(unparsed))
-        } else {
-            Some(Gap::needs_newer_preset("source files"))
+        if text.len() > SIZE_LIMIT.max {
+            return imports_client_library(self.front_end, text).then(|| SIZE_LIMIT.exceeded());
         }
+        let is_unparsed = self.has_marker && self.unit().is_none();
+        is_unparsed
+            .then(|| Gap::new("source-code", "source code", "the parser cannot recover from a syntax error"))
     }
 
     pub(super) fn stem(&self) -> &str {

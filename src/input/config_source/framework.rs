@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     base::version::VersionSet,
-    input::assembly::{FrameworkVersion, InputKinds},
+    input::assembly::FrameworkVersion,
     input::client::LayerSetting,
     input::document::{Gap, Host, Limit},
 };
@@ -156,8 +156,6 @@ pub(crate) struct Versions {
     pub(crate) has_cloud_bus: bool,
     /// Whether Quarkus has an extension whose Dev Services start a schema registry.
     pub(crate) has_registry_extension: bool,
-    /// The input kinds enabled by the project's preset.
-    pub(crate) inputs: InputKinds,
 }
 
 impl Versions {

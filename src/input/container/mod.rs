@@ -28,7 +28,6 @@ mod transactional_ids;
 
 use std::{collections::HashSet, sync::Arc};
 
-pub(crate) use self::strimzi::TEMPLATED_WORKER;
 pub use application_maps::application_maps;
 pub(crate) use application_maps::{has_unit, infer_client_kind, read_top_level_keys};
 pub(crate) use assemble::Deployment;

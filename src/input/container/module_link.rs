@@ -41,8 +41,6 @@ pub(crate) struct ModuleQuery<'a> {
     pub(crate) name: &'a str,
     /// Whether its file defines no other service or workload.
     pub(crate) is_alone: bool,
-    /// Whether the container matters only because it has several replicas.
-    pub(crate) is_bare: bool,
 }
 
 /// The build module that a container runs.
@@ -53,8 +51,8 @@ pub(crate) struct ModuleLink {
     pub(crate) modules: Vec<PathBuf>,
     /// Whether the container is known to run the module with these variables.
     pub(crate) is_certain: bool,
-    /// Whether the container builds a JVM module and configures it only with known variables. Presets before
-    /// 2026.4 follow no other link.
+    /// Whether the container builds a JVM module and configures it only with known variables. Services that share
+    /// a YAML anchor are duplicates only if they agree on this.
     pub(crate) is_plain_build: bool,
     /// The profiles that an argument selects. They take precedence over variables. Empty if they are unknown.
     pub(crate) argument_profiles: Option<String>,

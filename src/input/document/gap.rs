@@ -89,12 +89,6 @@ impl Gap {
         reason.strip_suffix(Self::CONSEQUENCE).unwrap_or(reason)
     }
 
-    /// Creates a gap for a file type that requires a newer preset. `files` is the plural name of that file
-    /// type.
-    pub(crate) fn needs_newer_preset(files: &str) -> Self {
-        Self::new("preset", "files for a newer preset", format!("{files} are read from preset 2026.2"))
-    }
-
     /// Creates the gap for a template of which only the literal text is read. `condition` ends the reason.
     pub(crate) fn partly_read_template(condition: &str) -> Self {
         let reason = format!("only literal, unconditional settings are checked{condition}");

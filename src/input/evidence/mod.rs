@@ -59,7 +59,6 @@ pub(crate) use self::{
     outline::{Line, Outline, Section},
     scope::{is_documentation, is_searched, is_worth_searching},
     search::{SearchScope, search},
-    settings::word_before_address,
     tools::is_not_a_client,
     types::{Evidence, LibraryUse, Spelling, Subject},
     weak::{Weakening, literal, strong_value},

@@ -191,7 +191,7 @@ impl SettingSearch<'_> {
         let is_address = if is_named { may_be_address(value) } else { is_broker_host(value) };
         (is_address && !is_not_a_client(&path, "")).then(|| {
             let role = role_named_last(&path, &["producer", "output", "sink"], &["consumer", "input"]);
-            (Subject::Address { spelling: spelling(), is_named }, role, false)
+            (Subject::Address { spelling: spelling() }, role, false)
         })
     }
 
@@ -319,7 +319,7 @@ impl SettingSearch<'_> {
 }
 
 /// Returns the word between Kafka and the address in a name such as `kafka.publisher.host` or `KAFKA_SENDER_URL`.
-pub(crate) fn word_before_address(name: &str) -> Option<&str> {
+fn word_before_address(name: &str) -> Option<&str> {
     let mut words = name.rsplit(['.', '_', '-']);
     let [last, word, first] = [words.next()?, words.next()?, words.next()?];
     (first.eq_ignore_ascii_case("kafka")

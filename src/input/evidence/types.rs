@@ -48,8 +48,6 @@ pub(crate) enum Subject {
     /// The address of a broker.
     Address {
         spelling: Spelling,
-        /// Whether the name says that it is an address. Otherwise only the port does.
-        is_named: bool,
     },
     ConnectorClass,
     /// A binding of Spring Cloud Stream, whose binder may or may not be Kafka's.

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::assembly::{Assembler, Assembly, Files, InputKind},
+    input::assembly::{Assembler, Assembly, Files},
     input::client::LayeredClient,
     input::document::{Gap, Limit, MAX_OFFSET, Syntax, unparsed_document},
 };
@@ -107,7 +107,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
         return None;
     }
 
-    if let Some(gap) = reason_to_skip(&script, files.project().inputs(path).contains(InputKind::Sql)) {
+    if let Some(gap) = reason_to_skip(&script) {
         files.cache_source(&source);
         let document = unparsed_document(&source, Syntax::Properties).with_gaps([gap]);
         return Some(Assembly { claimed: vec![Arc::new(document)], ..Assembly::default() });
@@ -139,10 +139,7 @@ fn assemble_script(path: &Path, files: &Files) -> Option<Assembly> {
     Some(Assembly { clients, claimed: vec![Arc::new(document)], ..Assembly::default() })
 }
 
-fn reason_to_skip(script: &SqlScript, is_enabled: bool) -> Option<Gap> {
-    if !is_enabled {
-        return Some(Gap::needs_newer_preset("SQL files"));
-    }
+fn reason_to_skip(script: &SqlScript) -> Option<Gap> {
     [(Limit::CLIENTS, script.tables.len()), (OPTIONS, script.assignments.len())]
         .into_iter()
         .find_map(|(limit, count)| (count > limit.max).then(|| limit.exceeded()))

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use crate::{
     base::version::VersionSet,
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::client::{ClientLayer, Editable, LayerOrigin, LayerSetting, LayerValue, LayeredClient},
     input::document::{Document, FrameworkDefault, Host},
     input::{
@@ -61,10 +61,7 @@ pub(crate) fn runs_on_connector_of_cluster(document: &Document, files: &Files) -
                 Dependencies::transitive(module, files).has_library(&["connector-kafka"])
             })
     };
-    is_script()
-        && is_sql(&path())
-        && files.project().inputs(&path()).contains(InputKind::FrameworkVersions)
-        && !has_connector(&path())
+    is_script() && is_sql(&path()) && !has_connector(&path())
 }
 
 pub(super) fn is_sql(path: &Path) -> bool {

@@ -5,18 +5,17 @@ use std::path::Path;
 
 use crate::{
     base::version::releases,
-    input::assembly::{Files, FrameworkVersion, InputKind},
+    input::assembly::{Files, FrameworkVersion},
     input::client::{Caveat, Correction, LayeredClient, Receiver},
     kafka::{DeliveryGuarantee, Role},
 };
 
-/// Whether the tables of a file are known to use the legacy classes, and its preset takes that into account.
+/// Whether the tables of a file are known to use the legacy classes.
 pub(crate) fn has_legacy_tables(file: &Path, files: &Files) -> bool {
     let is_legacy = |framework: &FrameworkVersion| {
         framework.library.starts_with("flink-connector-kafka") && framework.numbers < [1, 14, 0]
     };
-    files.project().inputs(file).contains(InputKind::FrameworkVersions)
-        && files.project().frameworks(file).iter().any(is_legacy)
+    files.project().frameworks(file).iter().any(is_legacy)
 }
 
 /// Adds the caveats of a legacy source or sink.

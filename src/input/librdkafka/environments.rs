@@ -9,7 +9,7 @@ use super::{dotnet, section::Section};
 use crate::{
     base::source::file_name,
     base::version::Family,
-    input::assembly::{Assembler, Assembly, Files, InputKind},
+    input::assembly::{Assembler, Assembly, Files},
     input::client::{LayerSetting, LayeredClient},
     input::document::Document,
     kafka::KeyId,
@@ -36,9 +36,7 @@ impl Assembler for DotnetEnvironments {
     }
 
     fn assemble(&self, root: &Path, files: &Files) -> Assembly {
-        let is_enabled = files.project().inputs(root).contains(InputKind::NonJavaClients);
-        let (Ok(base), Ok(overlay), true) =
-            (files.document(&root.with_file_name(BASE)), files.document(root), is_enabled)
+        let (Ok(base), Ok(overlay)) = (files.document(&root.with_file_name(BASE)), files.document(root))
         else {
             return Assembly::default();
         };

@@ -20,7 +20,7 @@ use crate::{
     },
     input::evidence::{Weakening, guarantee_key, has_client_settings, mentions, squash, tuning_key, words},
     input::{
-        assembly::{Assembler, Assembly, Files, InputKind},
+        assembly::{Assembler, Assembly, Files},
         client::{Caveat, ClientLayer, FileSpan, Inference, LayerSetting, LayeredClient, UnreadSource},
         config_source::is_yaml,
         container::NoNeighbours,
@@ -68,7 +68,7 @@ impl Assembler for Overlays {
         };
         for change in changes_of(path, files).iter().filter(|change| is_own(&files.path(&change.at.source))) {
             if let Some(mut gap) = change_gap(change, Gap::RENDER_HINT) {
-                if lists_values(path, files) && edits_only_listed_clients(change, files) {
+                if edits_only_listed_clients(change, files) {
                     gap.kind = "unknown-value";
                 }
                 assembly.gaps.push((change.at.source.clone(), gap));
@@ -82,15 +82,9 @@ impl Assembler for Overlays {
         let gaps = undeclared
             .iter()
             .filter_map(|change| Some((change.at.source.clone(), change_gap(change, DECLARE_VALUES)?)));
-        for gap in gaps.chain(unused_patch(path, files)) {
-            if lists_values(path, files) {
-                assembly.gaps.push(gap);
-            }
-        }
+        assembly.gaps.extend(gaps.chain(unused_patch(path, files)));
 
-        if let Some(chart) = chart_of_values(path, files)
-            && lists_values(path, files)
-        {
+        if let Some(chart) = chart_of_values(path, files) {
             for (source, root) in
                 values_with_clients(chart, files).iter().filter(|(source, _)| files.path(source) == path)
             {
@@ -109,9 +103,8 @@ impl Assembler for Overlays {
 }
 
 /// Returns the clients that a manifest has by itself.
-fn clients_in(source: &Source, files: &Files) -> Vec<LayeredClient> {
-    let inputs = files.project().inputs(&files.path(source));
-    read_deployment(source, &NoNeighbours, inputs).map(|read| read.clients).unwrap_or_default()
+fn clients_in(source: &Source) -> Vec<LayeredClient> {
+    read_deployment(source, &NoNeighbours).map(|read| read.clients).unwrap_or_default()
 }
 
 /// Whether a patch only changes settings that the clients in its target already have. Such a patch cannot add a
@@ -124,7 +117,7 @@ fn edits_only_listed_clients(change: &Change, files: &Files) -> bool {
     {
         return false;
     }
-    let clients = clients_in(&at.source, files);
+    let clients = clients_in(&at.source);
     let settings = clients.iter().filter(|client| is_within(client, at)).flat_map(LayeredClient::settings);
     let written: Vec<_> = settings.filter_map(LayerSetting::location).map(|at| &at.raw_key).collect();
     let mut names =
@@ -153,13 +146,9 @@ fn unused_patch(path: &Path, files: &Files) -> Option<(Source, Gap)> {
         && has_client_settings(&String::from_utf8_lossy(source.bytes()))
         && !source.contains_any(&["{{", "kind: CustomResourceDefinition"])
         && changes_of(path, files).is_empty()
-        && clients_in(&source, files).is_empty();
+        && clients_in(&source).is_empty();
     let reason = "no kustomization uses this patch; add it to one, or exclude the file";
     is_silent.then(|| (source, Gap::new("not-loaded", TITLE, reason)))
-}
-
-fn lists_values(path: &Path, files: &Files) -> bool {
-    files.project().inputs(path).contains(InputKind::UnreadTools)
 }
 
 fn template_gap(problem: &str) -> Gap {
@@ -176,8 +165,7 @@ fn add_template(path: &Path, files: &Files, assembly: &mut Assembly) {
     let text = String::from_utf8_lossy(source.bytes());
     if !has_only_unrelated_kinds(&text)
         && inserts_client_settings(path, &text, files)
-        && lists_values(path, files)
-        && read_deployment(&source, &NoNeighbours, files.project().inputs(path)).is_none()
+        && read_deployment(&source, &NoNeighbours).is_none()
     {
         assembly
             .gaps

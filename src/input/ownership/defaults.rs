@@ -4,18 +4,17 @@ use std::path::Path;
 
 use super::{
     reach::{OwnedLine, Reach},
-    search::{ProjectSearch, preset_reports_doubt},
+    search::ProjectSearch,
 };
 use crate::{
     base::placeholder,
     input::{
         assembly::{Files, WrittenDefault},
         config_source::is_application_file,
-        evidence::{Assignment, SETTERS, Weakening, literal},
+        evidence::{Assignment, literal},
         layout::deployed_module,
         reader::linked_variables,
     },
-    kafka::DeliveryUse,
 };
 
 /// Whether a line of the project may replace a default of the code in `directory`.
@@ -74,12 +73,7 @@ fn replaces(
         }
     };
     let linked = linked_variables(&path, line.at.line(), module, files);
-    if default.reads_environments && linked.iter().any(|(variable, user)| user == module && is_read(variable))
-    {
-        return false;
-    }
-
-    preset_reports_doubt(source, files)
-        || source.contains_any(&SETTERS)
-        || DeliveryUse::Guarantee.keys().any(|key| Weakening::of(key, &line.value).is_some())
+    let is_accounted = default.reads_environments
+        && linked.iter().any(|(variable, user)| user == module && is_read(variable));
+    !is_accounted
 }

@@ -16,4 +16,4 @@ pub(crate) use defaults::may_override;
 pub(crate) use module_search::search_module;
 pub(crate) use owner::{Owner, includes, service_of};
 pub(crate) use reach::{OwnedLine, Reach};
-pub(crate) use search::{ProjectSearch, evidence_in, preset_reports_doubt};
+pub(crate) use search::{ProjectSearch, evidence_in};

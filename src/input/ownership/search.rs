@@ -11,11 +11,11 @@ use crate::{
         vfs::FileKind,
     },
     input::{
-        assembly::{Files, IndexedTexts, InputKind},
+        assembly::{Files, IndexedTexts},
         client::FileSpan,
         evidence::{
-            Assignment, Evidence, SETTERS, SearchScope, Subject, find_assignments, is_documentation,
-            is_searched, is_worth_searching, search, squash, word_before_address,
+            Assignment, Evidence, SETTERS, SearchScope, find_assignments, is_documentation, is_searched,
+            is_worth_searching, search, squash,
         },
         layout::{Walk, is_module_file, is_source_code, is_test_code, search_root, source_root, split_words},
         overlays::{find_overrides, touched_names},
@@ -44,16 +44,6 @@ pub(crate) fn evidence_in(source: &Source, files: &Files) -> Arc<Vec<Evidence>> 
             SearchScope::Whole
         };
         let mut evidence = search(source, &slash_path(relative), scope, &keys);
-
-        let inputs = files.project().inputs(&path);
-        evidence.retain(|line| match line.subject {
-            Subject::Address { is_named: false, .. } => inputs.contains(InputKind::AddressesByPort),
-            Subject::Address { .. } if !inputs.contains(InputKind::AddressesOfRoles) => {
-                word_before_address(&source.text(line.span)).is_none()
-            }
-            _ => true,
-        });
-
         find_overrides(source, &mut evidence, files);
         evidence
     })
@@ -174,15 +164,4 @@ fn has_words(words: &[&str]) -> impl Fn(&Source) -> bool + use<> {
     let cases = |word: &&str| (word.to_uppercase(), word.to_lowercase().chars().skip(1).collect::<String>());
     let cases: Vec<_> = words.iter().map(cases).collect();
     move |source| cases.iter().all(|(upper, lower)| source.contains_any(&[lower, upper]))
-}
-
-/// Whether the preset lets a line in `source` replace a default although its value is not known to be weak. Presets
-/// before 2026.6 do that only for some kinds of file.
-pub(crate) fn preset_reports_doubt(source: &Source, files: &Files) -> bool {
-    const KINDS: &str = "Dockerfile bash bat cfg conf env gradle hcl ini j2 json jsonnet kts properties ps1 sh tf tfvars toml tpl xml yaml yml";
-    let name = source.file_name();
-    let path = files.path(source);
-    files.project().inputs(&path).contains(InputKind::EveryOverride)
-        || path.extension().is_none()
-        || name.split('.').any(|part| KINDS.split(' ').any(|kind| kind == part))
 }

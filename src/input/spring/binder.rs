@@ -9,7 +9,6 @@ use super::{
 use crate::{
     base::rule_id,
     base::version::VersionSet,
-    input::assembly::InputKind,
     input::client::{Correction, LayerOrigin, LayerSetting, LayerValue, Problem},
     input::config_source::{Environment, PropertyDefinition, Versions, known_text},
     input::yaml::Shape,
@@ -60,10 +59,7 @@ impl<'a> Binder<'a> {
             {
                 Some(Converted::Value(text)) => setting.value = LayerValue::Known(text),
                 Some(Converted::Null) if is_winner => return Vec::new(),
-                // Older presets leave an invalid value to the rules that check client values.
-                Some(Converted::Invalid)
-                    if is_winner && self.versions.inputs.contains(InputKind::SpringConversions) =>
-                {
+                Some(Converted::Invalid) if is_winner => {
                     self.record_failure(definition, &setting, kind, releases);
                     setting.value = LayerValue::Unknown;
                 }

@@ -2,7 +2,7 @@
 
 use crate::{
     base::version::{VersionSet, releases},
-    input::assembly::{FrameworkVersion, InputKind},
+    input::assembly::FrameworkVersion,
     input::client::Caveat,
     input::config_source::Versions,
     kafka::{DeliveryGuarantee, Role},
@@ -39,7 +39,7 @@ pub(super) fn releases_defaulting_to_acks_1(versions: &Versions) -> VersionSet {
 /// Returns the caveats for a producer that relies on the default, if the build does not decide it. `property` is the
 /// full name of `required-acks`.
 pub(super) fn undecided_default_caveats(versions: &Versions, property: &str) -> Vec<Caveat> {
-    if defaults_to_all(versions).is_some() || !versions.inputs.contains(InputKind::FrameworkVersions) {
+    if defaults_to_all(versions).is_some() {
         return Vec::new();
     }
     let reason =

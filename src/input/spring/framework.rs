@@ -20,7 +20,6 @@ use super::{
 use crate::input::config_source::{ConfigFile, Level};
 use crate::{
     base::rule_id,
-    input::assembly::InputKind,
     input::client::{
         Caveat, FrameworkCommits, LayerSetting, MANUAL_ACK_MODES, OffsetLink, OffsetRoute, OtherReader,
     },
@@ -69,9 +68,7 @@ impl Spring {
         let code = &*code;
         let mut clients = binder_clients(&binder, code);
         add_boot_clients(&binder, code, &mut clients);
-        if versions.inputs.contains(InputKind::UnmodelledFeatures) {
-            clients.extend(stream::streams_dead_letter_client(environment));
-        }
+        clients.extend(stream::streams_dead_letter_client(environment));
 
         // Unbound properties go to the clients under their full names, so that rules can suggest the correct ones.
         for (role, definition) in unbound_properties(environment) {
@@ -102,7 +99,7 @@ impl Spring {
 
         let problems = [binder.failures.into_inner(), check_default_block(environment)].concat();
         let mut bound = BoundClients { clients, problems };
-        if versions.inputs.contains(InputKind::StraySettings) && !bound.clients.is_empty() {
+        if !bound.clients.is_empty() {
             bound.problems.extend(check_stray_keys(environment, &bound));
         }
         bound

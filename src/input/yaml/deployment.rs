@@ -11,7 +11,6 @@ use super::{
 use crate::{
     base::source::Source,
     input::{
-        assembly::{InputKind, InputKinds},
         container::{
             Contents, Deployment, MergeTags, Neighbours, Part, ResourceRef, application_maps, find_clients,
             find_clients_with_neighbours, read_top_level_keys,
@@ -30,13 +29,10 @@ const KAFKA_MARKERS: [&str; 6] =
 ///
 /// Returns `None` if the file only has maps under application-defined keys, because a framework that loads
 /// the file may bind those.
-pub(crate) fn read_deployment(
-    source: &Source,
-    neighbours: &dyn Neighbours,
-    inputs: InputKinds,
-) -> Option<Deployment> {
+pub(crate) fn read_deployment(source: &Source, neighbours: &dyn Neighbours) -> Option<Deployment> {
     let deployment = with_tree(source, |text, parsed| {
-        let parts = find_parts(source, text, parsed, neighbours, inputs);
+        let flat = parsed.documents.iter().filter_map(read_top_level_keys).collect();
+        let parts = find_parts(source, text, parsed, neighbours, flat);
         // An override file can remove every client that the file has on its own.
         let is_emptied =
             || text.contains("services:") && find_clients(&parsed.documents).iter().any(Part::is_container);
@@ -44,16 +40,14 @@ pub(crate) fn read_deployment(
             .then(|| assemble(source, parsed, parts))
     });
     deployment.unwrap_or_else(|document| {
-        let is_template = document.syntax() == Syntax::Template && inputs.contains(InputKind::Templates);
+        let is_template = document.syntax() == Syntax::Template;
         is_template.then(|| read_template(source, neighbours))?
     })
 }
 
-/// Reads a file outside a project, using only the input kinds that every preset enables.
+/// Reads a file outside a project. Unlike [`read_deployment`], it skips templates and client keys at the top level.
 pub(crate) fn read_standalone(source: &Source, neighbours: &dyn Neighbours) -> Deployment {
-    read_if_kafka_related(source, |text, parsed| {
-        find_parts(source, text, parsed, neighbours, InputKinds::NONE)
-    })
+    read_if_kafka_related(source, |text, parsed| find_parts(source, text, parsed, neighbours, Vec::new()))
 }
 
 /// Reads client settings from the maps under application-defined keys in an application's YAML file.
@@ -74,19 +68,15 @@ fn read_if_kafka_related(
         .unwrap_or_else(|document| Deployment::without_clients(*document))
 }
 
+/// Returns the parts of a file, followed by `flat`, which holds the clients whose keys are at the top level.
 fn find_parts<'a>(
     source: &Source,
     text: &str,
     parsed: &'a ParsedYaml<'_>,
     neighbours: &dyn Neighbours,
-    inputs: InputKinds,
+    flat: Vec<Part<'a>>,
 ) -> Vec<Part<'a>> {
     let mut parts = find_clients_with_neighbours(&parsed.documents, &parsed.tags, neighbours);
-    let flat: Vec<Part<'_>> = if inputs.contains(InputKind::FlatYaml) {
-        parsed.documents.iter().filter_map(read_top_level_keys).collect()
-    } else {
-        Vec::new()
-    };
 
     let is_about_kafka = !flat.is_empty()
         || parts.iter().any(|part| part.is_container() || !part.gaps.is_empty())

@@ -28,7 +28,7 @@ struct PrefixedKey<'a> {
 /// Returns the prefix shared by nearly all client keys, including its trailing dot. At least two settings
 /// must use it.
 pub(super) fn common_prefix(document: &Document) -> Option<&str> {
-    // Only presets that read several prefixes read one such as `order-producer.`.
+    // A prefix that names a client, such as `order-producer.`, is left to `split_by_prefix`.
     let names_client = |prefix: &str| Client::ALL.into_iter().any(|client| prefix.ends_with(client.prefix()));
     let prefixes = document.entries().filter_map(|entry| Some(PrefixedKey::of(entry.key)?.prefix));
     let groups = group_by_key(prefixes.filter(|prefix| !names_client(prefix)).map(|prefix| (prefix, ())));

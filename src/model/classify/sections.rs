@@ -17,7 +17,6 @@ use super::{
 };
 use crate::{
     input::{
-        assembly::{InputKind, InputKinds},
         client::{ClientLayer, Inference, LayerSetting, LayeredClient, OwnNames, PrefixedInsertion, attach},
         document::{Document, Entry, Gap, Syntax},
     },
@@ -41,7 +40,6 @@ pub(crate) fn split_by_prefix(
     file: &Document,
     classification: &Classification,
     reaches_client_whole: bool,
-    inputs: InputKinds,
 ) -> Option<Document> {
     let Classification { kind: whole, is_prefixed, .. } = *classification;
     let is_open = whole.is_client()
@@ -55,8 +53,7 @@ pub(crate) fn split_by_prefix(
         return None;
     }
 
-    let reads_all = inputs.contains(InputKind::EveryPrefix);
-    let respelled = if reads_all { with_dotted_keys(file, whole) } else { None };
+    let respelled = with_dotted_keys(file, whole);
     let document = respelled.as_ref().map_or(file, |file| &file.parts()[0]);
 
     let has_bare_keys = whole.is_client() && !is_prefixed;
@@ -75,8 +72,7 @@ pub(crate) fn split_by_prefix(
     let mut sections: Vec<_> = prefixes.into_iter().map(|prefix| Section::new(document, prefix)).collect();
     // Addresses alone say too little, and a file in which no client is read already has a gap.
     let adds_nothing = |section: &Section<'_>| {
-        let replaces_bare_keys =
-            reads_all && has_bare_keys && !is_plain && section.tally.has(KeyMark::Bootstrap);
+        let replaces_bare_keys = has_bare_keys && !is_plain && section.tally.has(KeyMark::Bootstrap);
         let has_no_role = section.kind == Kind::Client && !replaces_bare_keys;
         let has_no_client = !whole.is_client() && !section.kind.is_client();
         has_no_role || has_no_client

@@ -46,7 +46,6 @@ impl RiskStatement {
         };
         let commits = all_readers().any(|reader| reader.commits_automatically);
         let auto_commit = if commits { " and enable.auto.commit=false" } else { "" };
-        let preset = if at_risk.can_be_paired { "" } else { " under preset 2027.4" };
         let places: Vec<_> = all_readers().flat_map(|reader| &reader.places).collect();
 
         Self {
@@ -55,7 +54,7 @@ impl RiskStatement {
                 "{writers} {verb} in transactions, but consumers in {readers} read aborted records too"
             ),
             steps: format!(
-                "they read {topics}, set isolation.level=read_committed{prefix}{auto_commit}, or pair them in a [[pipeline]]{preset}"
+                "they read {topics}, set isolation.level=read_committed{prefix}{auto_commit}, or pair them in a [[pipeline]]"
             ),
             remaining: sorted_unique(
                 all_readers().flat_map(|reader| &reader.steps).map(|step| step.short_clause()),

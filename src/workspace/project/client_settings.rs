@@ -31,7 +31,7 @@ impl Project {
             return true;
         }
         let SettingSource::Line(name, _) = source else { return false };
-        if !self.has_strict_preset() || self.layers.iter().any(|layer| layer.shown == *name) {
+        if self.layers.iter().any(|layer| layer.shown == *name) {
             return false;
         }
         !self.requirements(file).is_empty() && self.settings(file).fail_on.value != FailOn::Never
@@ -46,7 +46,6 @@ impl Settings {
         take_if_specific(&mut self.role, &file.role, &general.role);
         take_if_specific(&mut self.complete, &file.complete, &general.complete);
         take_if_specific(&mut self.fail_on, &file.fail_on, &general.fail_on);
-        take_if_specific(&mut self.preset, &file.preset, &general.preset);
         take_if_specific(&mut self.preview, &file.preview, &general.preview);
         self.add_rules(file, general);
         let severities =
@@ -60,9 +59,8 @@ impl Settings {
     }
 
     fn add_rules(&mut self, file: &Self, general: &Self) {
-        // A list of rules or a preset starts the selection afresh.
-        let has_own_list = file.select.is_some() || is_specific(&file.preset, &general.preset);
-        if has_own_list && file.select != general.select && file.select != self.select {
+        // A list of rules starts the selection afresh.
+        if file.select.is_some() && file.select != general.select && file.select != self.select {
             self.select.clone_from(&file.select);
             self.steps.clear();
         }

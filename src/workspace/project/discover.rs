@@ -106,12 +106,8 @@ impl Projects {
             let is_root = project.layers[0].config.root.as_ref().is_some_and(|root| root.value)
                 || self.file_system.is_repository(directory);
             if !is_root && let Some(parent) = directory.parent() {
-                let enclosing = self.search_cached(parent, cache);
-                // An invalid enclosing file may have requirements, so it is an error. Older presets never read that
-                // file, so they ignore the error.
-                if enclosing.is_ok() || project.has_strict_preset() {
-                    project.layers[0].enclosing = Some(enclosing?);
-                }
+                // An invalid enclosing file may have requirements, so it is an error.
+                project.layers[0].enclosing = Some(self.search_cached(parent, cache)?);
             }
             project.reject_nested_blocks()?;
             return Ok(Arc::new(project));

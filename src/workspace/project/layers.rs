@@ -15,7 +15,6 @@ use super::{
     glob_index::GlobIndex,
     globs::Globs,
     pipeline::Pipeline,
-    preset::Edition,
 };
 use crate::{
     analysis::rows::Requirement,
@@ -153,7 +152,7 @@ impl Project {
     }
 
     /// Returns the advice to remove the key `preset`, for the nearest file that has it.
-    pub(crate) fn note_about_preset(&self) -> Option<String> {
+    pub(crate) fn preset_note(&self) -> Option<String> {
         let index = self.layers.iter().position(|layer| layer.config.preset.is_some())?;
         let (layer, extended) = self.layers[index..].split_first()?;
         let blocks_inherited_select =
@@ -165,10 +164,6 @@ impl Project {
         };
         let line = layer.line(layer.config.preset.as_ref()?);
         Some(format!("{}:{line}: `preset` selects nothing; {step}", layer.shown))
-    }
-
-    pub(crate) fn has_strict_preset(&self) -> bool {
-        self.general_settings().preset.value.includes(Edition::V2026_4)
     }
 
     /// Returns the name of the first `[[service]]` that matches an absolute path.

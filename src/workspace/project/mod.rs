@@ -13,7 +13,6 @@ pub mod init;
 mod layers;
 pub mod nearest;
 pub mod pipeline;
-pub mod preset;
 mod properties;
 mod requirements;
 pub mod selection;

@@ -6,7 +6,6 @@ use super::{
     config::FailOn,
     error::ProjectError,
     layers::{Layer, Project},
-    preset::Edition,
     selection::Selection,
     settings::{RuleToggle, Settings, Sourced},
 };
@@ -51,12 +50,6 @@ impl Project {
             .collect()
     }
 
-    /// Whether a requirement passes only with proof. This is always true if requirements are inherited, so a nested
-    /// file cannot avoid it by choosing an older preset.
-    pub(crate) fn has_strict_requirements(&self) -> bool {
-        self.has_strict_preset() || self.inherits_requirements()
-    }
-
     pub(crate) fn inherits_requirements(&self) -> bool {
         self.binding_ancestors().any(Self::has_requirements)
     }
@@ -77,11 +70,9 @@ impl Project {
     }
 
     /// Returns the settings that any requirement or saved window depends on, apart from those that decide guarantees.
-    pub(crate) fn checked_keys(&self, file: &Path) -> Vec<&'static str> {
+    pub(crate) fn checked_keys(&self) -> Vec<&'static str> {
         let keys = self.enclosing_layers().flat_map(|(_, layer)| &layer.checked_keys);
-        let keys = sorted_unique(keys.map(|key| key.name()));
-        let is_enabled = || self.settings(file).preset.value.includes(Edition::V2026_5);
-        if keys.is_empty() || is_enabled() { keys } else { Vec::new() }
+        sorted_unique(keys.map(|key| key.name()))
     }
 
     /// Returns the outermost enclosing project that has a requirement for `file` and does not exclude it.
@@ -168,6 +159,6 @@ impl Project {
     pub(super) fn binding_ancestors(&self) -> impl Iterator<Item = &Self> {
         let projects =
             std::iter::successors(Some(self), |project| project.layers.first()?.enclosing.as_deref());
-        projects.skip(1).filter(|project| project.has_strict_preset())
+        projects.skip(1)
     }
 }

@@ -7,7 +7,6 @@ use super::{
     error::ProjectError,
     layers::Layer,
     nearest,
-    preset::Preset,
     settings::Settings,
 };
 use crate::{
@@ -18,8 +17,8 @@ use crate::{
 
 /// The rules enabled for a file, and the severities of their findings.
 ///
-/// A selection starts from the preset or from `select`, then enables and disables rules in order. An explicit
-/// severity overrides the rule's default; otherwise the preset caps it. Ids of removed rules still apply to
+/// A selection starts from the stable rules or from `select`, then enables and disables rules in order. An explicit
+/// severity overrides the rule's default. Ids of removed rules still apply to
 /// the corresponding findings of their successors.
 #[derive(Clone, Debug)]
 pub struct Selection {
@@ -33,8 +32,6 @@ pub struct Selection {
     /// findings of the rules that replaced it.
     by_former_id: Vec<(&'static FormerId, bool)>,
     former_severities: Vec<(&'static FormerId, Severity)>,
-    /// The preset, which caps the severity of each rule.
-    preset: &'static Preset,
     /// These are here because the public `FileSettings` cannot get a private field.
     pub(crate) build: BuildFacts,
 }
@@ -58,15 +55,11 @@ pub(crate) struct BuildFacts {
 impl Selection {
     /// Computes the selection from a file's settings.
     pub fn of(settings: &Settings) -> Self {
-        let preset = settings.preset.value;
-        let mut available = preset.set();
-        if settings.preview.value {
-            available.add(rules().iter().filter(|rule| is_preview(rule)).collect());
-        }
+        let is_available = |rule: &&Rule| rule.status == RuleStatus::Stable || settings.preview.value;
+        let available: RuleSet = rules().iter().filter(is_available).collect();
 
         let mut selected = if settings.select.is_some() { RuleSet::NONE } else { available };
-        // These rules report only checks that the user enabled elsewhere, so every preset and selection
-        // includes them.
+        // These rules report only checks that the user enabled elsewhere, so every selection includes them.
         selected.add(
             [rule_id::REQUIREMENT_NOT_MET, rule_id::REQUIREMENT_NOT_PROVED, rule_id::NOT_CHECKED]
                 .into_iter()
@@ -84,7 +77,7 @@ impl Selection {
             }
             match RuleSet::named(name) {
                 Some(named) if !enable => selected.remove(named),
-                // A rule outside the preset can be enabled by its id, but not through a group.
+                // A rule in preview can be enabled by its id, but not through a group.
                 Some(named) if RuleSet::is_group_selector(name) => selected.add(named.and(available)),
                 Some(named) => selected.add(named),
                 None => {}
@@ -117,7 +110,6 @@ impl Selection {
             by_current_id: selected,
             by_former_id,
             former_severities,
-            preset,
             build: BuildFacts::default(),
         }
     }
@@ -131,7 +123,7 @@ impl Selection {
         }
     }
 
-    /// Applies the configured severity, or else the preset's maximum, to a finding.
+    /// Applies the configured severity to a finding.
     pub fn adjust(&self, finding: &mut Finding) {
         if let Some((_, severity)) = self.severities.iter().find(|(id, _)| *id == finding.rule) {
             finding.severity = *severity;
@@ -139,8 +131,6 @@ impl Selection {
             self.former_severities.iter().find(|(former, _)| former.covers(finding))
         {
             finding.severity = *severity;
-        } else if let Some(max_severity) = self.preset.max_severity(finding.rule) {
-            finding.severity = finding.severity.min(max_severity);
         }
     }
 
@@ -152,11 +142,6 @@ impl Selection {
     pub fn rules_with_severity_override(&self) -> RuleSet {
         self.severities.iter().filter_map(|(id, _)| rule(id)).collect()
     }
-}
-
-/// Whether a rule is in preview, and so not yet part of any preset.
-pub fn is_preview(rule: &Rule) -> bool {
-    rule.status == RuleStatus::Preview
 }
 
 /// Returns the error message for an unknown rule name, with a suggestion if there is one.

@@ -6,7 +6,6 @@ use super::{
     config::{FailOn, Spanned},
     layers::{Layer, Project},
     pipeline::Pipeline,
-    preset::Preset,
 };
 use crate::{analysis::finding::Severity, base::source::normalize_path, kafka::Role};
 
@@ -24,11 +23,9 @@ pub struct Settings {
     pub complete: Sourced<bool>,
     /// The lowest severity that causes exit status 1.
     pub fail_on: Sourced<FailOn>,
-    /// The preset that provides the base set of rules.
-    pub preset: Sourced<&'static Preset>,
-    /// Whether preview rules are enabled in addition to the preset.
+    /// Whether preview rules are enabled.
     pub preview: Sourced<bool>,
-    /// The rules to run instead of the preset's, if specified.
+    /// The rules to run instead of the default ones, if specified.
     pub select: Option<Vec<Sourced<String>>>,
     /// Further rules to enable or disable, applied in order.
     pub steps: Vec<RuleToggle>,
@@ -105,7 +102,6 @@ impl Default for Settings {
             role: Sourced::default(None),
             complete: Sourced::default(false),
             fail_on: Sourced::default(FailOn::default()),
-            preset: Sourced::default(Preset::DEFAULT),
             preview: Sourced::default(false),
             select: None,
             steps: Vec::new(),

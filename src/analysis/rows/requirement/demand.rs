@@ -24,19 +24,14 @@ use crate::{
 };
 
 /// The requirements of one part of a file.
-#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct PartRequirements {
     pub(crate) requirements: Vec<Arc<Requirement>>,
     /// Whether the part's release is a guess, so that its defaults prove nothing.
     pub(crate) is_release_guessed: bool,
     /// Whether the release is a guess because the build names one that is newer than all known releases.
     pub(crate) is_release_newer: bool,
-    /// Whether the preset accepts a demand that holds only on the guessed release, instead of reporting a finding.
-    pub(crate) accepts_guess: bool,
     /// Whether the part only says how the clients of other rows connect.
     pub(crate) is_mention: bool,
-    /// Whether the preset reports a written value as not met even below an outside source.
-    pub(crate) judges_written_values: bool,
     /// The releases that a nested `client` replaces, and the inherited requirements that must hold on them too.
     pub(crate) overruled: Option<(VersionSet, Vec<Arc<Requirement>>)>,
 }
@@ -93,11 +88,8 @@ impl DemandCheck<'_> {
         let as_written = self.evaluate(written).map_err(|unmet| Unmet { is_written: true, ..unmet });
         let accepts_written = self.requirement.accepts_written;
         match as_written {
-            Ok(proof) if accepts_written => Ok(if proof == Proof::Proved { Proof::AsWritten } else { proof }),
-            Err(mut unmet)
-                if unmet.is_written_no()
-                    && (accepts_written || self.part_requirements.judges_written_values) =>
-            {
+            Ok(_) if accepts_written => Ok(Proof::AsWritten),
+            Err(mut unmet) if unmet.is_written_no() => {
                 unmet.status.because.push_str(", as written");
                 Err(unmet)
             }
@@ -143,9 +135,6 @@ impl DemandCheck<'_> {
         {
             let name = status.key.name();
             let other = VersionSet::one(other).format_with_library();
-            if part_requirements.accepts_guess {
-                return Ok(Proof::Assumed);
-            }
             if part_requirements.is_release_newer {
                 let because = format!("{name} is not set, and the defaults of the newer release are unknown");
                 return Err(unproved(Variant::Newer, because));

@@ -2,17 +2,17 @@
 
 use serde::Deserialize;
 
-/// Whether a rule is ready for a preset.
+/// Whether a rule runs by default.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug, Deserialize, strum::IntoStaticStr)]
 #[serde(rename = "Status")]
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum RuleStatus {
-    /// The rule is in the preset under development.
+    /// The rule runs by default.
     #[default]
     Stable,
-    /// The rule is in no preset. It runs in preview, or when it is selected by id.
+    /// The rule may still change. It runs in preview, or when it is selected by id.
     Preview,
 }
 
@@ -69,8 +69,7 @@ pub(crate) enum PolicyFlag {
     RemovedSetting,
     /// The rule treats a framework's settings like the user's, as with Flink's transactional id and timeout.
     FrameworkDefaults,
-    /// The severity is info if only part of a release range is affected. From preset 2026.4, user-specified
-    /// ranges are exempt.
+    /// The severity is info if only part of a release range is affected. User-specified ranges are exempt.
     InfoInRange,
     /// The rule is about text that was not parsed as a setting.
     UnparsedSetting,
@@ -85,10 +84,6 @@ pub(crate) enum PolicyFlag {
     AssumesStart,
     /// The rule is an info about a producer whose retries can write duplicates. The verdict says so if it is hidden.
     RetriesDuplicate,
-    /// The rule was lowered to info, and raised again later. The first two presets still list its original severity.
-    FormerlyInfo,
-    /// The rule's warnings were errors until a real broker accepted them. Presets before 2027.4 keep the error.
-    FormerlyError,
     /// The rule is about offsets outside transactions, so a poll loop keeps its step unless it sends them in one.
     OffsetsInTransaction,
     /// The rule's help asks for auto-commit to be off, and no fix does that.

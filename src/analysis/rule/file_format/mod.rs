@@ -55,7 +55,7 @@ pub(crate) struct RuleFile {
     /// The groups that select this rule together with related ones.
     #[serde(default)]
     pub groups: Vec<RuleGroup>,
-    /// Whether the rule is in the preset under development, or runs only in preview.
+    /// Whether the rule runs by default, or only in preview.
     #[serde(default)]
     pub status: RuleStatus,
     /// The client libraries that the rule checks. The default is the Java client alone.

@@ -11,7 +11,6 @@ use crate::{
         finding::Outcome,
         rule::{
             definition::{Argument, FileRule, Variant},
-            edition::Edition,
             file_context::FileContext,
             nearest,
         },
@@ -102,7 +101,7 @@ fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
     let name = entry.key;
     let role = cx.file.role;
     let is_read = |key: KeyId| Client::ALL.into_iter().any(|client| key.is_known_to(client));
-    if role == Role::Streams && is_unprefixed_topic_key(cx, name) {
+    if role == Role::Streams && is_unprefixed_topic_key(name) {
         cx.report_at(FileRule::TopicKeyInClient, entry)
             .variant(Variant::Prefix)
             .arg(Argument::Meant, format!("topic.{name}"));
@@ -141,9 +140,8 @@ fn check_unprefixed_key(cx: &mut FileContext<'_>, entry: Entry<'_>) {
 }
 
 /// Whether Streams would give a key to its internal topics if it had the prefix `topic.`.
-fn is_unprefixed_topic_key(cx: &FileContext<'_>, name: &str) -> bool {
-    cx.file.edition >= Edition::V2027_1
-        && Foreign::named(name).is_some_and(|foreign| foreign.whose == KeyOwner::Topic)
+fn is_unprefixed_topic_key(name: &str) -> bool {
+    Foreign::named(name).is_some_and(|foreign| foreign.whose == KeyOwner::Topic)
         && !matches!(name, "num.partitions" | "replication.factor")
 }
 

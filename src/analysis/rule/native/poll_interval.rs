@@ -4,7 +4,6 @@ use crate::{
     analysis::rule::{
         client_context::ClientContext,
         definition::{Argument, KeyRef, Variant},
-        edition::Edition,
         report::ClientProblem,
     },
     kafka::key::{MAX_POLL_INTERVAL_MS, SESSION_TIMEOUT_MS},
@@ -21,7 +20,6 @@ pub(super) fn check_against_session(cx: &ClientContext<'_>) -> Option<ClientProb
     let session_may_be_replaced = is_open && session > Some(interval);
     if let Some(minimum) = minimum
         && interval < minimum
-        && file.edition >= Edition::V2027_1
         && (session.is_none() || session_may_be_replaced)
     {
         return Some(

@@ -2,7 +2,7 @@
 
 use super::foreign::{Foreign, KeyOwner};
 use crate::{
-    analysis::rule::{definition::FileRule, edition::Edition, input::RuleInput, nearest},
+    analysis::rule::{definition::FileRule, input::RuleInput, nearest},
     kafka::KeyId,
 };
 
@@ -16,7 +16,7 @@ pub(super) fn find_slip(
     known_keys: impl Iterator<Item = &'static str>,
 ) -> Option<(FileRule, &'static str)> {
     // Under its own prefix, an application chooses its own names.
-    if file.edition < Edition::V2026_6 || file.is_prefixed() {
+    if file.is_prefixed() {
         return None;
     }
     let (rule, key) = closest_by_slip(name, known_keys)?;

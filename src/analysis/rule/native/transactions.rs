@@ -6,7 +6,6 @@ use crate::{
         client_context::ClientContext,
         completeness::Completeness,
         definition::{Argument, FileRule, KeyRef, Variant},
-        edition::Edition,
         facts::LOG_REPLICAS,
         file_context::FileContext,
         message::display_key,
@@ -31,8 +30,7 @@ pub(super) fn check_auto_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let awaits_group = setting.by.is_none()
         && cx.own.file.completeness != Completeness::Complete
         && !cx.own.file.document.client().is_some_and(|client| client.has_all_keys)
-        && cx.inner.is_none()
-        && (!is_prefixed || cx.own.file.edition >= Edition::V2027_2);
+        && cx.inner.is_none();
     let commits = client.guarantees.auto_commit.unwrap_or(setting.value == Value::Boolean(true));
     // If the application stores offsets itself, librdkafka only commits processed records.
     let stores =
@@ -52,9 +50,6 @@ pub(super) fn check_late_commit(cx: &ClientContext<'_>) -> Option<ClientProblem>
     let client = cx.own.file.document.client()?;
     let effective = cx.own.effective;
     let LateCommit { at, variant, shows_loss } = client.late_commit.as_ref()?;
-    if !shows_loss && cx.own.file.edition < Edition::V2026_6 {
-        return None;
-    }
     let setting = effective.setting(key::ENABLE_AUTO_COMMIT)?;
     if !effective.guarantees.auto_commit? || client.may_load(setting.definition.key.name()) {
         return None;

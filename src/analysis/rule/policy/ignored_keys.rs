@@ -6,7 +6,6 @@ use crate::{
         finding::{Finding, Outcome},
         rule::{
             definition::{PolicyFlag, rule},
-            edition::Edition,
             input::RuleInput,
             native::{Foreign, NameNote, closest_known_key, intended_key},
         },
@@ -50,9 +49,7 @@ pub(super) fn concerns_delivery_or_security(finding: &Finding) -> bool {
 
 /// Whether a setting of the Scala clients or of librdkafka can be deleted without losing anything.
 pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if input.edition < Edition::V2027_3
-        || !matches!(finding.rule, rule_id::LIBRDKAFKA_NAME | rule_id::OLD_CLIENT_NAME)
-    {
+    if !matches!(finding.rule, rule_id::LIBRDKAFKA_NAME | rule_id::OLD_CLIENT_NAME) {
         return false;
     }
     let Some(foreign) = entries(finding, input.document).next().and_then(|entry| Foreign::named(entry.key))
@@ -72,10 +69,7 @@ pub(super) fn is_harmless_leftover(input: &RuleInput<'_>, finding: &Finding) -> 
 
 /// Whether the intended key of an ignored line has the line's value anyway.
 pub(super) fn asks_for_the_default(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if input.edition < Edition::V2027_3
-        || !calls_key_unread(finding)
-        || concerns_delivery_or_security(finding)
-    {
+    if !calls_key_unread(finding) || concerns_delivery_or_security(finding) {
         return false;
     }
     // These findings may stand for a whole block, or for the line of another client.

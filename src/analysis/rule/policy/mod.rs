@@ -33,7 +33,6 @@ use super::{
     advice::{Advice, AdviceTable, Clause},
     collector::Collected,
     definition::PolicyFlag,
-    edition::Edition,
     input::RuleInput,
     options::Options,
     steps::effective_corrections,
@@ -121,7 +120,6 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (ignored_keys::asks_for_the_default, Action::Info("the client has this value by default")),
     (reasons::logs_in_with_kerberos, Action::Info("a Kerberos login usually comes from a JAAS file")),
     (reasons::schema_registry_url_is_unused, Action::Info("no serializer uses Schema Registry")),
-    (reasons::preset_predates_the_warning, Action::Info("the preset is older than the warning")),
     (reasons::release_is_part_of_a_range, Action::Info("the release may not be in use")),
 ];
 
@@ -167,9 +165,7 @@ pub(super) fn apply(collected: Collected, input: &RuleInput<'_>, options: &Optio
             finalize_finding(corrections.of(&finding), finding, input, None, options, &adjustments)
         })
         .collect();
-    if input.edition >= Edition::V2026_4 {
-        consequences::merge_lost_idempotence(&mut violations, options);
-    }
+    consequences::merge_lost_idempotence(&mut violations, options);
     violations
 }
 

@@ -19,8 +19,6 @@ pub(crate) struct KeyInModule {
     pub(crate) reader: String,
     /// Whether every line of the key's file is known to reach a client.
     pub(crate) reaches_client: bool,
-    /// Whether the preset lowers a finding for any mention of its key. Older ones need a call that passes the key.
-    pub(crate) counts_mentions: bool,
 }
 
 impl Violation {
@@ -56,7 +54,7 @@ impl Violation {
         if usage.key_use == KeyUse::LookedUp {
             return is_costly && usage.reaches_client;
         }
-        if !is_costly && (usage.key_use == KeyUse::Passed || usage.counts_mentions) {
+        if !is_costly {
             self.downgrade(DowngradeReason::KeyInCode);
         }
         true

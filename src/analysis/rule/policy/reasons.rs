@@ -12,7 +12,6 @@ use crate::{
     analysis::rule::{
         completeness::{Completeness, unprefixed_key},
         definition::{KeyRef, PolicyFlag, Predicate, rule},
-        edition::Edition,
         input::RuleInput,
         native::intended_key,
     },
@@ -205,17 +204,15 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         return false;
     }
 
-    let sends = input.edition >= Edition::V2027_1
-        && (input.role == Role::Streams
-            || input.document.client().is_some_and(|client| client.is_used_to_send));
+    let sends =
+        input.role == Role::Streams || input.document.client().is_some_and(|client| client.is_used_to_send);
     let is_essential = PolicyFlag::Essential.applies_to(finding) && (input.is_in_use() || sends);
     let is_expected_with_addresses =
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
     let is_expected_here = is_essential || is_expected_with_addresses();
 
     // An application's own section gets an info instead.
-    let is_reported_section =
-        input.edition >= Edition::V2027_2 && application_translates_the_section(input, finding);
+    let is_reported_section = application_translates_the_section(input, finding);
     let may_be_set_externally = || input.document.has_external_settings() && !is_reported_section;
     (!is_expected_here || may_be_set_externally())
         && depends_on_absent_key(finding, |key| input.sets_key(key))
@@ -315,19 +312,15 @@ pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Fin
 
 /// Whether the finding's releases were selected only as part of a range, and so may not be in use.
 ///
-/// From preset 2026.4, this is false for user-specified ranges, in which every release counts.
+/// This is false for user-specified ranges, in which every release counts.
 pub(super) fn release_is_part_of_a_range(input: &RuleInput<'_>, finding: &Finding) -> bool {
     PolicyFlag::InfoInRange.applies_to(finding)
-        && !(input.is_release_given && input.edition >= Edition::V2026_4)
+        && !input.is_release_given
         && !input
             .releases
             .runs()
             .into_iter()
             .any(|(first, last)| first == last && finding.clients.contains(first))
-}
-
-pub(super) fn preset_predates_the_warning(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    input.edition < Edition::V2026_3 && PolicyFlag::FormerlyInfo.applies_to(finding)
 }
 
 /// Whether the conditions of a bean keep the client from being created under its profiles. It then has no row either.
@@ -457,7 +450,7 @@ pub(super) fn another_file_disables_the_feature(input: &RuleInput<'_>, finding: 
 
 /// Whether a client without `sasl.jaas.config` uses Kerberos on purpose, and not just because that is the default.
 pub(super) fn logs_in_with_kerberos(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    if finding.rule != rule_id::JAAS_CONFIG_MISSING || input.edition < Edition::V2027_3 {
+    if finding.rule != rule_id::JAAS_CONFIG_MISSING {
         return false;
     }
     let written = |name: &'static str| input.document.entries().filter(move |entry| entry.key.contains(name));

@@ -40,8 +40,6 @@ pub(crate) struct ReadersAtRisk {
     pub(crate) are_writers_proved: bool,
     /// The services or files that have a reader, sorted.
     pub(crate) readers: Vec<ReaderAtRisk>,
-    /// Whether the preset lets a pipeline compare these clients.
-    pub(crate) can_be_paired: bool,
 }
 
 pub(crate) struct ReaderAtRisk {
@@ -96,8 +94,6 @@ impl ReadersAtRisk {
             row.has_guarantee(Transactional) == Some(true)
         });
         let by_service = group_by_key(readers.iter().map(|row| (&row.identity.service, *row)));
-        let mut files =
-            readers.iter().flat_map(|row| clients_of(row, inventory)).map(|id| &inventory.files[id.file]);
         Some(Self {
             are_writers_proved: proved.values().all(|is_proved| *is_proved),
             writers: proved.into_keys().collect(),
@@ -105,7 +101,6 @@ impl ReadersAtRisk {
                 .iter()
                 .map(|(service, rows)| ReaderAtRisk::of(service, rows, inventory))
                 .collect(),
-            can_be_paired: files.all(|file| file.task.applied.compares_all_pipeline_clients()),
         })
     }
 }

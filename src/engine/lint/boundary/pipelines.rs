@@ -6,7 +6,7 @@ use super::{
     environments::Environments,
     findings::{ReaderFinding, ReaderFindings},
     members::MemberFiles,
-    rows::{Writer, WriterTest, clients_of},
+    rows::{Writer, WriterTest, clients_of, has_boundary_rule},
     warnings,
 };
 use crate::{
@@ -127,8 +127,7 @@ impl<'a> PipelineClients<'a> {
         let by_window = self.writers.iter().filter(|writer| writer.is_by_window);
         let mut clients: Vec<_> = by_window.flat_map(|writer| clients_of(writer.row, inventory)).collect();
 
-        let is_plain = file.plain_role(0).is_some() && file.task.applied.compares_all_pipeline_clients();
-        if is_plain && self.writers.iter().any(|writer| writer.row.call.is_some()) {
+        if file.plain_role(0).is_some() && self.writers.iter().any(|writer| writer.row.call.is_some()) {
             clients.extend(inventory.index_of(file.document.source()).map(|file| ClientId { file, part: 0 }));
         }
         clients
@@ -147,12 +146,12 @@ impl<'a> PipelineClients<'a> {
             let Some(file) = inventory.named(&reader.path) else { continue };
             let mut writers = self.writers.clone();
             writers.retain(|writer| {
-                is_compared(*writer, reader, file, inventory) && environments.meet(writer.row, reader)
+                !writer.shares_framework_with(reader, inventory) && environments.meet(writer.row, reader)
             });
             let Some(&first) = writers.first() else { continue };
 
             let Some(reads_committed) = reader.has_guarantee_as_written(ReadCommitted) else {
-                if warnings::wants_warnings(file) {
+                if has_boundary_rule(file) {
                     unknown.push(reader);
                 }
                 continue;
@@ -161,8 +160,7 @@ impl<'a> PipelineClients<'a> {
             writers.retain(|writer| writer.row.identity.service != reader.identity.service);
             results.paired_writers.extend(writers.iter().map(|writer| writer.row.id()));
             results.compared_readers.extend(clients_of(reader, inventory));
-            // Under an older preset, the rules for plain files have reported the reader.
-            if !reads_committed && file.task.applied.compares_all_pipeline_clients() {
+            if !reads_committed {
                 findings.add(reader, first, self.is_affected);
             }
         }
@@ -179,7 +177,7 @@ impl<'a> PipelineClients<'a> {
     ) {
         let is_at_risk = |reader: &&ListedClient| {
             reader.has_guarantee_as_written(ReadCommitted) != Some(true)
-                && inventory.named(&reader.path).is_some_and(warnings::wants_warnings)
+                && inventory.named(&reader.path).is_some_and(has_boundary_rule)
         };
         let describe = |kind: fn(&ListedGuarantee) -> &ListedGuarantee| {
             warnings::describe_unknown_producer(pipeline, &self.producers, kind)
@@ -208,19 +206,4 @@ fn file_of_sized_producer<'a>(
 
     let (_, path) = pipeline.files().find(|(key, _)| *key == Role::Producer)?;
     members.file(path)
-}
-
-/// Whether a pipeline compares two of its clients, under the preset of the reader's `file`.
-fn is_compared(writer: Writer<'_>, reader: &ListedClient, file: &LoadedFile, inventory: &Inventory) -> bool {
-    if writer.shares_framework_with(reader, inventory) {
-        return false;
-    }
-    if file.task.applied.compares_all_pipeline_clients() {
-        return true;
-    }
-    let is_plain = |row: &ListedClient| {
-        row.inner.is_none()
-            && clients_of(row, inventory).any(|id| inventory.files[id.file].plain_role(id.part).is_some())
-    };
-    is_plain(writer.row) && is_plain(reader)
 }

@@ -10,7 +10,7 @@ use crate::{
         text::and_more,
     },
     engine::lint::{
-        load::loaded::{Interest, LoadedFile},
+        load::loaded::Interest,
         request::{lookup::Lookup, pipelines::ResolvedPipeline},
     },
     kafka::{
@@ -18,11 +18,6 @@ use crate::{
         Role,
     },
 };
-
-/// Whether the preset and the rules of a file ask for these warnings.
-pub(super) fn wants_warnings(file: &LoadedFile) -> bool {
-    file.task.applied.compares_all_pipeline_clients() && has_boundary_rule(file)
-}
 
 /// Returns a warning for each file that has no client of the role under which the pipeline lists it.
 pub(super) fn describe_files_without_clients(
@@ -47,7 +42,7 @@ fn describe_missing_client(
     members: &MemberFiles<'_>,
     lookup: &Lookup,
 ) -> Option<String> {
-    let file = members.file(path).filter(|file| wants_warnings(file))?;
+    let file = members.file(path).filter(|file| has_boundary_rule(file))?;
     let name = file.name();
     let role = if key == Role::Consumer { Role::Consumer } else { Role::Producer };
     let rows = members.rows(key, path, role);

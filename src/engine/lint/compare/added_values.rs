@@ -35,7 +35,6 @@ use crate::{
         evidence::{Evidence, guarantee_key, words},
         layout::is_source_code,
     },
-    workspace::project::preset::Edition,
 };
 
 /// The rows of the base revision.
@@ -79,9 +78,6 @@ pub(super) fn report_added_values(
     let users = KafkaUsers::new(base, &bases[0], current_files);
     let values = values.iter().filter(|value| !bases[0].splits.may_be_weaker(&value.file));
     for (name, values) in group_by_key(values.map(|value| (&*value.file, value))) {
-        if !report.includes(name, Edition::V2026_4) {
-            continue;
-        }
         let Some((_, source)) = report.peek(name) else { continue };
         let source = source.clone();
 

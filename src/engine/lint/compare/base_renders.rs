@@ -38,7 +38,6 @@ use crate::{
         document::Gap,
         overlays::{chart_copies, downloads_for},
     },
-    workspace::project::preset::Edition,
 };
 
 /// The charts and overlays that do not render at the base revision.
@@ -106,8 +105,7 @@ impl UncomparedRenders {
         uncompared
     }
 
-    /// Reports each of these charts and overlays as a gap. From preset 2026.5, a gap that hides an edit is also a
-    /// finding.
+    /// Reports each of these charts and overlays as a gap. A gap that hides an edit is also a finding.
     pub(crate) fn report(self, request: &FileRequest, pass: &mut Pass, notices: &mut dyn Notices) {
         for (manifest, Uncompared { reason, is_unlisted, hides_edit }) in self.manifests {
             let mut tasks = pass.run.tasks.iter().chain(pass.unread.iter().map(|(task, _)| task));
@@ -124,7 +122,7 @@ impl UncomparedRenders {
             let fails_on_gaps =
                 request.lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
             let needs_finding = hides_edit || (is_unlisted && fails_on_gaps);
-            if !needs_finding || !task.applied.settings.preset.value.includes(Edition::V2026_5) {
+            if !needs_finding {
                 notices.warning(&format!("{name}: {reason}"));
                 continue;
             }

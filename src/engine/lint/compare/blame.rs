@@ -36,7 +36,6 @@ use crate::{
     },
     kafka::{DeliveryGuarantee, Role, key},
     model::resolve::Basis,
-    workspace::project::preset::Edition,
 };
 
 /// The maximum number of further services that a message names.
@@ -161,39 +160,28 @@ fn drop_explained_doubts(losses: &mut Vec<Loss<'_>>, report: &LossReport<'_>) {
 }
 
 impl<'a> Loss<'a> {
-    /// Applies the preset. Older presets compare fewer answers, and block on doubt.
+    /// Returns whether the loss blocks or is a notice. `None` if there is nothing to report.
     fn consequence(&self, report: &LossReport<'_>) -> Option<Consequence> {
-        let change = &self.change;
-        let doubt = Consequence::Notice("guarantee-in-doubt");
-        let includes = |edition| report.includes(&change.client.now.path, edition);
-        match self.verdict {
+        let CellChange { client, guarantee, end, .. } = &self.change;
+        let is_in_doubt = match self.verdict {
             CellVerdict::FailsToStart | CellVerdict::DidNotRun | CellVerdict::NoLoss => return None,
-            CellVerdict::InferredLineRemoved => return Some(doubt),
+            CellVerdict::InferredLineRemoved => true,
+            _ if !report.has_file(&client.now.path) => self.is_in_doubt_without_file(),
+            CellVerdict::OutsideSource => return Some(Consequence::Notice("outside-source")),
             // Source code may supply the value that the line gave. The end of exactly-once blocks all the same.
-            CellVerdict::LineRemoved
-                if includes(Edition::V2027_2)
-                    && change.client.now.is_left_to_code(change.guarantee)
-                    && change.end.is_none() =>
-            {
-                return Some(doubt);
-            }
-            _ => {}
-        }
+            CellVerdict::LineRemoved => client.now.is_left_to_code(*guarantee) && end.is_none(),
+            _ => self.is_doubt(),
+        };
+        Some(if is_in_doubt { Consequence::Notice("guarantee-in-doubt") } else { Consequence::Blocks })
+    }
 
-        // Before preset 2026.4, only a guarantee that was proved can be lost.
-        if !includes(Edition::V2026_4) && !change.proved_answers().was_yes() {
-            return Some(doubt);
-        }
-
-        Some(match self.verdict {
-            CellVerdict::OutsideSource if includes(Edition::V2026_5) => Consequence::Notice("outside-source"),
-            CellVerdict::Doubt if includes(Edition::V2026_6) || change.client.was_replaced => doubt,
-            // No preset blocks on doubt that an override adds or hides.
-            CellVerdict::Doubt if change.own_answers().is_worse() != change.written_answers().is_worse() => {
-                doubt
-            }
-            _ => Consequence::Blocks,
-        })
+    /// Whether a notice is enough for a client whose file the run lacks, such as an application that left a config
+    /// repository. Such a client can only lose a guarantee that was proved.
+    fn is_in_doubt_without_file(&self) -> bool {
+        let change = &self.change;
+        let is_due_to_override = change.own_answers().is_worse() != change.written_answers().is_worse();
+        !change.proved_answers().was_yes()
+            || (self.is_doubt() && (change.client.was_replaced || is_due_to_override))
     }
 
     /// Returns the environments that the compared clients have in common, or else the current one's.

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::{
-    loss_comments::{Expired, expired_comments, has_same_cause, newly_accepted, unneeded_comment},
+    loss_comments::{expired_comments, has_same_cause, newly_accepted, unneeded_comment},
     old_files::OldFiles,
     weaker_lines::WeakerLine,
 };
@@ -38,7 +38,6 @@ use crate::{
     input::evidence::{guarantee_key, squash},
     input::layout::is_source_code,
     kafka::KeyId,
-    workspace::project::preset::Edition,
 };
 
 /// The remedy for a changed line that no single value corrects.
@@ -119,18 +118,14 @@ impl<'a> LossReport<'a> {
         })
     }
 
-    /// Whether the preset of a file is `edition` or later.
-    pub(super) fn includes(&self, name: &str, edition: Edition) -> bool {
-        self.peek(name).is_some_and(|(task, _)| task.applied.settings.preset.value.includes(edition))
+    /// Whether a file is in the report, or can be added to it.
+    pub(super) fn has_file(&self, name: &str) -> bool {
+        self.peek(name).is_some()
     }
 
-    /// Whether a loss in a file is sure to fail the run. Before preset 2026.5, an old comment may excuse it.
+    /// Whether a loss in a file is sure to fail the run.
     pub(super) fn is_failed_by_loss_in(&self, name: &str) -> bool {
         let Some(&file) = self.ids.get(name) else { return false };
-        if !self.includes(name, Edition::V2026_5) {
-            return false;
-        }
-
         let mut loss = any_loss_in(file);
         let settings = FindingSettings::of_file(&self.pass.run.tasks[file.0]);
         settings.adjust(&mut loss);
@@ -286,10 +281,9 @@ impl<'a> LossReport<'a> {
             advice.exception =
                 Some(suppress::describe_comment(document, finding.span, &[rule_id::GUARANTEE_LOST]));
         }
-        let is_strict = run.tasks[finding.file.0].applied.project.has_strict_requirements();
         run.report.record_facts(finding.file, |facts| {
             facts.advice().set(advice, &mut finding);
-            facts.insert_shortfall(&finding, Shortfall { is_strict, ..shortfall });
+            facts.insert_shortfall(&finding, shortfall);
             if let Some(settings) = &settings {
                 facts.insert_threshold(&finding, settings.threshold(&finding));
             }
@@ -299,7 +293,7 @@ impl<'a> LossReport<'a> {
         self.findings.push(finding);
     }
 
-    /// Moves the findings to the report. From preset 2026.5, a comment excuses them only if the change adds or edits it.
+    /// Moves the findings to the report. A comment excuses them only if the change adds or edits it.
     /// Returns the notices, with one for each loss that is disabled, or that another rule's comment excuses.
     pub(super) fn finish(mut self, old: &OldFiles<'_>) -> Vec<GateNotice> {
         let run = &mut self.pass.run;
@@ -318,11 +312,8 @@ impl<'a> LossReport<'a> {
             let mut findings = by_file.remove(&id).unwrap_or_default();
 
             // A comment that the base already had excuses nothing. It is reported once its file changes.
-            let expired = if task.applied.settings.preset.value.includes(Edition::V2026_5) {
-                expired_comments(document.source(), suppress::loss_comments(&document), old, &removed)
-            } else {
-                Expired::default()
-            };
+            let expired =
+                expired_comments(document.source(), suppress::loss_comments(&document), old, &removed);
             if expired.is_file_changed {
                 findings.extend(expired.comments.iter().map(|span| unneeded_comment(id, *span)));
             }

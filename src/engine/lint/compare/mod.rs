@@ -23,9 +23,8 @@
 //! 5. `verdict` decides for each cell what happened, with `changed_lines` to tell which lines are new or gone. Yes to no
 //!    is `CellVerdict::Lost`. An answer that only became unknown is `CellVerdict::Doubt`, unless a line is to
 //!    blame. `exactly_once` finds a sink or a Streams application that gives that up, even if its answers are unknown.
-//! 6. `blame` turns a verdict into a finding or a notice, as the preset says. It makes one finding for each cause, at the
-//!    line that changed. Here, that is `guarantee-lost`. It quotes the deleted line, and stands at the nearest setting,
-//!    where a comment can go.
+//! 6. `blame` turns a verdict into a finding or a notice. It makes one finding for each cause, at the line that changed.
+//!    Here, that is `guarantee-lost`. It quotes the deleted line, and stands at the nearest setting, where a comment can go.
 //! 7. `loss_report` applies the comments that this commit adds, and moves the remaining losses into the report. The
 //!    commit is blocked if one of them meets `fail-on`. A notice never blocks.
 //!

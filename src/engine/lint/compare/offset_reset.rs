@@ -1,10 +1,7 @@
 //! Gives a notice if a consumer without a committed offset now skips the waiting records.
 
 use super::{changed_lines::ChangedLines, loss_report::LossReport, observed_peers::is_only_a_layer};
-use crate::{
-    analysis::rows::ListedClient, input::client::EvidenceLevel, kafka::key,
-    workspace::project::preset::Edition,
-};
+use crate::{analysis::rows::ListedClient, input::client::EvidenceLevel, kafka::key};
 
 /// A consumer's move to `auto.offset.reset=latest`.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -44,7 +41,7 @@ impl OffsetReset {
     }
 
     pub(super) fn report(self, report: &mut LossReport<'_>) {
-        if report.includes(&self.client_file, Edition::V2026_6) {
+        if report.has_file(&self.client_file) {
             let message =
                 "auto.offset.reset is now latest, so a group without offsets skips the waiting records";
             report.notice("offset-reset", &self.changed_file.unwrap_or(self.client_file), message.into());

@@ -7,7 +7,6 @@ use crate::{
     engine::lint::window::{ClientFit, Fit, WindowFits},
     input::client::{EvidenceLevel, Override},
     kafka::{DeliveryGuarantee, Role, key},
-    workspace::project::preset::Edition,
 };
 
 const OUTSIDE_SOURCE: &str = "outside-source";
@@ -16,8 +15,6 @@ pub(super) struct UncheckedWindow {
     /// The override or the unknown timeout, if there is one, and then the client.
     places: Vec<(String, Option<Span>)>,
     reason: String,
-    /// The first preset that reports it.
-    edition: Edition,
     /// The kind of notice, if the window still fits and so a notice is enough.
     notice: Option<&'static str>,
 }
@@ -61,14 +58,14 @@ impl UncheckedWindow {
                 lines.iter().rfind(|line| count(lines, line.number) > count(old_lines, line.number))?;
             places.insert(0, (added.at.source.name().into(), Some(added.at.span)));
             let reason = Fit::Overridden(vec![added.clone()]).describe_gap(pipeline)?;
-            return Some(Self { places, reason, edition: Edition::V2026_5, notice: None });
+            return Some(Self { places, reason, notice: None });
         }
 
         if matches!((was, fit), (Fit::Fits, Fit::FitsAsWritten(_)))
             && now.outside_sources != before.outside_sources
         {
             let reason = format!("the saved window of pipeline {pipeline} now fits only as written");
-            return Some(Self { places, reason, edition: Edition::V2026_6, notice: Some(OUTSIDE_SOURCE) });
+            return Some(Self { places, reason, notice: Some(OUTSIDE_SOURCE) });
         }
 
         if let Some(line) =
@@ -76,12 +73,17 @@ impl UncheckedWindow {
         {
             places.insert(0, (line.at.source.name().into(), Some(line.at.span)));
         }
-        let edition = match (was, fit) {
-            (Fit::Fits | Fit::FitsAsWritten(_) | Fit::Rejected, Fit::UnknownTimeout) => Edition::V2026_5,
-            (Fit::Fits | Fit::FitsAsWritten(_), Fit::UnknownInput(_) | Fit::NotSelected) => Edition::V2026_6,
-            _ => return None,
-        };
-        Some(Self { places, reason: fit.describe_gap(pipeline)?, edition, notice: None })
+        let became_unchecked = matches!(
+            (was, fit),
+            (
+                Fit::Fits | Fit::FitsAsWritten(_),
+                Fit::UnknownTimeout | Fit::UnknownInput(_) | Fit::NotSelected
+            ) | (Fit::Rejected, Fit::UnknownTimeout)
+        );
+        if !became_unchecked {
+            return None;
+        }
+        Some(Self { places, reason: fit.describe_gap(pipeline)?, notice: None })
     }
 
     /// Returns the notices for the windows that are still checked, but protect less. The run need not list their writers.
@@ -98,11 +100,11 @@ impl UncheckedWindow {
     }
 
     fn notice(kind: &'static str, path: &str, reason: String) -> Self {
-        Self { places: vec![(path.into(), None)], reason, edition: Edition::V2026_5, notice: Some(kind) }
+        Self { places: vec![(path.into(), None)], reason, notice: Some(kind) }
     }
 
     pub(super) fn report(self, report: &mut LossReport<'_>) {
-        let place = self.places.iter().find(|(path, _)| report.includes(path, self.edition));
+        let place = self.places.iter().find(|(path, _)| report.has_file(path));
         if let Some(kind) = self.notice {
             // A run may name only the consumer's file, so the first place stands in for one that the run lacks.
             let place = if kind == OUTSIDE_SOURCE { place } else { place.or(self.places.first()) };

@@ -4,13 +4,12 @@
 //! individually.
 
 use crate::{
-    base::version::{Family, VersionSet},
+    base::version::Family,
     engine::lint::request::release_spec::ReleaseSpec,
     engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::client::{ClientLibrary, Inference, LayeredClient, ReleaseSource, attach},
-    input::document::{DeclaredReleases, Document, Gap, unparsed_document},
-    model::classify::{Kind, classify},
+    input::document::{DeclaredReleases, Document},
     model::family::FamilyHints,
     workspace::build_files::bindings::{SelectedRelease, release_of},
     workspace::project::SettingSource,
@@ -75,20 +74,7 @@ pub(super) fn assign_families(
         uses_java: applied.client_from != ReleaseOrigin::Nobody,
         uses_librdkafka: &|| detect(ClientLibrary::Librdkafka).is_some(),
     };
-
-    let is_enabled = applied.settings.preset.value.inputs().contains(InputKind::NonJavaClients)
-        || !requested.difference(VersionSet::ALL).is_empty();
-    let assigned = hints.apply(document, finish)?;
-    if is_enabled || assigned.non_java_clients().next().is_none() {
-        return Some(assigned);
-    }
-
-    // The preset does not read non-Java clients, so the file is either skipped or read as the Java client's.
-    if classify(document).kind == Kind::NotKafka {
-        let gap = Gap::needs_newer_preset("files of non-Java clients");
-        return Some(unparsed_document(document.source(), document.syntax()).with_gaps([gap]));
-    }
-    FamilyHints { requested: Some(Family::Java), ..hints }.apply(document, finish)
+    hints.apply(document, finish)
 }
 
 fn choose_release(

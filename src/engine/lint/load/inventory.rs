@@ -34,8 +34,8 @@ use crate::{
             task::Task,
         },
     },
-    input::assembly::{AssembledFile, Files, InputKind},
-    input::document::{ClientKind, Document, Gap, SourceMap, Syntax, unparsed_document},
+    input::assembly::{AssembledFile, Files},
+    input::document::{ClientKind, Document, SourceMap, Syntax, unparsed_document},
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
@@ -241,25 +241,17 @@ impl Inventory {
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<Vec<ParseResult>, Error> {
-        let hidden = request.hidden_inputs_to_skip();
         let working_dir = &request.lookup.here;
         let cache = &self.cache;
         let results =
             parallel::map(pending, |(parsed, file)| parsed.unwrap_or_else(|| file.parse(cache, working_dir)));
-        let (mut searched, kept): (Vec<_>, Vec<_>) = results
+        let (searched, kept): (Vec<_>, Vec<_>) = results
             .into_iter()
             .partition(|parsed| matches!(parsed, Ok(Some(file)) if file.has_only_evidence));
 
-        for mut parsed in kept {
-            if let Ok(Some(file)) = &mut parsed
-                && hidden.contains(&*file.input.shown)
-            {
-                file.skip_as_hidden_file();
-            }
+        for parsed in kept {
             self.add(parsed, request, notices)?;
         }
-
-        searched.retain(|parsed| !matches!(parsed, Ok(Some(file)) if hidden.contains(&*file.input.shown)));
         Ok(searched)
     }
 
@@ -437,9 +429,7 @@ impl Inventory {
 
             match files::read_in(&**self.cache.file_system(), &input, working_dir) {
                 Ok(source) => {
-                    let reads_logs =
-                        || self.cache.project().inputs(&input.path(working_dir)).contains(InputKind::Logs);
-                    self.cache.cache_source(&logs::condense(source, reads_logs));
+                    self.cache.cache_source(&logs::condense(source));
                     inputs.push(input);
                 }
                 Err(error) => self.errors.push((input, error)),
@@ -503,10 +493,8 @@ impl Inventory {
             classification = task.classify(&document);
         }
 
-        let may_include = task.applied.settings.preset.value.inputs().contains(InputKind::Includes)
-            && !is_layer
-            && classification.is_checked()
-            && classification.kind.role() != Some(Role::Broker);
+        let may_include =
+            !is_layer && classification.is_checked() && classification.kind.role() != Some(Role::Broker);
         if may_include && let Some(opened) = super::includes::open_includes(&document, &self.cache) {
             classification = task.classify(&opened);
             document = Arc::new(opened);
@@ -534,12 +522,8 @@ impl Inventory {
             return Some(assigned);
         }
 
-        let inputs = task.applied.settings.preset.value.inputs();
-        if !inputs.contains(InputKind::SeveralPrefixes) {
-            return None;
-        }
         let reaches_client_whole = self.loaded_by_code.contains(document.source().name());
-        split_by_prefix(document, classification, reaches_client_whole, inputs)
+        split_by_prefix(document, classification, reaches_client_whole)
     }
 
     /// Marks each client in a related file as affected if it takes settings from a requested file, or from one
@@ -560,17 +544,6 @@ impl Inventory {
             let affected = clients
                 .map(|client| is_in_base || client.is_some_and(|client| client.sources().any(is_requested)));
             self.files[index].affected = affected.collect();
-        }
-    }
-}
-
-impl ParsedInput {
-    fn skip_as_hidden_file(&mut self) {
-        if self.classification.is_checked() {
-            let gap = Gap::needs_newer_preset("hidden and ignored files");
-            self.document =
-                Arc::new(unparsed_document(self.document.source(), self.document.syntax()).with_gaps([gap]));
-            self.classification = classify(&self.document);
         }
     }
 }
@@ -655,9 +628,7 @@ fn is_only_searched(input: &Input) -> bool {
 fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
     let used = opened.iter().flat_map(|file| crate::input::overlays::files_used_by(&file.path, cache));
     let mut used = crate::base::sort::sorted_unique(used);
-    used.retain(|path| {
-        !request.covers(path) && cache.project().inputs(path).contains(InputKind::UnreadTools)
-    });
+    used.retain(|path| !request.covers(path));
     used
 }
 

@@ -16,7 +16,6 @@ use crate::{
     input::layout::is_properties,
     kafka::Role,
     model::classify::Classification,
-    workspace::project::preset::Edition,
 };
 
 /// A parsed file that was either requested or configures the same client as a requested file.
@@ -166,12 +165,6 @@ impl LoadedFile {
     pub(crate) fn directory(&self) -> &Path {
         let name = self.name();
         Path::new(name.rfind('/').map_or("", |end| &name[..=end]))
-    }
-
-    /// Whether the file's preset predates 2026.2, and so compares files that are passed together instead of
-    /// pairing them by content.
-    pub(crate) fn uses_legacy_pairing(&self) -> bool {
-        !self.task.applied.settings.preset.value.includes(Edition::V2026_2)
     }
 }
 

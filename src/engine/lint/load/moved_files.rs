@@ -18,7 +18,7 @@ use crate::{
     },
     engine::lint::{
         error::Error,
-        notices::{NoNotices, Notices},
+        notices::NoNotices,
         request::{
             file_request::FileRequest,
             files,
@@ -33,7 +33,7 @@ use crate::{
     model::classify::classify,
     workspace::{
         git::display_path_in,
-        project::{Pipeline, Selection, pipeline::role_key, preset::Edition},
+        project::{Pipeline, Selection, pipeline::role_key},
     },
 };
 
@@ -158,7 +158,7 @@ impl MissingFile {
 
 /// Fails if a pipeline lacks a file, and the request covers the directory of its `ackward.toml`. No requested file
 /// leads to a pipeline whose files are all missing, so it would otherwise stop checking in silence.
-pub(crate) fn verify_pipeline_files(request: &FileRequest, notices: &mut dyn Notices) -> Result<(), Error> {
+pub(crate) fn verify_pipeline_files(request: &FileRequest) -> Result<(), Error> {
     let lookup = &request.lookup;
     let mut seen_projects = HashSet::new();
     let mut seen_layers = HashSet::new();
@@ -186,11 +186,7 @@ pub(crate) fn verify_pipeline_files(request: &FileRequest, notices: &mut dyn Not
                 if checks_windows && pipeline.transaction.is_some() && pipeline.writers().next().is_some() {
                     continue;
                 }
-                let error = layer.error(declared, format!("pipeline {}: {cause}", pipeline.name));
-                if settings.preset.value.includes(Edition::V2027_4) {
-                    return Err(error.into());
-                }
-                notices.warning(&error.to_string());
+                return Err(layer.error(declared, format!("pipeline {}: {cause}", pipeline.name)).into());
             }
         }
     }

@@ -3,17 +3,14 @@
 use std::path::PathBuf;
 
 use super::{loaded::LoadedFile, services::module_or_directory_name};
-use crate::{
-    input::{
-        assembly::Files,
-        document::{ClientIdentity, Document},
-        evidence::Evidence,
-        layout::{MAIN_RESOURCES, deployed_module},
-        overlays::charts_around,
-        ownership::{OwnedLine, evidence_in},
-        reader::modules_named_in_text_or_path,
-    },
-    workspace::project::preset::Edition,
+use crate::input::{
+    assembly::Files,
+    document::{ClientIdentity, Document},
+    evidence::Evidence,
+    layout::{MAIN_RESOURCES, deployed_module},
+    overlays::charts_around,
+    ownership::{OwnedLine, evidence_in},
+    reader::modules_named_in_text_or_path,
 };
 
 /// The services whose requirements apply to an unlinked override.
@@ -28,15 +25,13 @@ impl Overridden {
     /// Returns the services that a part or a gap of `file` may override, apart from the one in its `identity`.
     pub(crate) fn by(file: &LoadedFile, part: &Document, identity: &ClientIdentity, files: &Files) -> Self {
         let source = file.document.source();
-        let applied = &file.task.applied;
         let path = files.path(source);
 
         // A library's client runs in each service that calls its factory.
         #[cfg(feature = "tree-sitter")]
         if let Some(client) = part.client()
             && client.call.is_some()
-            && applied.project.has_requirements()
-            && applied.project.has_strict_requirements()
+            && file.task.applied.project.has_requirements()
         {
             let callers = crate::input::code::factory_callers(client, files);
             let modules = callers.iter().filter_map(|caller| deployed_module(caller.parent()?, files));
@@ -50,7 +45,6 @@ impl Overridden {
         let is_unclaimed_gap = is_gap && !file.is_claimed;
         if identity.is_service_named
             || identity.rendered.is_some()
-            || !applied.settings.preset.value.includes(Edition::V2026_5)
             || !(has_only_variables || is_unclaimed_gap || is_in_chart())
         {
             return Self::Services(Vec::new());

@@ -5,12 +5,11 @@ use std::{cell::LazyCell, collections::HashSet, sync::Arc};
 use super::loaded::LoadedFile;
 use crate::{
     input::{
-        assembly::InputKind,
         client::LayeredClient,
         document::{Document, Entry, Host, Syntax},
     },
     kafka::{KeyId, prefix::PrefixKind},
-    model::classify::{PrefixedKeys, classify},
+    model::classify::PrefixedKeys,
 };
 
 pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
@@ -28,7 +27,7 @@ pub(super) fn add_prefix_gaps(files: &mut [LoadedFile]) {
             accounted.contains(&entry.line) || used.contains(&(document.source().name(), entry.line))
         };
         let gaps = PrefixedKeys::gaps(&prefixes, document, is_read);
-        if !gaps.is_empty() && reports_gaps(file) {
+        if !gaps.is_empty() {
             gaps_by_file.push((index, gaps));
         }
     }
@@ -60,18 +59,6 @@ fn may_hide_clients(file: &LoadedFile) -> bool {
         && file.classification.kind.is_client()
         && file.classification.kind.role().is_some()
         && file.parts().iter().all(|part| matches!(Host::of(part), None | Some(Host::Application)))
-}
-
-/// Whether the preset of a file reports its unread prefixes. Preset 2027.1 does so only if splitting the file by prefix
-/// removed the gap for the whole file.
-fn reports_gaps(file: &LoadedFile) -> bool {
-    let inputs = file.task.applied.settings.preset.value.inputs();
-    if inputs.contains(InputKind::EveryPrefix) {
-        return true;
-    }
-    let is_split =
-        inputs.contains(InputKind::SeveralPrefixes) && !file.is_claimed && !file.document.parts().is_empty();
-    is_split && !classify(&file.document.shared_copy()).is_checked()
 }
 
 /// Returns the file and number of each line from which an assembled client gets one of Kafka's keys.

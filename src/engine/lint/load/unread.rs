@@ -16,7 +16,6 @@ use crate::{
         ownership::service_of,
     },
     kafka::Role,
-    workspace::project::preset::Edition,
 };
 
 /// The kinds of unchecked input that cannot conceal a client, because the client is either listed with an
@@ -56,11 +55,7 @@ pub(super) fn mark_imports_of_listed_clients(files: &mut [LoadedFile]) {
         }
     }
 
-    let is_opening = |file: &LoadedFile| {
-        opening.contains(file.document.source().name())
-            && file.task.applied.settings.preset.value.includes(Edition::V2026_5)
-    };
-    let marks: Vec<bool> = files.iter().map(is_opening).collect();
+    let marks: Vec<bool> = files.iter().map(|file| opening.contains(file.document.source().name())).collect();
     for (file, mark) in files.iter_mut().zip(marks) {
         file.opens_listed_client = mark;
     }
@@ -90,11 +85,9 @@ pub(super) fn mark_addresses_of_listed_clients(files: &mut [LoadedFile], cache: 
 /// Returns the unchecked parts of a file that may contain an entire client, rather than just settings of a
 /// known one.
 pub(super) fn gaps_hiding_clients(file: &LoadedFile) -> Vec<Gap> {
-    let lists_weak_values = file.task.applied.settings.preset.value.includes(Edition::V2026_4);
     let clients = file.document.parts().iter().filter_map(Document::client);
-    let open: Vec<_> = clients
-        .filter(|client| client.is_open() && !(lists_weak_values && is_unattached_weak_value(client)))
-        .collect();
+    let open: Vec<_> =
+        clients.filter(|client| client.is_open() && !is_unattached_weak_value(client)).collect();
     let belongs_to_listed_client = |gap: &Gap| {
         let is_in_code = crate::input::reader::is_source_code(file.document.source().file_name());
         gap.title != Gap::SHIPPERS
@@ -121,7 +114,7 @@ fn only_mentions_listed_client(gap: &Gap, file: &LoadedFile) -> bool {
     let source = file.document.source();
     let is_table_option =
         gap.span.is_some_and(|span| source.text(source.whole_line(span.start)).contains("'properties."));
-    !(is_table_option && file.task.applied.settings.preset.value.includes(Edition::V2026_4))
+    !is_table_option
 }
 
 /// Whether code sets a value such as `acks=1` that leads to no known client. Its pseudo-client has no row, so only its

@@ -98,7 +98,6 @@ pub(super) fn apply_file_settings(
             findings.subjects.record_corrected_group(&finding, &corrections);
         }
         if let Some(mut shortfall) = shortfall {
-            shortfall.is_strict = applied.project.has_strict_requirements();
             shortfall.qualify_client(part, &environments, scope);
             findings.evidence.insert_shortfall(&finding, *shortfall);
         }
@@ -155,7 +154,7 @@ fn explain_severity(finding: &Finding, lowered: Option<&str>, settings: &Finding
     settings.adjust(&mut adjusted);
 
     let reason = match adjusted.severity.cmp(&finding.severity) {
-        Ordering::Less => "ackward.toml or its preset says so",
+        Ordering::Less => "ackward.toml says so",
         Ordering::Equal => lowered?,
         Ordering::Greater => return None,
     };

@@ -98,15 +98,15 @@ impl FindingSettings {
 
 impl OwnerSettings {
     fn threshold(&self, finding: &Finding) -> Option<Severity> {
-        let FileSettings { fail_on, selection, project, .. } = &*self.applied;
+        let FileSettings { fail_on, selection, .. } = &*self.applied;
         if !Rule::reports_requirement(finding.rule) {
             return *fail_on;
         }
         let threshold = fail_on.or(self.is_enforced.then_some(Severity::Error))?;
         let has_own_severity =
             selection.rules_with_severity_override().iter().any(|rule| rule.id == finding.rule);
-        // From preset 2026.4, a requirement's finding meets every threshold.
-        Some(if project.has_strict_requirements() && !has_own_severity { Severity::Info } else { threshold })
+        // A requirement's finding meets every threshold, unless its rule has a configured severity.
+        Some(if has_own_severity { threshold } else { Severity::Info })
     }
 }
 

@@ -72,8 +72,8 @@ pub struct Run {
 }
 
 impl Run {
-    /// Whether any finding meets the `fail_on` threshold of its file or its declared clients. From preset 2026.4, the
-    /// finding of a requirement meets every threshold, unless its rule has a configured severity.
+    /// Whether any finding meets the `fail_on` threshold of its file or its declared clients. The finding of a
+    /// requirement meets every threshold, unless its rule has a configured severity.
     pub fn fails(&self) -> bool {
         self.report.findings.iter().any(|finding| self.is_failed_by(finding))
     }

@@ -81,7 +81,7 @@ impl Compliance {
                 let status = match proof {
                     Proof::Proved if matches!(key, ClientKey::Read { .. }) => PolicyStatus::Meets,
                     Proof::AsWritten if matches!(key, ClientKey::Read { .. }) => PolicyStatus::MeetsAsWritten,
-                    Proof::Proved | Proof::AsWritten | Proof::Assumed => PolicyStatus::Unproved,
+                    Proof::Proved | Proof::AsWritten => PolicyStatus::Unproved,
                     // If the report has the finding, the finding's status replaces this one.
                     Proof::Missing => PolicyStatus::Excepted,
                 };

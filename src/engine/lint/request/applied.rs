@@ -12,7 +12,7 @@ use crate::{
     input::client::{ClientLibrary, LayeredClient, ReleaseSource},
     input::document::{ClientKind, Document},
     kafka::Role,
-    workspace::project::{Project, Selection, SettingSource, Settings, preset::Edition},
+    workspace::project::{Project, Selection, SettingSource, Settings},
 };
 
 /// The resolved ackward settings for a file.
@@ -136,15 +136,9 @@ impl FileSettings {
         selections.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
     }
 
-    /// Whether a pipeline compares any clients of the file, and not only those of a plain file.
-    pub(crate) fn compares_all_pipeline_clients(&self) -> bool {
-        self.settings.preset.value.includes(Edition::V2027_4)
-    }
-
-    /// Returns the role that a pipeline gives the file, if that pipeline compares any clients.
+    /// Returns the role that a pipeline gives the file.
     pub(crate) fn role_in_pipeline(&self) -> Option<Role> {
-        let is_compared = self.settings.has_role_from_pipeline() && self.compares_all_pipeline_clients();
-        if is_compared { self.settings.role.value } else { None }
+        if self.settings.has_role_from_pipeline() { self.settings.role.value } else { None }
     }
 
     /// Returns the file whose build gives the release to the clients of `file`.

@@ -12,7 +12,6 @@ use super::{
     files::{self, FoundInputs, Input},
     lookup::Lookup,
     scope::Scope,
-    walk::visible_files,
 };
 #[cfg(feature = "system")]
 use crate::workspace::git::WorkTree;
@@ -22,7 +21,6 @@ use crate::{
     base::text::pluralize,
     base::vfs::{FileSystem, ListingCache, Memory, Recording},
     engine::lint::{Error, Notices},
-    input::assembly::{InputKind, ProjectInfo as _},
     workspace::build_files::{BuildFileDependents, is_build_file},
     workspace::project::{FILE_NAME, Sourced},
 };
@@ -144,26 +142,6 @@ impl FileRequest {
             #[cfg(feature = "system")]
             work_tree: None,
         }
-    }
-
-    /// Returns the names of the inputs to skip because their project's preset excludes hidden and ignored
-    /// files.
-    pub(crate) fn hidden_inputs_to_skip(&self) -> HashSet<&str> {
-        let visible = std::cell::LazyCell::new(|| {
-            let files =
-                self.lookup.roots.iter().flat_map(|root| visible_files(root, &*self.lookup.file_system));
-            files.collect::<HashSet<_>>()
-        });
-        let is_hidden = |path: PathBuf| {
-            !self.lookup.inputs(&path).contains(InputKind::HiddenFiles) && !visible.contains(&path)
-        };
-        let is_configured =
-            |input| self.lookup.project_of(input).is_ok_and(|project| !project.layers.is_empty());
-        let hidden = self
-            .inputs
-            .iter()
-            .filter(|input| !input.named && is_configured(input) && is_hidden(input.path(&self.lookup.here)));
-        hidden.map(|input| input.shown.as_str()).collect()
     }
 
     /// Fails if standard input is empty or contains an error message, which suggests that the upstream command

@@ -5,8 +5,7 @@ use std::io::{self, Read};
 use crate::{
     base::source::{Source, Utf16, to_utf8},
     base::vfs::MAX_FILE_SIZE,
-    input::document::{Document, Gap},
-    input::evidence::is_searched,
+    input::document::Document,
     input::log,
     input::reader,
 };
@@ -32,10 +31,10 @@ pub(crate) fn read_stream(name: &str, mut stream: impl Read) -> io::Result<Optio
     }
 }
 
-/// Reduces a log to its configuration dumps if `is_enabled` returns true. Other files are returned unchanged.
-pub(crate) fn condense(source: Source, is_enabled: impl FnOnce() -> bool) -> Source {
+/// Reduces a log to its configuration dumps. Other files are returned unchanged.
+pub(crate) fn condense(source: Source) -> Source {
     let text = may_be_log(source.name()).then(|| to_utf8(source.bytes()));
-    match text.filter(|text| log::has_dump_header(text) && is_enabled()).map(|text| log::condense(&*text)) {
+    match text.filter(|text| log::has_dump_header(text)).map(|text| log::condense(&*text)) {
         Some(Ok(Some(digest))) => Source::new(source.name(), digest),
         _ => source,
     }
@@ -43,13 +42,7 @@ pub(crate) fn condense(source: Source, is_enabled: impl FnOnce() -> bool) -> Sou
 
 /// Parses a condensed log or any other file.
 pub(crate) fn parse(source: Source) -> Document {
-    log::read(&source).unwrap_or_else(|| {
-        // A log is only left whole if its preset reads no logs.
-        let text = (!is_searched(source.file_name())).then(|| to_utf8(source.bytes()));
-        let is_log = text
-            .is_some_and(|text| log::has_dump_header(&text) && matches!(log::condense(&*text), Ok(Some(_))));
-        reader::parse(source).with_gaps(is_log.then(|| Gap::needs_newer_preset("logs")))
-    })
+    log::read(&source).unwrap_or_else(|| reader::parse(source))
 }
 
 pub(crate) fn has_started_client(document: &Document) -> bool {

@@ -305,7 +305,7 @@ impl Lookup {
         for notice in &project.notices {
             self.notify_once(notice, |notice| notices.warning(notice));
         }
-        if let Some(note) = project.note_about_preset() {
+        if let Some(note) = project.preset_note() {
             // One note is enough, however many files have the key.
             self.notify_once("preset", |_| notices.note(&note));
         }

@@ -13,7 +13,7 @@ use crate::{
     engine::lint::Error,
     input::{declared::DeclaredBlock, layout::SourceSet},
     kafka::Role,
-    workspace::project::{Pipeline, Spanned, preset::Edition},
+    workspace::project::{Pipeline, Spanned},
 };
 
 /// The `ackward.toml` pipelines whose client or broker files include a requested file.
@@ -71,9 +71,8 @@ impl Pipelines {
 
         let mut seen = HashSet::new();
         let mut resolved = Vec::new();
-        let layers =
-            projects.values().flat_map(|project| project.layers.iter().map(move |layer| (project, layer)));
-        for (project, layer) in layers.filter(|(_, layer)| seen.insert(&layer.shown)) {
+        let layers = projects.values().flat_map(|project| &project.layers);
+        for layer in layers.filter(|layer| seen.insert(&layer.shown)) {
             for pipeline in &layer.config.pipelines {
                 let members: Vec<PathBuf> = pipeline
                     .value
@@ -97,7 +96,6 @@ impl Pipelines {
                 // Another file of a member's module, such as a factory, may configure one of the pipeline's clients.
                 let is_in_requested_module = |member: &PathBuf| {
                     module_of(member).is_some_and(|module| requested_modules.contains(module))
-                        && project.settings(member).preset.value.includes(Edition::V2027_4)
                 };
                 let is_complete =
                     || pipeline.value.files().all(|(_, path)| exists(&layer.folder, path, lookup));

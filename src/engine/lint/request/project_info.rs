@@ -15,9 +15,7 @@ use super::{
 use crate::{
     base::source::{Source, Span, file_name},
     engine::lint::notices::NoNotices,
-    input::assembly::{
-        ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, InputKinds, ProjectInfo,
-    },
+    input::assembly::{ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, ProjectInfo},
     input::client::FileSpan,
     input::document::DeclaredReleases,
     input::overlays::varying_mention,
@@ -52,12 +50,6 @@ impl ProjectInfo for Lookup {
         matches!(applied.client_from, ReleaseOrigin::Settings | ReleaseOrigin::BuildFiles).then(|| {
             DeclaredReleases { releases: applied.clients, because: applied.client_because.to_string() }
         })
-    }
-
-    fn inputs(&self, file: &Path) -> InputKinds {
-        let project = file.parent().and_then(|directory| self.project(directory).ok());
-        let configured = project.filter(|project| !project.layers.is_empty());
-        configured.map(|project| project.settings(file).preset.value.inputs()).unwrap_or_default()
     }
 
     fn root(&self, directory: &Path) -> Option<PathBuf> {
@@ -156,7 +148,7 @@ impl ProjectInfo for Lookup {
 
     fn checked_keys(&self, file: &Path) -> Vec<&'static str> {
         let project = self.project(file.parent().unwrap_or(file));
-        let mut keys = project.map(|project| project.checked_keys(file)).unwrap_or_default();
+        let mut keys = project.map(|project| project.checked_keys()).unwrap_or_default();
 
         let timeout = crate::kafka::key::TRANSACTION_TIMEOUT_MS.name();
         if self.gate.checks_timeout && !keys.contains(&timeout) {

@@ -11,7 +11,7 @@ use crate::{
     kafka::{KeyId, Role},
     model::classify::{self, Classification, Kind},
     model::family::is_librdkafka_by_keys_alone,
-    workspace::project::{SettingSource, preset::Edition},
+    workspace::project::SettingSource,
 };
 
 /// An input file together with its resolved settings.
@@ -73,7 +73,6 @@ impl Task {
         is_librdkafka_by_keys_alone(document, classification)
             && settings.client.by == SettingSource::Flag("--client")
             && self.requested_releases().families().eq([Family::Java])
-            && settings.preset.value.includes(Edition::V2026_2)
     }
 
     /// Whether the file belongs to tests.

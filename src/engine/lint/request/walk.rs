@@ -136,19 +136,6 @@ pub(crate) fn why_not_found(file: &Path, root: &Path, file_system: &dyn FileSyst
     Some("no reader takes files of this name")
 }
 
-/// Lists the files under `root` as preset 2026.1 does, skipping ignored files and all hidden files except
-/// `.env` files.
-pub(super) fn visible_files(
-    root: &Path,
-    file_system: &dyn FileSystem,
-) -> impl Iterator<Item = PathBuf> + use<> {
-    let is_visible = |entry: &DirEntry| {
-        let name = entry.name();
-        !name.starts_with('.') || name == ".env" || name.starts_with(".env.")
-    };
-    Tree::read(root, file_system, is_visible).files.into_iter().map(|file| file.path)
-}
-
 /// A directory tree without its ignored entries.
 #[derive(Default)]
 struct Tree {

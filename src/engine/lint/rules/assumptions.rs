@@ -10,14 +10,14 @@ use memchr::memmem::Finder;
 use super::{context::Context, groups::ClientGroup};
 use crate::{
     analysis::finding::{Finding, Severity},
-    analysis::rule::{Clause, DowngradeReason, Edition, Rule, Violation, keys_assumed_absent, rule},
+    analysis::rule::{Clause, DowngradeReason, Rule, Violation, keys_assumed_absent, rule},
     base::rule_id,
     base::source::Source,
     engine::lint::load::{
         inventory::Inventory,
         loaded::{ClientId, LoadedFile},
     },
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::document::ClientKind,
     input::reader,
     input::spring::ACK_MODE,
@@ -69,8 +69,7 @@ impl<'a> Assumptions<'a> {
         let kind = file.classification.kind;
         let is_fragment = file.parts()[0].is_whole_file() && !file.task.applied.complete;
         let is_loaded_by_code = kind.is_client() || kind.role() == Some(Role::Streams);
-        let reads_code = file.task.applied.settings.preset.value.inputs().contains(InputKind::SourceCode);
-        if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code && reads_code) {
+        if finding.severity == Severity::Info || !(is_fragment && is_loaded_by_code) {
             return;
         }
 
@@ -83,7 +82,7 @@ impl<'a> Assumptions<'a> {
             return;
         };
 
-        if !confirms || !file.task.applied.settings.preset.value.includes(Edition::V2027_3) {
+        if !confirms {
             return violation.downgrade(DowngradeReason::SetInCode { key: &key, path: setter.name() });
         }
 

@@ -6,8 +6,7 @@ use super::guessed_release;
 use crate::{
     analysis::finding::{FileId, Finding, Related},
     analysis::rule::{
-        BrokerFacts, CheckTarget, ClientPart, Edition, File, Options, Violation, check_each_client,
-        deduplicate,
+        BrokerFacts, CheckTarget, ClientPart, File, Options, Violation, check_each_client, deduplicate,
     },
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
@@ -164,12 +163,7 @@ impl Context {
 
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
         if !is_newer && matches!(origin, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
-            guessed_release::downgrade_for_guessed_release(
-                &target,
-                &options,
-                task.applied.settings.preset.value,
-                &mut violations,
-            );
+            guessed_release::downgrade_for_guessed_release(&target, &options, &mut violations);
         }
         violations
     }
@@ -185,9 +179,7 @@ impl Context {
             is_role_given: task.applied.role.is_some(),
             is_test: task.is_test(&self.here),
             is_beside_streams: task.applied.selection.build.uses_streams,
-            keeps_former_errors: !task.applied.settings.preset.value.includes(Edition::V2027_4),
             stage: task.stage(&self.here),
-            edition: task.applied.settings.preset.value.edition,
             ..CheckTarget::new(file, releases)
         }
     }

@@ -45,7 +45,7 @@ use crate::{
 };
 
 /// Adds a finding for each empty selection that weakens a requirement, and returns warnings about the others.
-/// Findings need preset 2026.4 and a run over the whole project.
+/// Findings need a run over the whole project.
 pub(crate) fn report(
     inventory: &Inventory,
     request: &FileRequest,
@@ -70,17 +70,15 @@ pub(crate) fn report(
     let no_candidates = Candidates::default();
     for (project, layer) in projects.iter().flat_map(|project| project.enclosing_layers()) {
         let candidates = candidates.get(&layer.shown).unwrap_or(&no_candidates);
-        let is_strict = project.has_strict_preset();
         // A file in another directory may be a policy that several repositories share.
-        let is_own = std::ptr::eq(layer, &raw const project.layers[0])
-            || (is_strict && layer.folder == project.layers[0].folder);
+        let is_own = layer.folder == project.layers[0].folder;
         if !seen.insert((&layer.shown, is_own)) {
             continue;
         }
         warnings.extend(lookup.profiles.iter().flat_map(|chosen| layer.skipped_profiles(chosen)));
 
         let is_complete = is_own && request.covers(&layer.folder);
-        let is_enforced = is_strict && is_complete && !is_filtered;
+        let is_enforced = is_complete && !is_filtered;
         let mut empty_selections =
             layer.unmatched_in_requirements(candidates, &profiles, &roots, is_complete, &lookup.here);
         if is_complete {

@@ -45,10 +45,8 @@ use crate::{
     input::layout::MAIN_RESOURCES,
     input::{
         client::EvidenceLevel,
-        container::TEMPLATED_WORKER,
         document::{ClientIdentity, Document, Gap, ServiceName},
     },
-    workspace::project::preset::Edition,
 };
 
 /// Checks a file against its requirements. With `--fail-on-unchecked`, also reports each unchecked part as a
@@ -120,12 +118,6 @@ pub(crate) fn check_requirements_and_gaps(
         violations.extend(check_requirements(&target, &options, &by_part, evaluation));
     }
     record_shortfalls(file, &violations, evaluation);
-
-    if !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
-        violations.retain(|violation| {
-            !doubts_linked_worker(violation, ClientId { file: index, part: violation.client }, inventory)
-        });
-    }
     if is_excluded { Vec::new() } else { violations }
 }
 
@@ -152,17 +144,12 @@ fn part_requirements(
         });
     }
 
-    let needs_standings = lookup.gate.purpose != Purpose::Findings;
-    let accepts_guess = !applied.project.has_strict_requirements();
-    let is_release_guessed =
-        (needs_standings || !accepts_guess) && !requirements.is_empty() && applied.is_release_guessed(part);
+    let is_release_guessed = !requirements.is_empty() && applied.is_release_guessed(part);
     PartRequirements {
         requirements,
         is_release_guessed,
         is_release_newer: is_release_guessed && applied.is_release_newer(part),
-        accepts_guess,
         is_mention: file.is_mention,
-        judges_written_values: applied.settings.preset.value.includes(Edition::V2026_5),
         overruled: overruled_releases(file, part, inventory, lookup),
     }
 }
@@ -181,18 +168,6 @@ fn record_shortfalls(file: &LoadedFile, violations: &[Violation], evaluation: &m
             }
         }
     }
-}
-
-/// Whether a requirement is not proved only because a template names a connector's worker, although that worker was
-/// found. Before preset 2026.6, the worker's own findings stand for the connector's.
-fn doubts_linked_worker(violation: &Violation, connector: ClientId, inventory: &Inventory) -> bool {
-    let layers = connector.document(&inventory.files).client().into_iter().flat_map(|client| &client.layers);
-    violation
-        .shortfall
-        .as_ref()
-        .is_some_and(|facts| facts.key.is_some() && !facts.is_certain && !facts.is_set)
-        && layers.filter_map(|layer| layer.open.as_ref()).any(|open| open.reason == TEMPLATED_WORKER)
-        && inventory.links.iter().any(|(linked, _)| *linked == connector)
 }
 
 /// Returns the requirements for a part of `file`, or for one of its gaps, which has its own `identity`.
@@ -261,8 +236,8 @@ pub(crate) fn has_requirements(inventory: &Inventory, lookup: &Lookup) -> bool {
 
 /// Returns the paths whose requirements apply to a part of `file`.
 ///
-/// These are the file itself and the module that the part's container runs. From preset 2026.4, they also include
-/// every file that contributes to the client or calls the client's factory.
+/// These are the file itself, the module that the part's container runs, and every file that contributes to the
+/// client or calls the client's factory.
 pub(super) fn selecting_paths(
     file: &LoadedFile,
     part: &Document,
@@ -278,7 +253,6 @@ pub(super) fn selecting_paths(
     }
 
     let Some(client) = part.client() else { return paths };
-    let project = &file.task.applied.project;
     paths.extend(client.deployed_module.iter().map(|module| module.join(MAIN_RESOURCES)));
     paths.extend(
         client
@@ -287,18 +261,16 @@ pub(super) fn selecting_paths(
             .collect::<BTreeSet<_>>(),
     );
 
-    if project.has_strict_requirements() {
-        let mut seen = BTreeSet::from([part.source().name()]);
-        paths.extend(
-            client
-                .sources()
-                .filter(|source| seen.insert(source.name()))
-                .map(|source| inventory.cache.path(source)),
-        );
-        #[cfg(feature = "tree-sitter")]
-        if project.has_requirements() || project.inherits_requirements() {
-            paths.extend(crate::input::code::factory_callers(client, &inventory.cache));
-        }
+    let mut seen = BTreeSet::from([part.source().name()]);
+    paths.extend(
+        client
+            .sources()
+            .filter(|source| seen.insert(source.name()))
+            .map(|source| inventory.cache.path(source)),
+    );
+    #[cfg(feature = "tree-sitter")]
+    if file.task.applied.project.has_requirements() || file.task.applied.project.inherits_requirements() {
+        paths.extend(crate::input::code::factory_callers(client, &inventory.cache));
     }
     paths
 }

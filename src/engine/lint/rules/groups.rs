@@ -118,9 +118,8 @@ impl<'a> ClientGroup<'a> {
             Self::Pipeline(..) => {
                 let mut violations = check_group(&targets, &options);
                 // The step `boundary` decides this rule for all clients of a pipeline.
-                violations.retain(|Violation { finding, .. }| {
-                    finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
-                        || !files[finding.file.0].task.applied.compares_all_pipeline_clients()
+                violations.retain(|violation| {
+                    violation.finding.rule != rule_id::READ_UNCOMMITTED_BEHIND_TRANSACTIONS
                 });
                 violations
             }

@@ -15,7 +15,6 @@ use crate::{
     input::{client::ReleaseSource, document::Document},
     kafka::{KeyId, Role},
     model::effective::exists,
-    workspace::project::preset::{Edition, Preset},
 };
 
 /// Releases that are as likely to be in use as the newest. The releases in between rarely reject a setting
@@ -31,7 +30,6 @@ const LAST_WITH_SCALA_CLIENTS: Version = release!("1.1.1");
 pub(super) fn downgrade_for_guessed_release(
     target: &CheckTarget<'_>,
     options: &Options,
-    preset: &Preset,
     violations: &mut [Violation],
 ) {
     let is_scala = target.file.classification.is_scala;
@@ -78,9 +76,7 @@ pub(super) fn downgrade_for_guessed_release(
 
         match [accepting, starting].map(|releases| newest_release_supporting_role(releases, finding)) {
             [_, None] => None,
-            [Some(release), _] if !is_error || preset.includes(Edition::V2026_2) => {
-                Some(DowngradeReason::AcceptedBy(release))
-            }
+            [Some(release), _] => Some(DowngradeReason::AcceptedBy(release)),
             [_, Some(release)] => is_error.then(|| DowngradeReason::NoErrorOn(release, instead(release))),
         }
     };

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use crate::{
-    analysis::rule::{DowngradeReason, Edition, KeyInModule, Violation},
+    analysis::rule::{DowngradeReason, KeyInModule, Violation},
     base::source::Source,
     engine::lint::load::loaded::LoadedFile,
     input::{
@@ -42,7 +42,6 @@ pub(crate) fn stands_despite_lookups(
         key_use,
         reader,
         reaches_client: reaches_client_whole(source, file, client),
-        counts_mentions: file.task.applied.settings.preset.value.includes(Edition::V2027_4),
     })
 }
 
@@ -93,11 +92,7 @@ fn reaches_client_whole(source: &Source, file: &LoadedFile, client: &Document) -
 /// Lowers a missing `sasl.jaas.config` to an info if the client's module has a JAAS file.
 pub(crate) fn downgrade_if_login_is_supplied(violation: &mut Violation, file: &LoadedFile, files: &Files) {
     let source = file.document.source();
-    let applied = &file.task.applied;
     if !violation.lacks_login() || source.name() == STDIN {
-        return;
-    }
-    if !applied.settings.preset.value.includes(Edition::V2027_3) {
         return;
     }
 

@@ -12,7 +12,6 @@ use foldhash::HashSet;
 use super::only_broker::is_only_controller;
 use super::{context::Context, members::Member};
 use crate::{
-    analysis::rule::Edition,
     base::sort::group_by_key,
     base::source::{Source, normalize_path},
     base::text::and_more,
@@ -55,11 +54,6 @@ impl<'a> Siblings<'a> {
         })
     }
 
-    /// Whether the preset also pairs files by name and reads plain broker files.
-    fn has_extended_pairing(&self) -> bool {
-        self.members[0].task.applied.settings.preset.value.includes(Edition::V2026_4)
-    }
-
     fn filter_members(&self, test: impl Fn(Member<'a>) -> bool) -> Vec<Member<'a>> {
         self.members.iter().copied().filter(|member| test(*member)).collect()
     }
@@ -73,12 +67,8 @@ impl<'a> Siblings<'a> {
     /// Their file names must differ only in the role, as in `orders-producer` and `orders-consumer`. The names do not
     /// matter if the directory has only one producer and one consumer.
     pub(super) fn pairs(&self) -> Vec<Vec<Member<'a>>> {
-        if self.members[0].uses_legacy_pairing() {
-            return vec![self.filter_members(|file| file.task.input.named)];
-        }
-
         let named = self
-            .filter_members(|file| self.has_extended_pairing() && is_producer_or_consumer(file))
+            .filter_members(is_producer_or_consumer)
             .into_iter()
             .filter_map(|file| Some(((mask_role(file.file_name())?, bootstrap_servers(file)?), file)));
         let mut pairs: Vec<_> =
@@ -108,8 +98,7 @@ impl<'a> Siblings<'a> {
         });
         let is_broker = |(member, document): &(Member<'_>, &Document)| {
             let is_plain_broker = || member.role() == Some(Role::Broker) && !is_only_controller(document);
-            document.client_kind() == Some(ClientKind::Broker)
-                || (self.has_extended_pairing() && is_plain_broker())
+            document.client_kind() == Some(ClientKind::Broker) || is_plain_broker()
         };
         parts.filter(is_broker).map(|(member, document)| (member.id, document)).collect()
     }
@@ -124,43 +113,25 @@ impl<'a> Siblings<'a> {
             let is_advertised = |address: &&str| advertised.contains(address);
             let serves_everyone = brokers.len() == 1 && advertised.is_empty() && !document.is_part();
             let uses = |file: Member<'_>| {
-                if self.has_extended_pairing() {
-                    bootstrap_servers(file).is_some_and(|servers| servers.iter().any(is_advertised))
-                        || serves_everyone
-                } else {
-                    brokers.len() == 1
-                        && is_transactional(file)
-                        && bootstrap_servers(file).is_some_and(|servers| servers.iter().all(is_advertised))
-                }
+                bootstrap_servers(file).is_some_and(|servers| servers.iter().any(is_advertised))
+                    || serves_everyone
             };
 
-            let producers = self.filter_members(|file| self.has_producer(file) && uses(file));
+            let producers = self.filter_members(|file| has_producer(file) && uses(file));
             pairs.extend(producers.into_iter().map(|file| [file.id, *broker]));
         }
         pairs
-    }
-
-    fn has_producer(&self, file: Member<'_>) -> bool {
-        if file.role() == Some(Role::Producer) {
-            return true;
-        }
-        self.has_extended_pairing()
-            && is_producer_or_consumer(file)
-            && file.client(file.id).classification.roles().contains(&Role::Producer)
     }
 }
 
 /// Returns a note about the requested producers that could not be paired with a broker in the same directory.
 pub(crate) fn note_producers_without_broker(files: &[LoadedFile], context: &Context) -> Option<String> {
     let mut without_broker = Vec::new();
-    for siblings in
-        Siblings::all(files).filter(|siblings| siblings.members.len() > 1 && siblings.has_extended_pairing())
-    {
+    for siblings in Siblings::all(files).filter(|siblings| siblings.members.len() > 1) {
         let brokers = siblings.brokers();
         let with_broker: HashSet<_> =
             siblings.producers_with_brokers().iter().map(|[producer, _]| *producer).collect();
-        for file in siblings
-            .filter_members(|file| file.interest == Interest::Requested && siblings.has_producer(file))
+        for file in siblings.filter_members(|file| file.interest == Interest::Requested && has_producer(file))
         {
             let input = &file.file.task.input;
             // Broker options from the user replace the broker file, but a release alone provides no settings.
@@ -236,10 +207,8 @@ impl SiblingSearch {
             directory: Path::new(siblings.directory).into(),
             roles: members.filter_map(Member::role).collect(),
             partners: with_partner.map(|file| mask_role(file.file_name())).collect(),
-            wants_brokers: siblings.has_extended_pairing()
-                && requested.clone().any(|file| siblings.has_producer(file)),
-            wants_all: siblings.has_extended_pairing()
-                && requested.clone().any(|file| file.role() == Some(Role::Broker)),
+            wants_brokers: requested.clone().any(has_producer),
+            wants_all: requested.clone().any(|file| file.role() == Some(Role::Broker)),
         };
         (search.wants_all || search.wants_brokers || !search.partners.is_empty()).then_some(search)
     }
@@ -272,10 +241,9 @@ static BROKER_WORDS: LazyLock<AhoCorasick> = LazyLock::new(|| {
 
 fn may_have_partner(file: Member<'_>) -> bool {
     let could_pair = match file.role() {
-        Some(Role::Streams) => true,
-        Some(Role::Consumer | Role::Shared) => !file.uses_legacy_pairing(),
+        Some(Role::Streams | Role::Consumer | Role::Shared) => true,
         // Rules compare only transactional producers with their consumers.
-        Some(Role::Producer) => !file.uses_legacy_pairing() && is_transactional(file),
+        Some(Role::Producer) => is_transactional(file),
         _ => false,
     };
     could_pair && bootstrap_servers(file).is_some()
@@ -285,6 +253,12 @@ fn may_have_partner(file: Member<'_>) -> bool {
 /// stray key is enough to classify a file as both.
 fn is_producer_or_consumer(file: Member<'_>) -> bool {
     matches!(file.role(), Some(Role::Producer | Role::Consumer | Role::Shared))
+}
+
+fn has_producer(file: Member<'_>) -> bool {
+    file.role() == Some(Role::Producer)
+        || (is_producer_or_consumer(file)
+            && file.client(file.id).classification.roles().contains(&Role::Producer))
 }
 
 fn is_transactional(file: Member<'_>) -> bool {

@@ -25,7 +25,6 @@ use crate::{
         inputs::{BROKER_MAX_KEY, InputName},
         keys::window_key,
     },
-    workspace::project::preset::Edition,
 };
 
 /// Returns the clients whose maximum the project's broker supplies, each with a finding if its timeout is above it.
@@ -65,10 +64,6 @@ pub(super) fn check(
         let rules = rule(rule_id::TRANSACTION_TIMEOUT_ABOVE_BROKER_MAXIMUM).into_iter().collect();
         let target = context.target(&file.task, &file.client(client.id), client.listed.releases);
         let violations = check_each_client(&target, &Options { facts, rules, ..context.options(&file.task) });
-        // Older presets do not have this finding, so for them the maximum stays unknown.
-        if !violations.is_empty() && !file.task.applied.settings.preset.value.includes(Edition::V2026_6) {
-            continue;
-        }
 
         let clients = [vec![client.id], client.merged].concat();
         let violations = violations.into_iter().map(|violation| WindowViolation {

@@ -226,7 +226,6 @@ fn has_only_framework_producers(candidates: &[Participant]) -> bool {
     let is_framework = |candidate: &Participant| {
         matches!(candidate.role, Role::Streams | Role::Connector | Role::ConnectWorker)
             && candidate.applied.role.is_none()
-            && candidate.applied.compares_all_pipeline_clients()
     };
     candidates.iter().any(is_framework) && !has_role(candidates, Role::Producer)
 }

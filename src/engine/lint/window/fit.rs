@@ -13,7 +13,6 @@ use crate::{
     },
     kafka::key,
     txn_window::{advice::Solution, inputs::InputName, millis::Millis, sources::Origin},
-    workspace::project::preset::Edition,
 };
 
 #[derive(Default)]
@@ -159,12 +158,11 @@ fn first_uncertain_input(window: &CheckedWindow<'_>) -> Option<InputName> {
     lacks_poll_interval(newest).then_some(InputName::MaxPollInterval)
 }
 
-/// Whether a consumer's poll interval may bound the window but is unknown. Older presets do not report this.
+/// Whether a consumer's poll interval may bound the window but is unknown.
 fn lacks_poll_interval(query: &Query) -> bool {
     let Some(owner) = query.owner() else { return false };
 
-    owner.applied.settings.preset.value.includes(Edition::V2026_6)
-        && query.request.sources.get(InputName::MaxPollInterval).is_none()
+    query.request.sources.get(InputName::MaxPollInterval).is_none()
         && query.request.notes.iter().any(|note| note.about == Some(InputName::MaxPollInterval))
         // The interval of Streams is not an input, and a note about it may be a finding.
         && owner.poll_interval(query.request.client).is_none()

@@ -193,10 +193,7 @@ impl Participant {
 
     /// Whether a saved window may be right that Flink or code gives this producer a transactional id.
     pub(crate) fn may_get_transactional_id(&self) -> bool {
-        if self.role != Role::Producer
-            || self.applied.complete
-            || !self.applied.compares_all_pipeline_clients()
-        {
+        if self.role != Role::Producer || self.applied.complete {
             return false;
         }
         let Some(release) = self.applied.clients.newest() else { return false };

@@ -1,6 +1,6 @@
 //! Finds the inputs that a client's files supply, and keeps saved inputs from hiding them.
 
-use super::{participant::Participant, query::Query};
+use super::query::Query;
 use crate::{
     analysis::rule::BrokerFacts,
     kafka::Role,
@@ -10,14 +10,12 @@ use crate::{
         quantity::Quantity,
         sources::{Candidate, Origin},
     },
-    workspace::project::preset::Edition,
 };
 
-/// Records the values that the files supply. From preset 2026.5, each replaces a saved value that would hide it.
+/// Records the values that the files supply. Each replaces a saved value that would hide it.
 pub(super) fn apply(query: &mut Query, facts: &BrokerFacts) {
     query.supplied = supplied_values(query, facts);
-    let is_strict = |owner: &Participant| owner.applied.settings.preset.value.includes(Edition::V2026_5);
-    if !query.owner().is_some_and(is_strict) {
+    if query.owner().is_none() {
         return;
     }
 

@@ -14,7 +14,7 @@ use crate::{
     input::layout::{Dependencies, MAIN_RESOURCES},
     input::{
         application::paths::application_files,
-        assembly::{ConfigServer, Files, InputKind},
+        assembly::{ConfigServer, Files},
         config_source::{
             AppFramework, ConfigRepository, Environment, LaunchContext, PropertyDefinition, ResourceLayout,
             ServerOverride, Versions, file_stem, is_bootstrap_file, relaxed_name,
@@ -245,12 +245,8 @@ fn repository(server: &ConfigServer, files: &Files) -> Arc<ConfigRepository> {
         let is_supported = patterns.iter().all(|pattern| search_paths::is_supported(pattern));
 
         // A declared repository may belong to any server of the project.
-        let mut overrides = if *is_declared { servers.overrides.clone() } else { Vec::new() };
+        let overrides = if *is_declared { servers.overrides.clone() } else { Vec::new() };
         let doubt = doubt.or(overrides.iter().any(shapes_clients).then_some(HAS_OVERRIDES));
-        // Placeholders are followed to an override from the preset that lists the overrides of other tools.
-        if !files.project().inputs(&directory).contains(InputKind::UnreadTools) {
-            overrides.clear();
-        }
 
         let mut repository = ConfigRepository {
             directory,

@@ -6,7 +6,6 @@ use super::{beans::FrameworkUsage, libraries::client_kind_of};
 use crate::{
     base::rule_id,
     base::version::Version,
-    input::assembly::{InputKind, InputKinds},
     input::client::{
         ClientLayer, Correction, LayerSetting, LayerValue, LayeredClient, Problem, Receiver, SettingLocation,
     },
@@ -25,6 +24,13 @@ pub(super) fn is_listener_consumer(client: &LayeredClient) -> bool {
         && client.name.is_none()
 }
 
+/// Whether to report Spring Boot's transaction prefix if code does not pass it to a custom factory.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum PrefixCheck {
+    Run,
+    Skip,
+}
+
 /// Adjusts all clients to reflect the module's code. `annotated` lists the roles whose Micronaut annotations
 /// have settings that the clients lack.
 pub(super) fn adjust_clients(
@@ -32,7 +38,7 @@ pub(super) fn adjust_clients(
     usage: &FrameworkUsage,
     in_code: &[LayeredClient],
     annotated: &[ClientKind],
-    inputs: InputKinds,
+    prefix_check: PrefixCheck,
 ) {
     usage.property_reads.mark_read_settings(clients);
 
@@ -70,7 +76,7 @@ pub(super) fn adjust_clients(
         || usage.wiring.declared.functions.iter().any(|function| function.is_streams);
     clients.retain_mut(|client| {
         !Host::Spring.is_source_of(&client.metadata)
-            || adjust_spring_client(client, usage, in_code, has_bindings, inputs)
+            || adjust_spring_client(client, usage, in_code, has_bindings, prefix_check)
     });
 
     if let Some(transaction) = &usage.default_transaction
@@ -141,7 +147,7 @@ fn adjust_spring_client(
     usage: &FrameworkUsage,
     in_code: &[LayeredClient],
     has_bindings: bool,
-    inputs: InputKinds,
+    prefix_check: PrefixCheck,
 ) -> bool {
     retain_settings(client, |setting| !is_unbound(setting) || !usage.reads_property(&setting.key));
     client.problems.retain(|problem| {
@@ -192,7 +198,7 @@ fn adjust_spring_client(
 
     if is_understood && !is_optional && !has_bindings && !client.is_test {
         // `KafkaProperties` builds a map of every property but the prefix, which code must pass to the factory.
-        let misses_prefix = inputs.contains(InputKind::TransactionPrefix)
+        let misses_prefix = prefix_check == PrefixCheck::Run
             && !usage.updated.contains(&role)
             && custom
                 .iter()

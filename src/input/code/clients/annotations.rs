@@ -9,7 +9,6 @@ use super::{documents::CodeDocuments, layers::value_of};
 use crate::{
     base::source::{Source, Span},
     input::application::versions_for,
-    input::assembly::InputKind,
     input::client::{Caveat, Editable, FileSpan, LayerOrigin, LayerSetting, SettingLocation},
     input::code::ir::{Annotation, Function, Passing},
     input::code::{
@@ -26,13 +25,10 @@ use crate::{
 /// The maximum depth of references between constants, which stops cycles.
 const MAX_DEPTH: usize = 4;
 
-/// Returns the non-test JVM files whose code contains `word`, if their preset enables reading source code.
+/// Returns the non-test JVM files whose code contains `word`.
 pub(super) fn jvm_files_mentioning<'a>(module: &'a Module<'_>, word: &str) -> Vec<&'a SourceFile> {
     let is_read = |file: &&SourceFile| {
-        !file.is_test
-            && file.front_end.dialect.is_jvm
-            && module.files.project().inputs(&file.path).contains(InputKind::SourceCode)
-            && code_occurrences(file, word).next().is_some()
+        !file.is_test && file.front_end.dialect.is_jvm && code_occurrences(file, word).next().is_some()
     };
     module.files_mentioning(word).iter().map(|index| &module.sources[*index]).filter(is_read).collect()
 }

@@ -7,7 +7,7 @@ use std::{
 
 use super::{
     accounting::{self, Dependents, UnattributedSites, unresolved_client_gap},
-    adjust::adjust_clients,
+    adjust::{PrefixCheck, adjust_clients},
     annotations::{annotation_setting, annotation_write},
     beans::FrameworkUsage,
     bindings,
@@ -26,7 +26,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::{Source, file_name},
     input::application::{Application, Scenario, unconfigured_clients},
-    input::assembly::{Assembler, Assembly, Files, InputKind, InputKinds},
+    input::assembly::{Assembler, Assembly, Files},
     input::client::{BranchVariation, ClientLayer, Inference, LayeredClient},
     input::code::{
         build::ModuleListing,
@@ -200,15 +200,6 @@ fn assemble_module(
             continue;
         }
 
-        let inputs = || module.files.project().inputs(&scanned.file.path);
-        if code.target.typed.is_some() && !inputs().contains(InputKind::GoClients) {
-            let reason =
-                format!("{} client settings in source code are read from preset 2026.3", code.target.library);
-            let gap = Gap::new("source-code", "source code", reason).at(code.site.callee_span());
-            assembly.gaps.push((code.site.source.clone(), gap));
-            continue;
-        }
-
         let mut client = build_client(module, scanned, code, &documents, variations);
         scanned.record_profiles(&mut client, code, evaluations);
         usage.resolve_injected_factory(&mut client, code);
@@ -240,7 +231,7 @@ fn assemble_module(
         ..build_client(module, scanned, code, &documents, &Variations::of(&[]))
     }));
     assembly.clients.extend(scripts.iter().flat_map(|sql| sql.clients(&documents, module)));
-    adjust_clients(&mut defaults, usage, &assembly.clients, &[], InputKinds::NONE);
+    adjust_clients(&mut defaults, usage, &assembly.clients, &[], PrefixCheck::Skip);
     assembly.clients.append(&mut defaults);
     report_shared_prefixes(&mut assembly.clients, &SinksByPrefix::default());
 
@@ -290,7 +281,7 @@ fn default_clients(module: &Module<'_>, usage: &FrameworkUsage) -> Option<Vec<La
 fn file_level_gaps(module: &Module<'_>, scanned: &[ScannedFile<'_>]) -> Vec<(Source, Gap)> {
     let mut gaps = libraries::alias_gaps(module);
     for file in &*module.sources {
-        gaps.extend(file.reason_to_skip(module.files).map(|gap| (file.source.clone(), gap)));
+        gaps.extend(file.reason_to_skip().map(|gap| (file.source.clone(), gap)));
     }
     for ScannedFile { file, evaluation, .. } in scanned {
         gaps.extend(evaluation.exceeded.map(|limit| (file.source.clone(), limit.exceeded())));

@@ -8,7 +8,6 @@ use super::{checkpoints::find_job_without_checkpoints, documents::CodeDocuments,
 use crate::{
     base::rule_id,
     base::source::Span,
-    input::assembly::InputKind,
     input::client::{
         Editable, ExactlyOnceSink, FileSpan, FrameworkCommits, LayerOrigin, LayeredClient, Problem,
         TransactionalIdPrefix,
@@ -89,7 +88,7 @@ pub(super) fn apply_connector_settings(
     }
 
     sink.apply_to(client);
-    if is_legacy && module.files.project().inputs(&scanned.file.path).contains(InputKind::FrameworkVersions) {
+    if is_legacy {
         add_legacy_caveats(client);
     }
 }

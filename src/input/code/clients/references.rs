@@ -4,7 +4,6 @@ use foldhash::{HashMap, HashSet};
 
 use crate::{
     base::source::Span,
-    input::assembly::InputKind,
     input::client::{LayeredClient, OtherReader},
     input::code::{
         ir::{ClassDef, Function},
@@ -63,13 +62,7 @@ pub(super) fn mark_shared_settings(
     module: &Module<'_>,
 ) {
     let role = code.target.role;
-    if has_only_opposite_keys(code)
-        && module
-            .files
-            .project()
-            .inputs(&module.files.path(&code.site.source))
-            .contains(InputKind::StraySettings)
-    {
+    if has_only_opposite_keys(code) {
         return;
     }
 

@@ -6,7 +6,7 @@ use super::lookup::{Query, ValueLookup};
 use crate::{
     base::source::Source,
     input::application::{Application, ModuleEnvironment, Scenario},
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::client::LayeredClient,
     input::code::{
         eval::evaluate,
@@ -121,10 +121,7 @@ pub(super) fn scan<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
 }
 
 fn evaluate_all<'a>(module: &'a Module<'a>) -> Vec<ScannedFile<'a>> {
-    let is_enabled =
-        |file: &SourceFile| module.files.project().inputs(&file.path).contains(InputKind::SourceCode);
-    let marked: Vec<&SourceFile> =
-        module.sources.iter().filter(|file| file.has_marker && is_enabled(file)).collect();
+    let marked: Vec<&SourceFile> = module.sources.iter().filter(|file| file.has_marker).collect();
     parse_all(&marked);
 
     let mut scanned = Vec::new();

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use super::{
     accounting::UNRESOLVED,
-    adjust::{adjust_clients, is_listener_consumer},
+    adjust::{PrefixCheck, adjust_clients, is_listener_consumer},
     assembler::{ModuleClients, assemble_scanned, module_clients, module_root},
     boot_module::mark_missing_kafka_module,
     plugins::record_misnamed_classes,
@@ -135,7 +135,7 @@ fn apply_code(clients: &mut Vec<LayeredClient>, code: &ModuleClients, module: &P
         &code.usage,
         &code.assembly.clients,
         &code.usage.micronaut.unread,
-        files.project().inputs(&module.join(MAIN_RESOURCES)),
+        PrefixCheck::Run,
     );
     record_misnamed_classes(clients, module, files);
     mark_missing_kafka_module(clients, &code.usage.wiring, module, files);

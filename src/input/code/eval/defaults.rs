@@ -16,7 +16,7 @@ use crate::input::code::{
     keys::is_delivery_key,
     site::{Location, RuntimeType},
 };
-use crate::{base::placeholder, input::assembly::WrittenDefault, kafka::DeliveryUse};
+use crate::{base::placeholder, input::assembly::WrittenDefault};
 
 /// The maximum length of a string literal whose location is tracked. No delivery setting has a longer value.
 const MAX_LITERAL_LENGTH: usize = 24;
@@ -32,8 +32,12 @@ const VARIABLE_READERS: &[&str] = &[
     "sys.env.getOrElse",
 ];
 
+/// The words that suggest `acks`, `enable.auto.commit`, `enable.idempotence` or `isolation.level` in a name.
+const SETTING_STEMS: [&str; 4] = ["acks", "commit", "idempoten", "isolation"];
+
 fn is_named_after_setting(name: &str) -> bool {
-    DeliveryUse::Unclaimed.is_suggested_by(&name.to_lowercase())
+    let name = name.to_lowercase();
+    SETTING_STEMS.iter().any(|stem| name.contains(stem))
 }
 
 impl Machine<'_> {

@@ -15,7 +15,7 @@ use std::sync::LazyLock;
 use super::{environment::Environment, names::relaxed_name};
 use crate::{
     input::client::{Caveat, CaveatEffect, FileSpan},
-    input::{assembly::InputKind, config_source::framework::Versions},
+    input::config_source::framework::Versions,
     kafka::DeliveryGuarantee,
 };
 
@@ -83,7 +83,7 @@ impl Audit {
         let is_newer = |(library, audited): &(&str, [u32; 2])| {
             versions.get(library).is_some_and(|version| version.numbers[..2] > audited[..])
         };
-        self.1.iter().any(is_newer) && versions.inputs.contains(InputKind::UnmodelledFeatures)
+        self.1.iter().any(is_newer)
     }
 
     /// Makes every answer unknown for each of `names` that the table lacks, if the framework is newer than the table.

@@ -85,13 +85,8 @@ impl ContainerSpec {
         if self.base_image.iter().chain([&self.image]).any(|name| Image::is_known(name)) {
             return;
         }
-        let modules = neighbours.modules(&ModuleQuery {
-            build: &self.build,
-            image: &self.image,
-            name,
-            is_alone,
-            is_bare: false,
-        });
+        let modules =
+            neighbours.modules(&ModuleQuery { build: &self.build, image: &self.image, name, is_alone });
 
         let mut link = ModuleLink::default();
         link.read_dockerfile(&self.dockerfile);
@@ -110,11 +105,11 @@ impl ContainerSpec {
 
         // A container that configures nothing matters only if it has several replicas.
         let has_variables = self.environment.is_open() || self.environment.variables().next().is_some();
-        if !has_variables && link == ModuleLink::default() {
-            let query = ModuleQuery { build: &self.build, image: &self.image, name, is_alone, is_bare: true };
-            if self.replicas.is_none_or(|replicas| replicas < 2) || neighbours.modules(&query).is_empty() {
-                return;
-            }
+        if !has_variables
+            && link == ModuleLink::default()
+            && self.replicas.is_none_or(|replicas| replicas < 2)
+        {
+            return;
         }
 
         let dockerfile = self.dockerfile.to_ascii_lowercase();

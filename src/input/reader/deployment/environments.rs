@@ -16,10 +16,10 @@ use crate::input::client::{FileSpan, LayerSetting};
 use crate::input::code;
 use crate::input::{
     application::{ModuleEnvironment, as_application, environment_clients, may_use_kafka},
-    assembly::{Assembly, Files, InputKind},
+    assembly::{Assembly, Files},
     client::LayeredClient,
     config_source::EXTENSIONS,
-    container::{Deployment, ModuleLink, report_shared_ids},
+    container::{Deployment, report_shared_ids},
     document::{ContainerId, Gap},
     layout::{MAIN_RESOURCES, MAIN_SOURCES, deployed_module, is_runnable},
     yaml,
@@ -43,7 +43,6 @@ pub(crate) fn configured_module(path: &Path, files: &Files) -> Option<PathBuf> {
 pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
     let mut clients = Vec::new();
     let mut environments = Vec::new();
-    let mut borrowed = Vec::new();
     let mut gaps = Vec::new();
     for path in manifests(module, files) {
         if has_syntax_error(&path, files) {
@@ -60,11 +59,6 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
             deployment.modules.iter().filter(|(_, link)| link.modules.iter().any(|linked| linked == module));
         for (&index, link) in links {
             let container = as_application(&deployment.clients[index], index);
-            if !is_followed(link, &path, files) {
-                borrowed.push(container.file);
-                continue;
-            }
-
             let environment = ModuleEnvironment::new(container, link, module, files);
             if let Some(application) = &environment.application {
                 #[cfg(feature = "tree-sitter")]
@@ -93,7 +87,7 @@ pub(super) fn assemble_module(module: &Path, files: &Files) -> Assembly {
     report_shared_ids(&mut clients);
     #[cfg(feature = "tree-sitter")]
     clients.extend(clients_in_code(module, &environments, files));
-    borrowed.extend(clients.iter().flat_map(|client| client.depends_on.clone()));
+    let borrowed = clients.iter().flat_map(|client| client.depends_on.clone()).collect();
     Assembly { clients, borrowed, gaps, ..Assembly::default() }
 }
 
@@ -106,20 +100,12 @@ pub(crate) fn containers_running(path: &Path, files: &Files) -> Arc<[ContainerId
         for path in manifests(&module, files).iter().filter(|path| !files.project().is_excluded_or_test(path))
         {
             let Some(deployment) = &*deployment(path, files) else { continue };
-            let links = deployment.modules.iter();
-            let links =
-                links.filter(|(_, link)| link.modules.contains(&module) && is_followed(link, path, files));
+            let links = deployment.modules.iter().filter(|(_, link)| link.modules.contains(&module));
             ids.extend(links.filter_map(|(index, _)| deployment.clients[*index].container_id()));
         }
         Containers(ids.into())
     };
     Arc::clone(&files.cached(&module, find).0)
-}
-
-/// Whether a linked container counts as an environment of its module. Except for a plain build, this depends on the
-/// preset of `manifest`.
-fn is_followed(link: &ModuleLink, manifest: &Path, files: &Files) -> bool {
-    link.is_plain_build || files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
 }
 
 #[cfg(feature = "tree-sitter")]
@@ -156,7 +142,6 @@ pub(super) fn unaccounted_clients(
         }
 
         let is_accounted = link.is_certain
-            && is_followed(link, manifest, files)
             && manifests(module, files).contains(manifest)
             && ModuleEnvironment::binds_variables(&container, module, files);
         if is_accounted {
@@ -219,12 +204,11 @@ pub(crate) fn linked_modules(manifest: &Path, files: &Files) -> Vec<PathBuf> {
     modules
 }
 
-/// Whether a file with containers is invalid YAML, under a preset that links containers by name.
+/// Whether a file with containers is invalid YAML.
 fn has_syntax_error(manifest: &Path, files: &Files) -> bool {
     struct IsInvalid(bool);
     let probe = || {
         deployment(manifest, files).iter().all(|deployment| deployment.document.has_parse_error())
-            && files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
             && scan(manifest, files).is_some_and(|source| {
                 (is_compose(&source) || has_containers(&source)) && yaml::is_invalid_manifest(&source)
             })
@@ -258,8 +242,7 @@ pub(crate) fn linked_variables(
         for path in container_files(&tree, files).filter(|path| !files.project().is_excluded_or_test(path)) {
             let Some(deployment) = &*deployment(path, files) else { continue };
 
-            let links = deployment.modules.iter().filter(|(_, link)| is_followed(link, path, files));
-            for (index, link) in links {
+            for (index, link) in &deployment.modules {
                 for variable in deployment.clients[*index].settings() {
                     for at in definitions(variable) {
                         let on_line = variables.0.entry((files.path(&at.source), at.line())).or_default();

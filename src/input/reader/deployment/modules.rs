@@ -11,7 +11,7 @@ use super::{
 };
 use crate::input::{
     application::written_names,
-    assembly::{Files, InputKind},
+    assembly::Files,
     config_source::relaxed_name,
     container::ModuleQuery,
     layout::{MAIN_RESOURCES, artifact_name, is_runnable},
@@ -41,17 +41,12 @@ const THIRD_PARTY_IMAGES: [&str; 18] = [
 
 /// Returns the modules that a container in `manifest` may run. There are several if its name is ambiguous.
 pub(super) fn find_modules(container: &ModuleQuery<'_>, manifest: &Path, files: &Files) -> Vec<PathBuf> {
-    if container.is_bare && !files.project().inputs(manifest).contains(InputKind::BareReplicas) {
-        return Vec::new();
-    }
     if let Some(built) = container.build.iter().find(|directory| is_runnable(directory, files)) {
         return vec![built.clone()];
     }
 
     let image = without_tag(container.image);
-    if !files.project().inputs(manifest).contains(InputKind::ModuleEnvironments)
-        || image.split('/').any(|part| THIRD_PARTY_IMAGES.contains(&part))
-    {
+    if image.split('/').any(|part| THIRD_PARTY_IMAGES.contains(&part)) {
         return Vec::new();
     }
 

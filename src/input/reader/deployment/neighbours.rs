@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     base::source::Source,
-    input::assembly::{Files, InputKind},
+    input::assembly::Files,
     input::container::{
         Companion, ComposeFile, ConnectCluster, EnvVar, ModuleQuery, Neighbours, ResourceRef,
         VariableSources, defined_resources, is_address_name, is_setting_name,
@@ -150,8 +150,7 @@ impl Neighbours for DeploymentNeighbours<'_> {
     }
 
     fn modules(&self, container: &ModuleQuery<'_>) -> Vec<PathBuf> {
-        let is_enabled = self.files.project().inputs(self.path).contains(InputKind::ComposeModules);
-        if is_enabled { find_modules(container, self.path, self.files) } else { Vec::new() }
+        find_modules(container, self.path, self.files)
     }
 
     fn earlier_connect_clusters(&self) -> Vec<ConnectCluster> {

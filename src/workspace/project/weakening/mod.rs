@@ -70,11 +70,6 @@ impl GovernedFile<'_> {
         if old_level.min_severity().is_some_and(|old| level.min_severity().is_none_or(|new| new > old)) {
             weakenings.push(format!("`fail-on` is `{}` instead of `{}`", level.name(), old_level.name()));
         }
-        let old_preset = old.preset.value;
-        let preset = new.preset.value;
-        if preset.edition < old_preset.edition {
-            weakenings.push(format!("the preset is {} instead of {}", preset.name, old_preset.name));
-        }
         if before.project.fails_on_unchecked() && !self.project.fails_on_unchecked() {
             weakenings.push("`fail-on-unchecked` is no longer set".into());
         }
@@ -202,14 +197,11 @@ impl<'a> Demand<'a> {
     }
 }
 
-/// Describes the rules that are disabled or less severe, except those that an older preset lacks.
+/// Describes the rules that are disabled or less severe.
 fn weaker_rules(old: &Settings, new: &Settings) -> impl Iterator<Item = String> + use<> {
     let before = Selection::of(old);
     let now = Selection::of(new);
     let mut disabled = before.rules;
-    let mut left_with_preset = old.preset.value.set();
-    left_with_preset.remove(new.preset.value.set());
-    disabled.remove(left_with_preset);
     disabled.remove(now.rules);
     let mut disabled: Vec<&str> = disabled.iter().map(|rule| rule.id).collect();
     disabled.extend(ignored_former_ids(new).difference(&ignored_former_ids(old)));

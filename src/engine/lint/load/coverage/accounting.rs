@@ -7,7 +7,6 @@ use std::{
 };
 
 use super::{
-    gaps::is_reported,
     listed::{Listed, Roles},
     packages::is_in_project,
     standing::{
@@ -38,11 +37,10 @@ use crate::{
         },
         overlays::{charts_around, patches_in},
         ownership::{OwnedLine, Owner, includes, service_of},
-        reader::{is_read_as_code, linked_variables, modules_named_in_text_or_path},
+        reader::{is_read_as_code, linked_variables},
     },
     kafka::Role,
     model::classify::Kind,
-    workspace::project::preset::Edition,
 };
 
 /// The starts of the keys that a framework's reader handles. `%` starts a profile of Quarkus.
@@ -180,7 +178,7 @@ impl<'a> Accounting<'a> {
                 pieces.iter().filter(|(evidence, _)| matches!(evidence.subject, Subject::Import))
             {
                 let service = service_of(&cache.path(file.document.source()), cache);
-                *imports.entry(service).or_default() |= import.role.is_some() && reports_new_doubt(file);
+                *imports.entry(service).or_default() |= import.role.is_some();
             }
         }
         imports.retain(|_, names_client| !*names_client);
@@ -301,7 +299,7 @@ impl<'a> Accounting<'a> {
         let owner = &line.owner;
 
         let is_framework_key = spelling.is_of_framework();
-        if is_reported(evidence, file) && (is_framework_key || overrides.changes(&at, change.key).is_none()) {
+        if is_framework_key || overrides.changes(&at, change.key).is_none() {
             let reached =
                 self.clients.iter().filter(|(service, _)| line.reach(service, self.cache).is_reached());
             let clients = reached.flat_map(|(_, ids)| ids).copied();
@@ -365,13 +363,6 @@ impl<'a> Accounting<'a> {
             return Harmless;
         }
 
-        // Older presets accept any module near the line as its owner.
-        if !reports_new_doubt(searched.file)
-            && modules_named_in_text_or_path(&section.title, path, cache).iter().any(has_client)
-        {
-            return Harmless;
-        }
-
         // Outside a module, any listed service of the same build accounts for the address.
         if enclosing.is_none()
             && !section.has_literal_image
@@ -414,8 +405,7 @@ impl<'a> Accounting<'a> {
         // The applications that include a library are only known if its whole build was requested.
         let is_partial = build_root(path, self.cache).is_some_and(|root| !self.request.covers(root));
         if matches!(evidence.subject, Subject::Functions) {
-            let is_missing =
-                reports_new_doubt(file) && !is_partial && !self.listed.has_client(&service, None);
+            let is_missing = !is_partial && !self.listed.has_client(&service, None);
             return if is_missing { UnreadClient } else { Read };
         }
         if evidence.role.is_some() && (is_partial || self.listed.feeds_client(source)) {
@@ -571,7 +561,7 @@ impl<'a> Accounting<'a> {
         }
     }
 
-    fn accounts_for_dependency(&self, name: &str, Searched { file, path, .. }: &Searched<'_>) -> bool {
+    fn accounts_for_dependency(&self, name: &str, Searched { path, .. }: &Searched<'_>) -> bool {
         let module = path.parent().unwrap_or(path);
         if !self.request.covers(build_root(module, self.cache).unwrap_or(module)) {
             return true;
@@ -582,7 +572,7 @@ impl<'a> Accounting<'a> {
             return true;
         }
         // A route may compute the URI of its endpoint, and then neither its code nor another client shows it.
-        if is_camel_component(name) && file.task.applied.settings.preset.value.includes(Edition::V2027_4) {
+        if is_camel_component(name) {
             let is_related = |other: &PathBuf| {
                 other == module || includes(other, module, self.cache) || includes(module, other, self.cache)
             };
@@ -688,8 +678,4 @@ fn is_bound_by_module(path: &Path, line: usize, files: &Files) -> bool {
     linked_variables(path, line, path.parent().unwrap_or(path), files)
         .iter()
         .any(|(name, _)| name.starts_with("SPRING_KAFKA_"))
-}
-
-fn reports_new_doubt(file: &LoadedFile) -> bool {
-    file.task.applied.settings.preset.value.includes(Edition::V2026_6)
 }

@@ -11,14 +11,14 @@ use crate::{
     base::{sort::sorted_unique, source::Span},
     engine::lint::load::{loaded::LoadedFile, overrides::is_timeout, skipped::file_gaps},
     input::{
-        assembly::{Files, InputKind},
+        assembly::Files,
         document::Gap,
         evidence::{Evidence, LibraryUse, Spelling, Subject, Support},
-        layout::{FileType, is_candidate},
+        layout::FileType,
         overlays::charts_around,
         ownership::{Owner, service_of},
     },
-    kafka::{DeliveryUse, Role},
+    kafka::Role,
     model::classify::{Dialect, Kind},
 };
 
@@ -146,13 +146,12 @@ impl FileGaps {
 
         let mut separate = Vec::new();
         for &evidence in pieces {
-            let is_reported = is_reported(evidence, file);
-            if is_reported && is_tool(evidence) {
+            if is_tool(evidence) {
                 separate.push(evidence);
             } else if whole.is_some() {
                 self.has_evidence = true;
                 self.places.push((evidence.span.start, Span::at(0)));
-            } else if is_reported && (is_use(evidence) || !has_use) {
+            } else if is_use(evidence) || !has_use {
                 separate.push(evidence);
             }
         }
@@ -274,38 +273,6 @@ fn unsupported_format(file: &LoadedFile) -> Option<(&'static str, &'static str, 
     }
 }
 
-/// Whether the preset of its file reports a piece of evidence.
-pub(super) fn is_reported(evidence: &Evidence, file: &LoadedFile) -> bool {
-    first_preset(evidence, file)
-        .is_none_or(|kind| file.task.applied.settings.preset.value.inputs().contains(kind))
-}
-
-/// Returns the kind of input that a preset must read to report a piece of evidence. `None` means every preset.
-fn first_preset(evidence: &Evidence, file: &LoadedFile) -> Option<InputKind> {
-    let source = file.document.source();
-    let name = source.text(evidence.span).to_ascii_lowercase();
-    let has_kafka_spelling = ["bootstrap", "spring", "enable.", "connector.class", "kafka:"]
-        .iter()
-        .any(|part| name.contains(part));
-
-    match &evidence.subject {
-        Subject::Use(_) if evidence.is_topology() => Some(InputKind::WrapperLibraries),
-        Subject::Use(used) => (!is_client_library(used)).then_some(InputKind::WrapperLibraries),
-        Subject::Tool(tool) if tool.is_of_framework() => Some(InputKind::UnmodelledFeatures),
-        Subject::Tool(_) | Subject::Dependency(_) => Some(InputKind::UnreadTools),
-        _ if unsupported_format(file).is_some() && has_kafka_spelling => None,
-        Subject::Endpoint => Some(InputKind::UnclaimedSettings),
-        Subject::Setting { key, spelling: Spelling::Other, .. }
-            if DeliveryUse::Unclaimed.includes(key)
-                && is_candidate(source.file_name())
-                && unsupported_format(file).is_none() =>
-        {
-            Some(InputKind::UnclaimedSettings)
-        }
-        _ => Some(InputKind::UnreadTools),
-    }
-}
-
 /// Returns the name of a known library, or else its package up to the part that names Kafka.
 fn library_name(LibraryUse { package, library, .. }: &LibraryUse) -> String {
     let end = package
@@ -376,7 +343,6 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
         ),
         (Subject::Tool(tool), _) => {
             let reason = format!("{} {client} settings are not read; {REVIEW}", tool.name);
-            // Logstash has the same kind under every preset.
             if tool.name == "Logstash" {
                 Gap::new("logstash", Gap::SHIPPERS, reason)
             } else if tool.is_shipper() {

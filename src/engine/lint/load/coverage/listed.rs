@@ -73,7 +73,7 @@ impl<'a> Listed<'a> {
 
             // A gap for the whole file may only say that the file is a template.
             let gaps = gaps_hiding_clients(file).into_iter();
-            for gap in gaps.filter(|gap| gap.span.is_some() || gap.kind == "preset") {
+            for gap in gaps.filter(|gap| gap.span.is_some()) {
                 let source = file.document.source();
                 let (_, roles) =
                     roles_by_source.entry(source.name()).or_insert_with(|| (source, Roles::new()));

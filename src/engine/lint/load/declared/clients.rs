@@ -214,9 +214,8 @@ impl ClientBuilder<'_> {
         }
 
         let classification = classify(whole);
-        let inputs = task.applied.settings.preset.value.inputs();
         let split = assign_families(whole, task, self.lookup, self.files)
-            .or_else(|| split_by_prefix(whole, &classification, false, inputs));
+            .or_else(|| split_by_prefix(whole, &classification, false));
         if let Some(split) = split {
             return (split.parts().iter().filter_map(Document::client).cloned().collect(), split.gaps());
         }

@@ -21,16 +21,16 @@ use crate::{
     },
     input::{
         application::config_repository_of,
-        assembly::{Files, InputKind},
+        assembly::Files,
         client::{ClientLayer, FileSpan, LayerSetting, LayeredClient},
         config_source::is_application_file,
         evidence::{
             Assignment, Evidence, Section, Spelling, Subject, Weakening, guarantee_key, has_client_prefix,
             squash,
         },
-        layout::{MAIN_RESOURCES, MAIN_SOURCES, is_properties, is_source_code, split_words},
+        layout::{MAIN_RESOURCES, MAIN_SOURCES, is_source_code, split_words},
         overlays::{charts_around, values_in},
-        ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, preset_reports_doubt, service_of},
+        ownership::{OwnedLine, ProjectSearch, Reach, evidence_in, service_of},
         reader::linked_variables,
     },
     kafka::{DeliveryUse, KeyId},
@@ -58,11 +58,6 @@ pub(in super::super) fn find_named_overrides(
     let mut overrides = Overrides::default();
     let mut foreign = Vec::new();
     for (id, client) in layered_clients(files) {
-        let inputs = files[id.file].task.applied.settings.preset.value.inputs();
-        if !inputs.contains(InputKind::ModuleEnvironments) {
-            continue;
-        }
-
         let path = cache.path(&client.file);
         let module = client.deployed_module.clone().unwrap_or_else(|| service_of(&path, cache));
         let search = NameSearch { id, client, module, files, renders, cache };
@@ -184,12 +179,8 @@ impl NameSearch<'_> {
                 }
             }
 
-            let weakening = Weakening::of(key, value);
-            if weakening.is_none() && !reports_doubt(route, source, cache) {
-                continue;
-            }
-
             // Without a weak value, the image may as well be this service under another name.
+            let weakening = Weakening::of(key, value);
             if is_foreign && let Some(weak) = &weakening {
                 let role = Some(weak.guarantee.role());
                 let section = Arc::clone(&line.section);
@@ -336,13 +327,4 @@ fn is_loaded_by_code(layer: &ClientLayer) -> bool {
 
 fn rendered_values(line: &TemplateLine) -> impl Iterator<Item = (String, Route)> {
     line.values.iter().cloned().map(|(name, switch)| (name, Route::RenderedValue(line.chart.clone(), switch)))
-}
-
-/// Whether the preset counts a line whose value is not known to be weak.
-fn reports_doubt(route: &Route, source: &Source, files: &Files) -> bool {
-    match route {
-        Route::Default => preset_reports_doubt(source, files),
-        Route::LoadedFile if is_properties(source.file_name()) => true,
-        _ => files.project().inputs(&files.path(source)).contains(InputKind::EveryOverride),
-    }
 }

@@ -14,7 +14,7 @@ use crate::{
         source::{Source, file_name, slash_path},
     },
     input::{
-        assembly::{Files, InputKind},
+        assembly::Files,
         config_source::is_yaml,
         container::Node,
         document::NamedEnvironment,
@@ -68,8 +68,7 @@ pub(crate) fn split(render: &Arc<Render>, root: &Path, files: &Files) -> Vec<Ren
             alternatives: sorted_unique(
                 units_of(&base, root, files).into_iter().map(|other| other.environment),
             ),
-            may_be_any_stage: unit.names_no_stage()
-                && files.project().inputs(&unit.manifest).contains(InputKind::StagelessEnvironments),
+            may_be_any_stage: unit.names_no_stage(),
             has_failed: render.output.is_err(),
             added_later_by: None,
         });

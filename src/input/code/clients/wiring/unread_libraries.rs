@@ -3,7 +3,6 @@
 use crate::{
     base::sort::sorted_unique,
     input::{
-        assembly::InputKind,
         code::{build::declares_import, clients::annotations::jvm_files_mentioning, module::Module},
         evidence::{SearchScope, Subject, search},
     },
@@ -19,9 +18,7 @@ pub(super) fn roles_of_unread_libraries(module: &Module<'_>) -> Vec<Role> {
     }
 
     let roles = module.files.cached(module.root, || {
-        let mut files = jvm_files_mentioning(module, "kafka");
-        files.retain(|file| module.files.project().inputs(&file.path).contains(InputKind::WrapperLibraries));
-
+        let files = jvm_files_mentioning(module, "kafka");
         let evidence =
             files.iter().flat_map(|file| search(&file.source, "", SearchScope::BesideCodeReader, &[]));
         LibraryRoles(sorted_unique(evidence.filter_map(|evidence| {
