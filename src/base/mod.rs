@@ -13,4 +13,3 @@ pub(crate) mod stage;
 pub mod text;
 pub mod version;
 pub mod vfs;
-pub(crate) mod wording;

@@ -10,7 +10,6 @@ use crate::{
     },
     base::sort::group_by_key,
     base::text::spell_acks,
-    base::wording::for_people,
     input::client::EvidenceLevel,
     kafka::Role,
 };
@@ -69,7 +68,7 @@ fn unread_statements(row: &ListedClient, subjects: &[Subject]) -> Vec<Statement>
         location: row.location(),
         is_written: false,
         cites_default: false,
-        text: for_people(reason),
+        text: reason.into(),
     };
     subjects.iter().filter(applies).map(unknown).collect()
 }

@@ -35,7 +35,6 @@ use crate::{
     base::rule_id,
     base::source::{Position, Source},
     base::version::{Version, VersionSet},
-    base::wording::for_people,
     input::document::{Document, Gap},
     kafka::Role,
     model::classify::Classification,
@@ -108,7 +107,7 @@ impl NotChecked {
     pub(crate) fn describe(&self) -> String {
         let Self { path, kind, title, because } = self;
         let hint = if *kind == Self::OLD_CLIENT { "; use --client to check another release" } else { "" };
-        format!("{path} has settings that were not checked ({title}): {}{hint}", for_people(because))
+        format!("{path} has settings that were not checked ({title}): {because}{hint}")
     }
 
     /// Whether a size or count limit was exceeded, which makes the run incomplete.

@@ -42,7 +42,7 @@ pub(crate) enum RowDetail {
 const COMMON_KEYS: [&str; 6] = ["bootstrap", "sasl.", "schema.", "security.", "serializer", "ssl."];
 
 /// The reason reported for a file whose keys are valid for every kind of client.
-pub(super) const UNKNOWN_ROLE: &str = "its role is unknown";
+pub(super) const UNKNOWN_ROLE: &str = "no setting shows whether it is a producer or a consumer";
 
 impl ListedClient {
     /// Fills in the fields that only [`RowDetail::Full`] has.

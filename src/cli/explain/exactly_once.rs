@@ -7,7 +7,7 @@ use crate::{
         rule::PROCESSING_MODES,
         symptom::{Audience, Exposure, Statement, Subject},
     },
-    base::{sort::sorted_unique, wording::for_people},
+    base::sort::sorted_unique,
     cli::{CliError, Terminal, reading::build_scope},
     engine::lint::{Overrides, inspect_clients},
     input::{client::Effect, layout::is_source_code},
@@ -96,7 +96,7 @@ fn describe_client(
     if let Some(reason) = &row.unread
         && row.unread_role.is_none_or(|role| role == guarantee.role())
     {
-        return vec![format!("unknown: {}: {}", row.location(), for_people(reason))];
+        return vec![format!("unknown: {}: {reason}", row.location())];
     }
 
     // A default has no line, and only in code does the client have one.

@@ -550,7 +550,7 @@ impl<'a> ConfigData<'a> {
         };
         match location.iter().find_map(existing) {
             Some(path) => self.importers.contains(&path).then_some("is circular"),
-            None => Some("names a file that is missing or unreadable"),
+            None => Some("names a file that could not be read from this module"),
         }
     }
 }

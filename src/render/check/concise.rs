@@ -10,7 +10,6 @@ use super::{
 };
 use crate::{
     analysis::report::{Report, SecretsCache},
-    base::wording::for_people,
     render::escaped,
 };
 
@@ -35,7 +34,7 @@ pub(super) fn write(report: &Report, style: TextStyle, out: &mut dyn Write) -> i
             " {color}{}[{}]{color:#} {}",
             finding.severity.name(),
             finding.rule,
-            for_people(&secrets.file(finding.file).clean(&finding.message))
+            secrets.file(finding.file).clean(&finding.message)
         )?;
         writeln!(out, "{}", scope_suffix(finding, file))?;
     }

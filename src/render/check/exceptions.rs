@@ -4,7 +4,6 @@ use crate::analysis::{
     report::{Report, SecretsCache},
     suppress::{Suppressed, SuppressedBy},
 };
-use crate::base::wording::for_people;
 
 /// Counts the findings that would be shown without suppression comments.
 pub(super) fn count_suppressed(report: &Report) -> usize {
@@ -30,7 +29,7 @@ pub(crate) fn describe_exceptions(report: &Report, exceptions: &[Suppressed]) ->
         let reason = describe_reason(exception, &mut secrets);
         let path = crate::render::escaped(report.file(finding.file).source().name());
         let position = report.position(finding).map(|position| format!(":{position}")).unwrap_or_default();
-        let message = for_people(&secrets.file(finding.file).clean(&finding.message));
+        let message = secrets.file(finding.file).clean(&finding.message);
         format!("{path}{position}: suppressed[{}] {message} (reason: {reason})", finding.rule)
     };
     exceptions.iter().map(describe).collect()

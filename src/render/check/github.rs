@@ -6,7 +6,6 @@ use super::display::{DisplayFinding, path_from_root};
 use crate::{
     analysis::finding::Severity,
     analysis::report::{Report, Review},
-    base::wording::for_people,
     render::escaped,
 };
 
@@ -31,12 +30,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
                 write!(out, ",col={},endColumn={}", start.column, end.column)?;
             }
         }
-        write!(
-            out,
-            ",title={}::{}",
-            escape_property(shown.finding.rule),
-            escape_data(&for_people(&shown.message))
-        )?;
+        write!(out, ",title={}::{}", escape_property(shown.finding.rule), escape_data(&shown.message))?;
         if let Some(help) = &shown.help {
             write!(out, "%0Ahelp: {}", escape_data(help))?;
         }
@@ -45,11 +39,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
     for gap in report.gaps_without_finding() {
         let path = escape_property(&path_from_root(report, &gap.path));
         let line = gap.line().map(|line| format!(",line={line}")).unwrap_or_default();
-        writeln!(
-            out,
-            "::notice file={path}{line},title=not checked::{}",
-            escape_data(&for_people(&gap.because))
-        )?;
+        writeln!(out, "::notice file={path}{line},title=not checked::{}", escape_data(&gap.because))?;
     }
     Ok(())
 }

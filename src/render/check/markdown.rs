@@ -18,7 +18,6 @@ use crate::{
     analysis::suppress::Suppressed,
     base::rule_id,
     base::sort::{group_by_key, sorted_unique},
-    base::wording::for_people,
     render::{escaped, pluralize},
 };
 
@@ -108,7 +107,7 @@ impl<'a> Rows<'a> {
             format_omitted(finding, *count)
         } else {
             let help = shown.help.as_ref().map(|help| format!("<br>{}", prose(help))).unwrap_or_default();
-            format!("{}{help}<br>{}", prose(&for_people(&shown.message)), code_span(finding.rule))
+            format!("{}{help}<br>{}", prose(&shown.message), code_span(finding.rule))
         };
         [self.place(&shown), finding.severity.name().into(), text]
     }
@@ -117,7 +116,7 @@ impl<'a> Rows<'a> {
         let shown = DisplayFinding::of(self.report, &group[0].finding, &mut self.secrets);
         let rules = sorted_unique(group.iter().map(|exception| code_span(exception.finding.rule))).join(", ");
         let reason = describe_reason(group[0], &mut self.secrets);
-        [self.place(&shown), format!("{}<br>{rules}", prose(&for_people(&shown.message))), prose(&reason)]
+        [self.place(&shown), format!("{}<br>{rules}", prose(&shown.message)), prose(&reason)]
     }
 
     /// Formats a finding's service, file and line.

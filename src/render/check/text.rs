@@ -22,7 +22,6 @@ use crate::{
     analysis::report::{Redactions, Report},
     base::rule_id,
     base::source::{Span, slash_path},
-    base::wording::for_people,
     render::escaped,
 };
 
@@ -82,7 +81,7 @@ impl FindingBlock<'_> {
         let file = report.file(finding.file);
         let color = severity_style(finding.severity, style);
         let bold = if style.color { Style::new().bold() } else { Style::new() };
-        let message = for_people(&files.file(finding.file).secrets.clean(&finding.message));
+        let message = files.file(finding.file).secrets.clean(&finding.message);
         let heading = format!(
             "{color}{}[{}]{color:#}: {bold}{message}{bold:#}{}",
             finding.severity.name(),

@@ -1,7 +1,7 @@
 //! The structure of the report page, which Markdown and HTML both write. All of its text is unescaped.
 
 use super::cells::Tone;
-use crate::base::{text::spell_acks, wording::for_people};
+use crate::base::text::spell_acks;
 
 pub(super) const TITLE: &str = "Kafka delivery guarantees";
 
@@ -69,7 +69,7 @@ impl Section {
 
 /// Formats prose with one function for its text and one for its code.
 pub(super) fn format_prose(prose: &str, text: fn(&str) -> String, code: fn(&str) -> String) -> String {
-    let prose = &for_people(&spell_acks(prose));
+    let prose = &spell_acks(prose);
     if prose.contains("``") || prose.matches('`').count() % 2 == 1 {
         return text(prose);
     }

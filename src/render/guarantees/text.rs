@@ -13,7 +13,6 @@ use super::{
     model::{ClientReport, EXCLUDED_SHORTFALL, PolicyFinding, Row, WRITTEN_LEGEND},
 };
 use crate::{
-    base::wording::for_people,
     base::{sort::sorted_unique, source::escaped, text::and_more},
     engine::lint::PolicyStatus,
     input::document::Gap,
@@ -160,7 +159,7 @@ fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
     let place = row.client.location();
     let mut lines = Vec::new();
     if let Some(reason) = &row.client.unread {
-        lines.push(format!("{place}: {}", for_people(reason)));
+        lines.push(format!("{place}: {reason}"));
     }
     if let Some(failure) = row.client.describe_failure() {
         lines.push(format!("{}: {failure}", row.client.failure_location()));
@@ -179,7 +178,7 @@ fn details(row: &Row, verbose: bool, shows_findings: bool) -> Vec<String> {
 }
 
 fn describe(finding: &PolicyFinding) -> String {
-    format!("{}: {}", finding.place, for_people(&finding.message))
+    format!("{}: {}", finding.place, finding.message)
 }
 
 impl Grid {

@@ -104,7 +104,8 @@ fn replay(flags: &str, batch: &[Recording]) -> Vec<String> {
             // The file could be in another jar or directory, so it is reported without predicting a failure.
             Some(cause) if cause.starts_with("ConfigDataResourceNotFound") => {
                 let report = project.json(&format!("check projects/{index} {flags}"));
-                (!report["not_checked"].to_string().contains("missing or unreadable")).then(|| cause.clone())
+                (!report["not_checked"].to_string().contains("could not be read from this module"))
+                    .then(|| cause.clone())
             }
             // An environment variable could define the placeholder, so its value is unknown.
             Some(cause) if cause.contains("Could not resolve") => {

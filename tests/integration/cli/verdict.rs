@@ -142,7 +142,7 @@ fn every_command_names_an_assumed_release_once_and_last() {
 }
 
 #[test]
-fn text_explains_what_was_not_checked_and_json_keeps_its_words() {
+fn every_format_explains_what_was_not_checked_in_the_same_words() {
     let project = Project::repository(&[
         ("send.ts", "import { Kafka } from 'kafkajs';\nnew Kafka({}).producer();\n"),
         ("kafka.properties", "bootstrap.servers=k:9092\n"),
@@ -151,21 +151,22 @@ fn text_explains_what_was_not_checked_and_json_keeps_its_words() {
         let run = project.run_line(&format!("{line} --require idempotent"));
         unwrapped(&(run.out + &run.err))
     };
-    for (released, plain) in [
-        ("was not read: its role is unknown", "was not checked: no setting shows whether it is a producer"),
-        ("KafkaJS client settings in source code", "KafkaJS client in code that ackward cannot analyse"),
-    ] {
+    for plain in
+        ["no setting shows whether it is a producer", "KafkaJS client in code that ackward cannot analyse"]
+    {
         for line in [
             "check -v",
             "check --format github",
             "check --format markdown",
             "guarantees -v",
             "guarantees --format html",
+            "check --format json",
+            "guarantees --format json",
+            "guarantees --format csv",
         ] {
             let text = print(line);
-            assert!(text.contains(plain) && !text.contains(released), "{line}: {text}");
+            assert!(text.contains(plain), "{line}: {text}");
         }
-        assert!(print("guarantees --format json").contains(released));
     }
 }
 
@@ -227,4 +228,11 @@ fn only_a_producer_that_retries_is_said_to_write_duplicates() {
         let run = Project::with(&[(name, text)]).run_line("--client 3.9.1");
         assert_eq!(run.out.contains("etries can write duplicates"), duplicates, "{}", run.out);
     }
+}
+
+#[test]
+fn an_address_in_a_template_of_source_code_is_called_a_client_in_code() {
+    let settings = "KAFKA = {\n    'bootstrap.servers': '{{ kafka_servers }}',\n}\n";
+    let run = Project::repository(&[("settings.py.j2", settings)]).run_line("check --format json");
+    assert!(run.out.contains("Kafka client in code that ackward cannot analyse"), "{}", run.out);
 }

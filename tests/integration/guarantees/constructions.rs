@@ -224,7 +224,7 @@ fn sarama_cluster_consumer_is_listed_under_any_import_name() {
         let import = format!("import {alias} \"github.com/bsm/sarama-cluster\"");
         let code = format!("package main\n{import}\nfunc main() {{ {name}.NewConsumer(a, g, t, nil) }}\n");
         let report = Project::repository(&[("main.go", &code)]).json("guarantees").to_string();
-        assert!(report.contains("sarama-cluster client settings"), "{report}");
+        assert!(report.contains("sarama-cluster client in code"), "{report}");
     }
 }
 

@@ -19,7 +19,6 @@ const ORDER: &[&str] = &[
     "base/line_diff",
     "base/version",
     "base/text",
-    "base/wording",
     "base/vfs",
     "kafka",
     "input/document",

@@ -140,7 +140,7 @@ fn a_window_that_cannot_be_checked_is_a_gap() {
     let (unknown, incomplete) = (ledger(450_000), ledger(450_000));
     unknown.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
     incomplete.write("ackward.toml", LEDGER_PIPELINE.replace("restart = \"180s\"\n", ""));
-    for (project, reason) in [(unknown, "the timeout is unknown"), (incomplete, "lacks `pause`")] {
+    for (project, reason) in [(unknown, "the timeout is unknown"), (incomplete, "give a known `pause`")] {
         let run = project.run_line("--format json");
         assert_eq!((run.status, &run.json()["not_checked"][0]["kind"]), (0, &"saved-window".into()));
         assert!(run.out.contains(reason), "{}", run.out);

@@ -216,7 +216,7 @@ impl WindowResults {
                 let keys = join_and(&names.collect::<Vec<_>>());
 
                 self.violations.extend(proved.map(|problem| saved.proved_problem(problem, &keys, inventory)));
-                Fit::UnknownInput(format!("[pipeline.transaction] lacks {keys}"))
+                Fit::UnknownInput(format!("neither the files nor [pipeline.transaction] give a known {keys}"))
             }
         }
     }

@@ -310,7 +310,7 @@ fn describe_use(used: &LibraryUse, evidence: &Evidence, file: &LoadedFile) -> Ga
             used.name,
             library_name(used)
         )),
-        _ => in_code(format!("{} client settings in source code", library_name(used))),
+        _ => in_code(format!("{} client in code that ackward cannot analyse", library_name(used))),
     }
 }
 
@@ -369,6 +369,9 @@ fn describe(evidence: &Evidence, file: &LoadedFile) -> Gap {
         ),
         (Subject::Setting { key, .. }, Some((kind, title, format))) => {
             Gap::new(kind, title, format!("{key} is set in {format}"))
+        }
+        (_, Some((kind @ "source-code", title, _))) => {
+            Gap::new(kind, title, "Kafka client in code that ackward cannot analyse")
         }
         (_, Some((kind, title, format))) => {
             Gap::new(kind, title, format!("Kafka client settings in {format}"))
