@@ -10,6 +10,8 @@ use std::{
 use tempfile::{Builder, NamedTempFile};
 use thiserror::Error;
 
+use crate::base::source::is_utf16;
+
 use super::interrupt::WriteGuard;
 
 /// The reason why a file could not be written. The file is unchanged.
@@ -50,9 +52,7 @@ pub fn write_over(path: &Path, old: &[u8], new: &[u8]) -> Result<(), WriteError>
     file.as_file().sync_data()?;
     match fs::read(&path)? {
         same if same == old => {}
-        other if other.starts_with(b"\xff\xfe") || other.starts_with(b"\xfe\xff") => {
-            return Err(WriteError::Utf16);
-        }
+        other if is_utf16(&other) => return Err(WriteError::Utf16),
         _ => return Err(WriteError::Changed),
     }
     file.persist(&path).map_err(|error| error.error)?;

@@ -1,11 +1,11 @@
 //! Source files and the conversion of byte offsets to text, lines and columns, independent of file format.
 
 mod decoded;
+mod encoding;
 mod escape;
 mod path;
 mod span;
 pub(crate) mod steps;
-mod utf16;
 mod utf8;
 
 use std::borrow::Cow;
@@ -13,11 +13,11 @@ use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 pub use decoded::DecodedText;
+pub(crate) use encoding::{decode, decode_stream, is_utf16};
 pub use escape::{escaped, is_unsafe, push_escaped};
 pub(crate) use path::{file_name, file_name_bytes, relative_path};
 pub use path::{normalize_path, slash_path};
 pub use span::{Position, Span};
-pub(crate) use utf16::{Utf16, to_utf8};
 
 /// The character encoding used to decode a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,6 +5,11 @@ use std::borrow::Cow;
 use super::{Encoding, Source, Span};
 
 impl Source {
+    /// Returns the whole file as text, for searching it. Its offsets are those of the file, as with [`Self::as_utf8`].
+    pub(crate) fn whole_text(&self) -> Cow<'_, str> {
+        self.as_utf8(usize::MAX).0
+    }
+
     /// Decodes the first `max_len` bytes as UTF-8. Also returns the span and an error message for the first
     /// invalid byte, if any. Each invalid byte becomes `?`, so offsets are preserved.
     #[must_use]

@@ -28,7 +28,7 @@ use crate::{
         rule,
         symptom::{ErrorCode, Subject, diagnose, is_prose, symptoms},
     },
-    base::source::to_utf8,
+    base::source::decode,
     cli::reading::current_dir,
     engine::lint::{self, Notices, files::MAX_INPUT_SIZE},
     input::reader,
@@ -205,7 +205,7 @@ fn read_text(name: &str, stream: io::Result<impl Read>) -> Result<String, lint::
         Ok(length) if length as u64 > MAX_INPUT_SIZE => {
             Err(lint::Error::TooLarge { path, limit: MAX_INPUT_SIZE })
         }
-        Ok(_) => Ok(String::from_utf8_lossy(&to_utf8(&bytes)).into_owned()),
+        Ok(_) => Ok(decode(&bytes).into_owned()),
         Err(error) => Err(lint::Error::Read { path, error }),
     }
 }

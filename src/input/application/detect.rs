@@ -4,7 +4,7 @@ use std::{path::Path, sync::Arc};
 
 use super::mixed_files::is_framework_key;
 use crate::{
-    base::source::{Source, file_name},
+    base::source::{Source, file_name, is_utf16},
     input::assembly::Files,
     input::config_source::{AppFramework, ConfigFile, ConfigFiles, Versions, is_yaml, relaxed_name},
     input::document::{Document, Entry, Syntax},
@@ -112,8 +112,7 @@ pub(crate) fn file_with_both_kinds_of_keys(path: &Path, files: &Files) -> Option
 }
 
 pub(super) fn mentions_any(source: &Source, words: &[&str]) -> bool {
-    let is_utf16 = matches!(source.bytes(), [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-    is_utf16 || source.contains_any(words)
+    is_utf16(source.bytes()) || source.contains_any(words)
 }
 
 /// Whether a file may contain framework properties. A cheap check before parsing a file that does not have an

@@ -212,7 +212,7 @@ fn add_unread_sources(container: &mut LayeredClient, link: &ModuleLink, base: &A
 fn may_change_clients(name: &str, text: &str, base: &Application, files: &Files) -> bool {
     let file = ConfigFile::parse(&Source::new(name, text.into()), is_yaml(Path::new(name)));
     let module_texts: Vec<_> =
-        base.own_files(files).map(|source| variable_name(&String::from_utf8_lossy(source.bytes()))).collect();
+        base.own_files(files).map(|source| variable_name(&source.whole_text())).collect();
     let fills_placeholder = |key: &str| {
         let name = variable_name(key);
         module_texts.iter().any(|text| text.contains(&format!("{{{name}")))

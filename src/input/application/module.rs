@@ -287,7 +287,7 @@ impl Application {
             document.has_parse_error()
                 // The error may come before the first property that reveals the framework.
                 && detect::mentions_any(source, &[Host::Spring, Host::Quarkus, Host::Micronaut].map(Host::name))
-                && String::from_utf8_lossy(source.bytes()).lines().any(mentions_kafka)
+                && source.whole_text().lines().any(mentions_kafka)
                 && clients.iter().all(|client| client.file.name() != source.name())
         });
         let client = broken.map(|document| {

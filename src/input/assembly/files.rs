@@ -287,7 +287,7 @@ impl Files {
             return (*cached).clone();
         }
         let source = self.read(path)?;
-        if !is_needed(source.file_name(), source.bytes()) {
+        if !is_needed(source.file_name(), source.bytes()) && !source.starts_with_nul_byte() {
             self.cached(path, || Blank);
         }
         Ok(source)

@@ -41,7 +41,7 @@ fn called_classes(front_end: &FrontEnd, source: &Source) -> Vec<&'static str> {
     if !source.contains_any(&["Producer(", "Consumer(", "AdminClient("]) {
         return Vec::new();
     }
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     let paths = front_end.dialect.targets.iter().flat_map(|target| target.paths);
     let mut names = sorted_unique(paths.copied().map(simple_name).collect::<Vec<_>>());
     names.retain(|name| {
@@ -53,7 +53,7 @@ fn called_classes(front_end: &FrontEnd, source: &Source) -> Vec<&'static str> {
 
 /// Returns a gap for each client class that a file only exports under another name. Its callers are not found.
 pub(super) fn renamed_exports(front_end: &FrontEnd, source: &Source) -> Vec<Gap> {
-    let text = str::from_utf8(source.bytes()).unwrap_or_default();
+    let text = source.whole_text();
     let mut gaps = Vec::new();
     for (class, role) in [("Producer as ", Role::Producer), ("Consumer as ", Role::Consumer)] {
         for (at, _) in text.match_indices(class).take(Limit::CLIENTS.max) {
@@ -83,11 +83,11 @@ fn declares(text: &str, class: &str) -> bool {
 
 /// Whether a file's imports lead to a client library through modules that mention `class` without declaring it.
 fn is_reexported(class: &str, front_end: &FrontEnd, path: &Path, source: &Source, files: &Files) -> bool {
-    let mut pending = imported_files(path, &String::from_utf8_lossy(source.bytes()), files);
+    let mut pending = imported_files(path, &source.whole_text(), files);
     for index in 0..MAX_MODULES {
         let Some(path) = pending.get(index) else { break };
         let Ok(module) = files.scan(path) else { continue };
-        let text = String::from_utf8_lossy(module.bytes());
+        let text = module.whole_text();
 
         let may_export =
             text.contains("import *") || text.split(|char| !is_word_char(char)).any(|word| word == class);

@@ -13,7 +13,7 @@ use super::{
     siblings::{self, ProfileFile},
 };
 use crate::{
-    base::source::Source,
+    base::source::{Source, is_utf16},
     input::assembly::Files,
     input::document::{Change, Comment, Document, EmbeddedText, Entry, Gap, NewEntry, Syntax, embed},
     input::layout::BuildFiles,
@@ -162,8 +162,7 @@ impl ConfigFiles for Files {
             kind => kind,
         })?;
         // The general reader converts YAML in UTF-16.
-        let is_utf16 = matches!(source.bytes(), [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-        let converted = if is_utf16 { self.document(path).ok() } else { None };
+        let converted = if is_utf16(source.bytes()) { self.document(path).ok() } else { None };
         Ok(self.cached(path, || {
             let source = converted.as_ref().map_or(&source, |file| file.source());
             if is_yaml && source.contains_any(&["\\${"]) && is_expanded_by_build(path, self) {

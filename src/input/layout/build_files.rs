@@ -60,7 +60,7 @@ impl BuildFiles {
 }
 
 pub(super) fn read_text(directory: &Path, name: &str, files: &Files) -> Option<String> {
-    Some(String::from_utf8_lossy(files.scan(&directory.join(name)).ok()?.bytes()).into_owned())
+    Some(files.scan(&directory.join(name)).ok()?.whole_text().into_owned())
 }
 
 /// Parses a `gradle.properties` into `(line, key, value)` tuples, skipping invalid lines.

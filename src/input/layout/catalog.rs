@@ -29,7 +29,7 @@ pub(crate) struct CatalogLibrary<'a> {
 impl Catalog {
     /// Returns the catalogue in a file. A missing or invalid one is empty.
     pub(crate) fn of(path: &Path, files: &Files) -> Arc<Self> {
-        let parse = || toml::from_str(&String::from_utf8_lossy(files.scan(path).ok()?.bytes())).ok();
+        let parse = || toml::from_str(&files.scan(path).ok()?.whole_text()).ok();
         files.cached(path, || parse().unwrap_or_default())
     }
 

@@ -7,6 +7,7 @@ use super::{
     names::GRADLE_SCRIPTS,
 };
 use crate::{
+    base::source::decode,
     base::{source::file_name, vfs::FileSystem},
     input::assembly::Files,
 };
@@ -73,7 +74,7 @@ impl<'p> SourceSet<'p> {
             let mut scripts =
                 GRADLE_SCRIPTS.iter().filter_map(|script| file_system.read(&directory.join(script)).ok());
             let Some(bytes) = scripts.next() else { return false };
-            let text = String::from_utf8_lossy(&bytes);
+            let text = decode(&bytes);
             TEST_TASK_WORDS.iter().any(|word| text.contains(word))
                 && GradleScript::parse(&text).test_source_sets.iter().any(|(projects, set)| {
                     set == name && projects.include(self.module, directory == self.module)

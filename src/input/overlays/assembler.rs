@@ -143,7 +143,7 @@ fn unused_patch(path: &Path, files: &Files) -> Option<(Source, Gap)> {
     let is_patch = source.contains_any(&["/spec/", "kind: KafkaConnect\n"])
         || (is_named && source.contains_any(&["kind:"]));
     let is_silent = is_patch
-        && has_client_settings(&String::from_utf8_lossy(source.bytes()))
+        && has_client_settings(&source.whole_text())
         && !source.contains_any(&["{{", "kind: CustomResourceDefinition"])
         && changes_of(path, files).is_empty()
         && clients_in(&source).is_empty();
@@ -162,7 +162,7 @@ fn first_line(source: &Source, span: Span) -> Span {
 /// Adds a gap for a template that inserts client settings from its values, unless a reader reports the template.
 fn add_template(path: &Path, files: &Files, assembly: &mut Assembly) {
     let Some(source) = files.scan(path).ok().filter(|source| source.contains_any(&["{{"])) else { return };
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     if !has_only_unrelated_kinds(&text)
         && inserts_client_settings(path, &text, files)
         && read_deployment(&source, &NoNeighbours).is_none()
@@ -243,7 +243,7 @@ fn mark_values_worker(client: &mut LayeredClient, files: &Files) -> bool {
         {
             return false;
         }
-        keys.extend(words(&String::from_utf8_lossy(template.bytes())).filter_map(guarantee_key));
+        keys.extend(words(&template.whole_text()).filter_map(guarantee_key));
     }
     if !keys.is_empty() {
         add_open_layer(client, keys, format!("a template may add settings; {}", Gap::RENDER_HINT), None);

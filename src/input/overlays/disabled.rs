@@ -48,7 +48,7 @@ pub(crate) fn has_disabled_client(path: &Path, rendered: Option<OutputCounts>, f
         return false;
     };
 
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     // Inserted text may change on its way, so it counts only if a part of the template is missing.
     let is_incomplete = rendered.is_none_or(|counts| counts.containers < text.matches(IMAGE_KEY).count());
     let inserts_client = |block: &str| {
@@ -63,7 +63,7 @@ pub(crate) fn has_disabled_client(path: &Path, rendered: Option<OutputCounts>, f
 /// Whether a template includes a named template that has client settings.
 fn includes_client(text: &str, templates: &Path, files: &Files) -> bool {
     sources_below(templates, files).any(|source| {
-        let helpers = String::from_utf8_lossy(source.bytes());
+        let helpers = source.whole_text();
         let mut definitions = helpers.split("define \"").skip(1).filter_map(|rest| rest.split_once('"'));
         definitions.any(|(name, body)| {
             text.contains(&format!("\"{name}\"")) && has_client_settings(&without_actions(body))

@@ -183,9 +183,7 @@ fn deploys_client(resource: &[Line<'_>], path: &Path, files: &Files) -> bool {
         let mut inputs = files
             .ancestors(directory)
             .flat_map(|root| deployed_files(&normalize_path(root.join(target)), root, files));
-        inputs.any(|input| {
-            files.scan(&input).is_ok_and(|input| has_client_settings(&String::from_utf8_lossy(input.bytes())))
-        })
+        inputs.any(|input| files.scan(&input).is_ok_and(|input| has_client_settings(&input.whole_text())))
     })
 }
 

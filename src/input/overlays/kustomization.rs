@@ -6,6 +6,7 @@ use std::{
 };
 
 use super::strict_yaml::{Tree, parse};
+use crate::base::source::decode;
 use crate::base::{sort::sorted_unique, source::Span, vfs::FileSystem};
 
 pub(super) const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
@@ -82,7 +83,7 @@ impl Kustomization {
         let mut read = Self::read_with(bytes, Self::add_fields);
         if read.is_unparsed() {
             // Any word may name a resource, and the file may hold settings itself.
-            let text = String::from_utf8_lossy(bytes);
+            let text = decode(bytes);
             let node = Arc::default();
             let words = text.split(|c: char| c.is_whitespace() || ",=[]{}'\"".contains(c));
             for word in sorted_unique(words.chain(FILE_NAMES)) {

@@ -84,7 +84,7 @@ pub(super) fn values_with_clients(chart: &Path, files: &Files) -> Arc<Vec<(Sourc
         let paths = override_files(chart, files).into_iter().chain([chart.join(OWN_VALUES)]);
         let read = paths.filter_map(|path| {
             let source = files.scan(&path).ok()?;
-            if !has_client_settings(&String::from_utf8_lossy(source.bytes())) {
+            if !has_client_settings(&source.whole_text()) {
                 return None;
             }
             Some((source, first_document(&path, files)?))

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     base::sort::sorted_unique,
-    base::source::{Source, file_name},
+    base::source::{Source, decode, file_name},
     base::stage::is_stage,
     input::evidence::{guarantee_key, has_client_settings, mentions, tuning_key, words},
     input::layout::directories,
@@ -136,7 +136,7 @@ impl Charts {
 }
 
 fn has_setting_name(source: &Source) -> bool {
-    words(&String::from_utf8_lossy(source.bytes())).any(|word| {
+    words(&source.whole_text()).any(|word| {
         guarantee_key(word).is_some() || tuning_key(word).is_some() || mentions(word, "connector")
     })
 }
@@ -173,10 +173,7 @@ impl ChartValues {
                     .flat_map(|name| directories(&chart.join(name), files, |_| true))
                 {
                     templates.extend(
-                        files
-                            .list(&directory)
-                            .iter()
-                            .filter_map(|entry| String::from_utf8(read(&entry.path)).ok()),
+                        files.list(&directory).iter().map(|entry| decode(&read(&entry.path)).into_owned()),
                     );
                 }
             }

@@ -124,12 +124,8 @@ pub(crate) fn includes(user: &Path, library: &Path, files: &Files) -> bool {
     if Dependencies::transitive(user, files).may_include(library) {
         return true;
     }
-    let text = |path: &Path| {
-        files
-            .source(path)
-            .map(|source| String::from_utf8_lossy(source.bytes()).into_owned())
-            .unwrap_or_default()
-    };
+    let text =
+        |path: &Path| files.source(path).map(|source| source.whole_text().into_owned()).unwrap_or_default();
     // The dependencies between the modules of other build tools are not modelled, so a mention counts.
     if let Some(build) = build_root(user, files) {
         let depends =

@@ -137,7 +137,7 @@ impl ProjectSearch {
 
         let name = squash(&variable.source.text(variable.span));
         files.cached(&self.root, || Patches(self.files_with(&PATH, files))).0.iter().find_map(|source| {
-            let text = String::from_utf8_lossy(source.bytes());
+            let text = source.whole_text();
             let line = text.lines().position(|line| {
                 PATH.iter().all(|part| line.contains(part)) && !line.trim_start().starts_with('#')
             })?;

@@ -76,6 +76,9 @@ pub(crate) fn parse_with_neighbours(
     let extension = source.file_name().rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
     let is = |name: &str| extension.as_deref() == Some(name);
     let source = source.decode_utf16();
+    if let Some(document) = encoding::read_if_nul_bytes(&source) {
+        return document;
+    }
 
     if is("json") || (!is("ipynb") && json::looks_like_json(source.bytes())) {
         return json::read(&source);
@@ -103,7 +106,7 @@ pub(crate) fn parse_with_neighbours(
 /// Whether the source consists of `NAME=value` lines, at least one of which contains `_`.
 fn has_only_variables(source: &Source) -> bool {
     let is_name = |name: &str| name.bytes().all(|byte| matches!(byte, b'A'..=b'Z' | b'0'..=b'9' | b'_'));
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     lines.clone().any(|line| line.contains('_'))
         && lines.all(|line| line.split_once('=').is_some_and(|(name, _)| is_name(name)))

@@ -37,7 +37,7 @@ pub(crate) fn is_read_as_code(name: &str) -> bool {
 fn starts_like_code(source: &Source) -> bool {
     let starts =
         ["package ", "import ", "from ", "using ", "include \"", "/*", "\"\"\"", "-- ", "set '", "create "];
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     let first = text
         .lines()
         .map(str::trim)
@@ -50,7 +50,7 @@ fn starts_like_code(source: &Source) -> bool {
 /// Whether the contents look like a properties file, for files whose name does not identify the format. A few
 /// malformed lines are tolerated so that they can be reported.
 fn looks_like_properties(source: &Source) -> bool {
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     if text.starts_with("#!/") {
         return false;
     }

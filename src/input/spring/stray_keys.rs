@@ -93,9 +93,8 @@ pub(super) fn check_stray_keys(environment: &Environment, bound: &BoundClients) 
 
         // A key that a placeholder refers to is read after all.
         let placeholder = relaxed_name(&format!("${{{name}"));
-        let is_referenced = environment
-            .sources()
-            .any(|source| relaxed_name(&String::from_utf8_lossy(source.bytes())).contains(&placeholder));
+        let is_referenced =
+            environment.sources().any(|source| relaxed_name(&source.whole_text()).contains(&placeholder));
         if !is_referenced {
             stray.push((definition, correct));
         }

@@ -1,7 +1,7 @@
 //! Recognises YAML by its content.
 
 use crate::{
-    base::source::{Source, to_utf8},
+    base::source::{Source, decode},
     input::layout::has_format_extension,
 };
 
@@ -12,9 +12,8 @@ pub(crate) fn is_unnamed_yaml(source: &Source) -> bool {
         return false;
     }
 
-    let bytes = to_utf8(source.bytes());
-    let text = String::from_utf8_lossy(&bytes);
-    let lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']);
+    let text = decode(source.bytes());
+    let lines = text.split(['\n', '\r']);
     let lines = lines.map(|line| line.split('#').next().unwrap_or_default().trim_end());
 
     let mut has_structure = false;

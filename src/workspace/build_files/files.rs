@@ -10,7 +10,7 @@ use std::{
 use foldhash::{HashMap, HashSet};
 
 use crate::{
-    base::source::normalize_path,
+    base::source::{decode, normalize_path},
     base::vfs::{DirEntry, Disk, FileSystem},
     input::layout::{is_hidden, skip_reason},
     input::{
@@ -76,7 +76,7 @@ impl BuildFileCache {
         if let Some(cached) = self.texts.get(&path) {
             return cached.clone();
         }
-        let text = self.file_system.read(&path).ok().map(|bytes| Arc::from(String::from_utf8_lossy(&bytes)));
+        let text = self.file_system.read(&path).ok().map(|bytes| Arc::from(decode(&bytes)));
         self.texts.insert(path, text.clone());
         text
     }

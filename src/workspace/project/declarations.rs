@@ -9,7 +9,7 @@ use toml::{
 
 use super::layers::Layer;
 use crate::{
-    base::source::Source,
+    base::source::{Source, decode},
     kafka::{HIDDEN, is_public_setting, is_secret_key, redacted},
 };
 
@@ -74,8 +74,7 @@ impl Layer {
         &self,
         is_public: impl Fn(&RangeInclusive<usize>, &str, &str) -> bool,
     ) -> Vec<Declaration> {
-        let text = String::from_utf8_lossy(self.source.bytes());
-        let text = text.trim_start_matches('\u{feff}');
+        let text = &*decode(self.source.bytes());
         let mut assignments = parse_assignments(text);
         for assignment in &mut assignments {
             if let Some(name) = assignment.key.strip_prefix("service.env.") {

@@ -121,11 +121,42 @@ fn arbitrary_bytes_do_not_abort_the_run() {
 fn a_utf16_properties_file_is_reported() {
     let text = "\u{feff}bootstrap.servers=b:9092\nkey.serializer=x.Y\nvalue.serializer=x.Y\n";
     let project = Project::with(&[]);
-    project.write("p.properties", text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>());
-    for args in [&["p.properties"][..], &["."], &["p.properties", "--complete"]] {
-        let run = check(&project, &[args, &["--format", "json"]].concat());
-        assert_eq!((run.status, run.findings()), (1, vec!["utf16:1".to_owned()]), "{args:?}: {}", run.err);
+    for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+        let marked: Vec<u8> = text.encode_utf16().flat_map(to_bytes).collect();
+        for bytes in [&marked[..], &marked[2..]] {
+            project.write("p.properties", bytes);
+            for args in [&["p.properties"][..], &["."], &["p.properties", "--complete"]] {
+                let run = check(&project, &[args, &["--format", "json"]].concat());
+                assert_eq!(
+                    (run.status, run.findings()),
+                    (1, vec!["utf16:1".to_owned()]),
+                    "{args:?}: {}",
+                    run.err
+                );
+            }
+        }
     }
+}
+
+#[test]
+fn a_nul_byte_inside_a_properties_file_is_not_utf16() {
+    let project =
+        Project::with(&[("producer.properties", "bootstrap.servers=b:9092\nclient.id=a\0\nacks=1\n")]);
+    let findings = check(&project, &["--format", "json"]).findings();
+    assert!(findings.contains(&"idempotence-silently-off:3".to_owned()), "{findings:?}");
+    assert!(!findings.contains(&"utf16:1".to_owned()), "{findings:?}");
+}
+
+#[test]
+fn a_byte_of_latin1_does_not_hide_a_python_export() {
+    let export = b"from confluent_kafka import Producer as Sender\n";
+    let gaps = |comment: &[u8]| {
+        let project = Project::new();
+        project.write("clients.py", [comment, export].concat());
+        project.json("check")["not_checked"].clone()
+    };
+    assert!(gaps(b"# cafe\n").to_string().contains("exported under another name"));
+    assert_eq!(gaps(b"# caf\xe9\n"), gaps(b"# cafe\n"));
 }
 
 const LOG: &str = include_str!("../../../fixtures/logs/3.0.0.log");
@@ -152,9 +183,26 @@ fn utf16_gives_the_same_report_as_utf8() {
         let expected = report(text.replace('\n', "\r\n").as_bytes());
         assert!(expected["findings"][0].is_object() || expected["not_checked"][0].is_object(), "{name}");
         let big_endian: Vec<u8> = encode_utf16(text).chunks(2).flat_map(|pair| [pair[1], pair[0]]).collect();
-        for bytes in [&encode_utf16(text)[..], &encode_utf16(text)[2..], &big_endian] {
+        for bytes in [&encode_utf16(text), &big_endian] {
             assert_eq!(report(bytes), expected, "{name} as {path}");
         }
+    }
+}
+
+#[test]
+fn utf16_without_a_byte_order_mark_is_not_checked_if_it_concerns_kafka() {
+    let yaml = "spring:\n  kafka:\n    producer:\n      acks: 1\n";
+    for (name, text, gaps) in [
+        ("job.sql", SQL, 1),
+        ("Sender.java", JAVA, 1),
+        ("application.yml", yaml, 1),
+        ("orders.json", r#"{"name": "orders", "config": {"connector.class": "FileStreamSource"}}"#, 1),
+        ("other.yml", "a: 1\n", 0),
+    ] {
+        let project = Project::new();
+        project.write(name, &encode_utf16(text)[2..]);
+        let not_checked = project.json("check")["not_checked"].to_string();
+        assert_eq!(not_checked.matches("the file has NUL bytes").count(), gaps, "{name}: {not_checked}");
     }
 }
 
@@ -172,11 +220,12 @@ fn a_file_in_utf16_is_never_edited() {
     for (name, text) in
         [("job.sql", SQL), ("Sender.java", JAVA), ("application.yml", yaml), ("a.properties", MISSPELT)]
     {
-        for bytes in [&encode_utf16(text)[..], &encode_utf16(text)[2..]] {
+        let marked = encode_utf16(text);
+        for bytes in [&marked[..], &marked[2..]] {
             let project = Project::new();
             project.write(name, bytes);
             for flags in [&["--fix", "--unsafe-fixes"][..], &["--add-suppressions"]] {
-                let run = check(&project, flags);
+                let run = check(&project, &[flags, &["--fail-on-unchecked"]].concat());
                 assert_ne!(run.status, 0, "{name} {flags:?}: {}", run.err);
                 assert!(fs::read(project.path().join(name)).unwrap() == bytes, "{name} {flags:?}");
             }

@@ -161,7 +161,7 @@ fn is_same_in_every_profile(stored: &Known, finding: &Finding, report: &Report) 
 /// Whether a file, or a part of it, may apply only under `profile`. Every framework then names the profile in the
 /// file's path or text, other than in the line that activates it.
 fn may_belong_to(profile: &str, source: &Source) -> bool {
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     let mut lines = text.lines().filter(|line| !line.contains("active")).chain([source.name()]);
     lines.any(|line| line.contains(profile))
 }

@@ -20,7 +20,7 @@ use crate::{
     analysis::finding::Finding,
     analysis::rule::Rule,
     analysis::suppress::{Suppressed, SuppressedBy},
-    base::source::{Source, to_utf8},
+    base::source::{Source, decode},
 };
 
 /// The default name of the baseline file.
@@ -103,7 +103,7 @@ impl Baseline {
     /// Fails if the file is not a valid baseline, or has an unsupported version.
     pub fn read(source: &Source) -> Result<Self, BaselineError> {
         let path = || source.name().to_owned();
-        let file: File = serde_json::from_slice(&to_utf8(source.bytes()))
+        let file: File = serde_json::from_str(&decode(source.bytes()))
             .map_err(|error| BaselineError::NoBaseline { path: path(), why: error.to_string() })?;
         if file.version != VERSION {
             return Err(BaselineError::Version { path: path(), version: file.version });

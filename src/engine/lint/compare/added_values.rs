@@ -119,7 +119,7 @@ fn added_spans(source: &Source, old: Option<&Source>) -> Vec<Span> {
         return Vec::new();
     }
 
-    let text = String::from_utf8_lossy(source.bytes());
+    let text = source.whole_text();
     let owners: HashSet<_> = text.lines().map(|line| line.trim().trim_start_matches("- ")).collect();
     let continues = |current: &Evidence, earlier: &Evidence| {
         // A value has moved to another container or release if the one that had it still exists.

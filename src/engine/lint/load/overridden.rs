@@ -62,7 +62,7 @@ impl Overridden {
         }
 
         // One values file may configure several services, and share its variables among them.
-        let text = if has_only_variables { String::from_utf8_lossy(source.bytes()) } else { "".into() };
+        let text = if has_only_variables { source.whole_text() } else { "".into() };
         let mut modules = modules_named_in_text_or_path(&text, &path, files);
         modules.extend(path.parent().and_then(|directory| deployed_module(directory, files)));
         Self::of_modules(modules, file, files)

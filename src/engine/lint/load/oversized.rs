@@ -9,7 +9,7 @@ use std::{
 };
 
 use crate::{
-    base::source::{Source, to_utf8},
+    base::source::{Source, decode, decode_stream},
     engine::lint::request::files::{Input, InputSource},
     input::document::{Document, Entry, Limit, unparsed_document},
     input::evidence::{has_client_settings, is_worth_searching},
@@ -90,7 +90,7 @@ pub(super) fn may_have_settings(input: &Input) -> bool {
 /// Scans a large file in chunks for Kafka settings. Source code is searched for a client import. For other
 /// files, the first chunk is classified and all chunks are searched for client markers.
 fn scan_for_settings(path: &Path, name: &str) -> io::Result<bool> {
-    let mut file = File::open(path)?;
+    let mut file = decode_stream(File::open(path)?);
     let mut chunk = Vec::new();
     file.by_ref().take(CHUNK).read_to_end(&mut chunk)?;
     if imports_client_library(name, &chunk).is_none()
@@ -108,8 +108,7 @@ fn scan_for_settings(path: &Path, name: &str) -> io::Result<bool> {
 }
 
 fn names_client_setting(bytes: &[u8]) -> bool {
-    let bytes = to_utf8(bytes);
-    is_worth_searching("", &bytes) && has_client_settings(&String::from_utf8_lossy(&bytes))
+    is_worth_searching("", bytes) && has_client_settings(&decode(bytes))
 }
 
 /// Whether source code imports a client library. `None` for a file that is not in a supported language.

@@ -155,9 +155,8 @@ impl FileRequest {
                 || gate.fails_on_unchecked
                 || project.fails_on_unchecked()
                 || !project.requirements(Path::new(&input.shown)).is_empty();
-            let bytes = crate::base::source::to_utf8(bytes);
-            let text = String::from_utf8_lossy(&bytes);
-            let mut lines = text.trim_start_matches('\u{feff}').split(['\n', '\r']).map(str::trim);
+            let text = crate::base::source::decode(bytes);
+            let mut lines = text.split(['\n', '\r']).map(str::trim);
             let first = lines.find(|line| {
                 !matches!(*line, "" | "---" | "..." | "{}" | "[]" | "null") && !line.starts_with('#')
             });

@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 
 use crate::{
-    base::source::{Source, Utf16, to_utf8},
+    base::source::{Source, decode, decode_stream},
     base::vfs::MAX_FILE_SIZE,
     input::document::Document,
     input::log,
@@ -18,26 +18,28 @@ pub(crate) fn read_stream(name: &str, mut stream: impl Read) -> io::Result<Optio
         return Ok(Some(bytes));
     }
 
-    let start = to_utf8(&bytes);
-    let is_log = may_be_log(name) && (log::has_dump_header(&start) || has_log_level(&start));
+    let start = decode(&bytes);
+    let is_log =
+        may_be_log(name) && (log::has_dump_header(start.as_bytes()) || has_log_level(start.as_bytes()));
     if !is_log {
         return Ok(None);
     }
 
-    let stream = bytes.as_slice().chain(stream);
-    match Utf16::detect(&bytes) {
-        Some(order) => log::condense(order.reader(stream)),
-        None => log::condense(stream),
-    }
+    log::condense(decode_stream(bytes.as_slice().chain(stream)))
 }
 
 /// Reduces a log to its configuration dumps. Other files are returned unchanged.
 pub(crate) fn condense(source: Source) -> Source {
-    let text = may_be_log(source.name()).then(|| to_utf8(source.bytes()));
-    match text.filter(|text| log::has_dump_header(text)).map(|text| log::condense(&*text)) {
-        Some(Ok(Some(digest))) => Source::new(source.name(), digest),
-        _ => source,
+    if !may_be_log(source.name()) {
+        return source;
     }
+    let text = decode(source.bytes());
+    if log::has_dump_header(text.as_bytes())
+        && let Ok(Some(digest)) = log::condense(text.as_bytes())
+    {
+        return Source::new(source.name(), digest);
+    }
+    source
 }
 
 /// Parses a condensed log or any other file.

@@ -48,8 +48,9 @@ pub(super) fn load_with_client_keys(path: &Path, files: &Files) -> Option<Arc<Co
 /// Finds a key of Kafka's own that starts a line of a properties file without Spring's keys. It does not parse the file.
 pub(super) fn first_client_key(path: &Path, files: &Files) -> Option<KeyId> {
     let source = files.scan(path).ok().filter(|text| !is_yaml(path) && !text.contains_any(&["spring."]))?;
+    let text = source.whole_text();
     // The line after a backslash may be part of a value.
-    let mut lines = str::from_utf8(source.bytes()).ok()?.split('\\').next()?.lines();
+    let mut lines = text.split('\\').next()?.lines();
     lines.find_map(|line| KeyId::named(line.split_once(['=', ':'])?.0.trim_ascii()))
 }
 

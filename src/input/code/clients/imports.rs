@@ -1,5 +1,6 @@
 //! Recognises the import of a client library in a source file that is too large to parse.
 
+use crate::base::source::decode;
 use crate::input::code::syntax::FrontEnd;
 
 pub(crate) const JVM_PACKAGES: &[&str] = &[
@@ -28,8 +29,8 @@ pub(crate) fn imports_client_library(front_end: &FrontEnd, text: &[u8]) -> bool 
         "go" => is_go_import(line, front_end.markers),
         _ => mentions_jvm_package(line),
     };
-    let text = String::from_utf8_lossy(text);
-    let lines = text.trim_start_matches('\u{feff}').split(['\r', '\n']);
+    let text = decode(text);
+    let lines = text.split(['\r', '\n']);
     lines.filter_map(|line| line.split(front_end.line_comment).next()).any(|line| is_import(line.trim()))
 }
 

@@ -156,7 +156,7 @@ impl<'a> ComposeProject<'a> {
         let Some(build) = &service.build else { return container };
         container.build.push(build.context());
         if let Some((dockerfile, image)) = self.base_image(build) {
-            container.dockerfile = String::from_utf8_lossy(dockerfile.bytes()).into();
+            container.dockerfile = dockerfile.whole_text().into();
             container.base_image = Some(image);
             container.is_partial |= ["CONNECT_", "KAFKA_"]
                 .iter()
@@ -218,7 +218,7 @@ impl<'a> ComposeProject<'a> {
             .arguments
             .iter()
             .filter_map(|argument| Interpolator(&[&self.dotenv]).resolve_variable(argument));
-        let image = base_image(&String::from_utf8_lossy(dockerfile.bytes()), &index_by_name(arguments))?;
+        let image = base_image(&dockerfile.whole_text(), &index_by_name(arguments))?;
         Some((dockerfile, image))
     }
 

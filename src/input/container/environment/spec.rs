@@ -138,7 +138,7 @@ impl ContainerSpec {
         for module in modules {
             let read = |name: &str| neighbours.source(&module.join(name));
             let Some(dockerfile) = read("Dockerfile").or_else(|| read("Containerfile")) else { continue };
-            link.read_dockerfile(&String::from_utf8_lossy(dockerfile.bytes()));
+            link.read_dockerfile(&dockerfile.whole_text());
             self.depends_on.push(dockerfile);
         }
 

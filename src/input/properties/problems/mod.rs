@@ -14,6 +14,7 @@ use self::search::SyntaxSearch;
 use super::decode;
 use crate::{
     base::source::Span,
+    base::source::is_utf16,
     input::document::{Document, Entry, SyntaxKind, SyntaxProblem},
 };
 
@@ -28,8 +29,7 @@ pub(super) fn problems(document: &Document, is_key: &dyn Fn(&str) -> bool) -> Ve
         check_entry(&mut search, entry);
     }
     search.found.sort_by_key(|problem| problem.span);
-    let bytes = document.source().bytes();
-    if bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff") {
+    if is_utf16(document.source().bytes()) {
         let span = Span::new(0, 2);
         search.found.insert(0, SyntaxProblem { kind: SyntaxKind::Utf16, span, entry: None });
     }

@@ -232,7 +232,7 @@ pub(super) fn has_client_file(source: &Source) -> bool {
 
 /// Whether a ConfigMap or Secret may have a client's keys. Their meaning depends on how a workload loads them.
 fn defines_client_settings(source: &Source) -> bool {
-    defines_variables(source) && has_client_settings(&String::from_utf8_lossy(source.bytes()))
+    defines_variables(source) && has_client_settings(&source.whole_text())
 }
 
 pub(super) fn defines_variables(source: &Source) -> bool {

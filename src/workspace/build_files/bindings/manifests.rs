@@ -67,12 +67,6 @@ pub(super) fn parser_for(path: &str) -> Option<ManifestParser> {
     entry.map(|(_, parser)| *parser).or(is_dockerfile(path).then_some(parse_inline_specifiers))
 }
 
-/// Extracts the ASCII characters of a file. This also handles UTF-16, in which PowerShell saves the output of
-/// `pip freeze`.
-pub(super) fn decode(bytes: &[u8]) -> String {
-    bytes.iter().filter(|byte| matches!(byte, 1..=127)).map(|byte| char::from(*byte)).collect()
-}
-
 fn find_package(name: &str) -> Option<(&'static str, ClientLibrary)> {
     let name = name.to_ascii_lowercase().replace('_', "-");
     Registry::PyPi.packages().chain(Registry::Cargo.packages()).find(|(package, _)| *package == name)

@@ -9,7 +9,7 @@ use std::path::Path;
 use self::manifests::Dependency;
 pub(super) use self::manifests::manifest_patterns;
 use crate::{
-    base::source::{normalize_path, slash_path},
+    base::source::{decode, normalize_path, slash_path},
     base::version::VersionSet,
     input::assembly::Files,
     input::client::{ClientLibrary, ReleaseSource},
@@ -116,7 +116,7 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
         let name = slash_path(path.strip_prefix(directory).unwrap_or(&path));
         let Some(parse) = manifests::parser_for(&name) else { continue };
         let Ok(source) = files.scan(&path) else { continue };
-        let text = manifests::decode(source.bytes());
+        let text = decode(source.bytes());
 
         let is_listed = next <= listed;
         if is_listed {
@@ -144,7 +144,7 @@ fn read_directory(directory: &Path, files: &Files) -> DeclaredDependencies {
     }
 
     if let Some(source) = paths.iter().find_map(|path| kafka_python_version_file(path, files))
-        && let Some(dependency) = manifests::parse_version_file(&manifests::decode(source.bytes()))
+        && let Some(dependency) = manifests::parse_version_file(&decode(source.bytes()))
     {
         let location = format!("{}:{}", source.name(), dependency.line);
         declared.push((dependency, location, Priority::Vendored));

@@ -5,7 +5,6 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::manifests::decode;
 use crate::{base::source::normalize_path, input::assembly::Files};
 
 /// The maximum number of projects to visit. A cycle of symbolic links could otherwise make the search
@@ -34,7 +33,8 @@ fn is_project(path: &Path) -> bool {
 fn direct_references(project: &Path, files: &Files) -> Option<Vec<PathBuf>> {
     let directory = project.parent()?;
     let root = files.ancestors(directory).last()?;
-    let text = decode(files.scan(project).ok()?.bytes());
+    let source = files.scan(project).ok()?;
+    let text = source.whole_text();
     let document = roxmltree::Document::parse(&text).ok()?;
     let paths =
         document.descendants().filter(|node| node.has_tag_name("ProjectReference")).filter_map(|node| {

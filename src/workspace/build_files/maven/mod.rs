@@ -25,10 +25,7 @@ const MAX_MODULES: usize = 200;
 pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     let path = directory.join(POM);
     let Some(project) = MavenProject::read(&path, files) else {
-        let error = files
-            .scan(&path)
-            .ok()
-            .and_then(|source| Pom::syntax_error(&String::from_utf8_lossy(source.bytes())));
+        let error = files.scan(&path).ok().and_then(|source| Pom::syntax_error(&source.whole_text()));
         return error.map(|(line, cause)| Evidence::invalid_xml(&path, line, &cause)).into_iter().collect();
     };
     let modules = modules_of(&project, directory, files);

@@ -92,7 +92,7 @@ pub(in crate::analysis::rule) fn check_replication_factors(cx: &mut FileContext<
 /// Whether a command in the broker's file creates `topic` on this broker, with at most `nodes` replicas.
 fn is_created_by_command(file: &RuleInput<'_>, topic: &str, nodes: u64) -> bool {
     let Some(listeners) = file.get("advertised.listeners") else { return false };
-    let text = String::from_utf8_lossy(file.document.source().bytes()).replace("\\\n", " ");
+    let text = file.document.source().whole_text().replace("\\\n", " ");
     let commands =
         text.lines().filter_map(|line| line.split('#').next()).flat_map(|line| line.split([';', '&']));
     commands.filter(|command| command.contains("--create")).any(|command| {

@@ -41,7 +41,7 @@ pub(super) fn disabled_clients<'a>(
     for file in renders.files.values().filter(|file| file.render.unit.tool == Tool::Helm) {
         let origin = file.origin.as_deref().unwrap_or(file.manifest());
         let most = counts.entry(origin).or_default().entry(&file.resource).or_default();
-        *most = OutputCounts::of(&String::from_utf8_lossy(file.source.bytes())).max(*most);
+        *most = OutputCounts::of(&file.source.whole_text()).max(*most);
     }
 
     let packaged_clients = |manifest: &Path| -> usize {

@@ -304,7 +304,7 @@ fn replaced_inputs(Render { unit, inputs, output, .. }: &Render, files: &Files) 
     let lines = std::cell::LazyCell::new(|| output.lines().map(str::trim).collect::<HashSet<_>>());
     let is_copied = |path: &Path| {
         files.scan(path).is_ok_and(|source| {
-            let text = String::from_utf8_lossy(source.bytes());
+            let text = source.whole_text();
             let mut literal =
                 text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.contains("{{"));
             literal.clone().next().is_some() && literal.all(|line| lines.contains(line))

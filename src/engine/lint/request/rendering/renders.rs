@@ -13,7 +13,7 @@ use crate::{
         definition::{FileRule, Variant},
     },
     base::{
-        source::{Source, Span, slash_path},
+        source::{Source, Span, decode, slash_path},
         vfs::FileSystem,
     },
     input::{
@@ -44,7 +44,7 @@ pub(crate) struct Render {
 impl Render {
     /// Returns the path and the text of each input.
     pub(crate) fn texts(&self) -> impl Iterator<Item = (&PathBuf, String)> {
-        let read = |path: &Path| String::from_utf8(self.file_system.read(path).ok()?).ok();
+        let read = |path: &Path| Some(decode(&self.file_system.read(path).ok()?).into_owned());
         self.inputs.iter().filter_map(move |path| Some((path, read(path)?)))
     }
 }

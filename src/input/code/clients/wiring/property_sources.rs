@@ -53,7 +53,7 @@ impl AddedFile {
                         continue;
                     }
 
-                    let keys = delivery_keys_in(&String::from_utf8_lossy(source.bytes()));
+                    let keys = delivery_keys_in(&source.whole_text());
                     let annotation = Location { source: file.source.clone(), span: value.span };
                     let is_loaded = index.creates(class, &class.modifiers, &annotation) == Some(true)
                         && !index.activation.is_switchable(&annotation);
