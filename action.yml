@@ -23,10 +23,6 @@ inputs:
   sarif-file:
     description: Also write SARIF to this file, for github/codeql-action/upload-sarif; with diff-base, it has the old findings too
     default: ''
-  version:
-    description: Ignored; the action runs the ackward of the commit that the workflow references
-    deprecationMessage: The commit in `uses` selects the version.
-    required: false
   args:
     description: Additional arguments, separated by spaces or line breaks
     default: ''
