@@ -95,7 +95,7 @@ pub(super) fn run(args: &DiffArgs, terminal: &mut Terminal) -> Result<Status, Cl
     }
 
     let format = args.format.to_format(false);
-    let style = terminal.look;
+    let style = terminal.style;
     format.write_diff(&report, style, terminal.out())?;
 
     let is_worse = report.clients.iter().any(|client| client.changes.is_worse());

@@ -106,7 +106,7 @@ pub(super) fn run(args: &EffectiveArgs, terminal: &mut Terminal) -> Result<Statu
             many => many.par_iter().flat_map_iter(|config| config.resolve(keys)).collect(),
         }
     });
-    let style = terminal.look;
+    let style = terminal.style;
     format.write(EffectiveReport { clients: resolved, keys }, style, terminal.out())?;
 
     note_releases(read.iter().map(|(task, document)| task.applied.releases_for(document)), terminal);

@@ -110,7 +110,7 @@ pub(super) fn run(args: &GuaranteesArgs, terminal: &mut Terminal) -> Result<Stat
     let hidden =
         audit.clients.extract_if(.., |client| !args.tests && client.evidence == EvidenceLevel::Test).count();
     let format = match args.format {
-        FormatName::Text => GuaranteesFormat::Text { verbose: args.verbose, style: terminal.look },
+        FormatName::Text => GuaranteesFormat::Text { verbose: args.verbose, style: terminal.style },
         FormatName::Json => GuaranteesFormat::Json,
         FormatName::Csv => GuaranteesFormat::Csv,
         FormatName::Markdown => GuaranteesFormat::Markdown(page_inputs(args, &scope, &audit)?),

@@ -12,8 +12,8 @@ use crate::{base::source::normalize_path, workspace::project::spelling::PathSpel
 pub(super) fn respell(command: &mut Command) {
     match command {
         Command::Check(args) => {
-            let written = args.known.write_baseline.iter_mut();
-            let options = [&mut args.broker.broker, &mut args.known.baseline, &mut args.show_settings];
+            let written = args.comparison.write_baseline.iter_mut();
+            let options = [&mut args.broker.broker, &mut args.comparison.baseline, &mut args.show_settings];
             respell_reading(&mut args.reading, options.into_iter().chain(written));
         }
         Command::Guarantees(args) => respell_reading(&mut args.reading, []),

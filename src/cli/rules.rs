@@ -47,7 +47,7 @@ pub(super) fn run(args: &RulesArgs, terminal: &mut Terminal) -> Result<Status, C
         _ => rule::rules().iter().filter(is_match).collect(),
     };
 
-    let style = terminal.look;
+    let style = terminal.style;
     match args.format {
         RulesFormat::Text if rules.is_empty() => terminal.note(&format!("no rule matches `{text}`")),
         RulesFormat::Text => write_list(&rules, style, terminal.out())?,

@@ -236,7 +236,7 @@ pub(super) fn run(
     row("role", role, origin);
     rows.extend(option_rows(&applied));
 
-    let style = terminal.look;
+    let style = terminal.style;
     writeln!(terminal.out(), "{}", escaped(&input.shown))?;
     writeln!(terminal.out(), "{}", table(style, ["setting", "value", "from"], rows))?;
     for client in &loaded.clients {

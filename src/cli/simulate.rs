@@ -60,7 +60,7 @@ pub(super) fn run(args: &SimulateArgs, terminal: &mut Terminal) -> Result<Status
         return Ok(Status::Failed);
     }
 
-    let style = terminal.look;
+    let style = terminal.style;
     match args.format {
         SimulateFormat::Text if args.fault.is_empty() => {
             write_table(&simulation, style, terminal.out())?;

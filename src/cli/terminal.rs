@@ -26,7 +26,7 @@ pub struct Terminal {
     /// The file that replaces standard output, and its text so far. It is written last, so that a failed run keeps the old one.
     report_file: Option<(PathBuf, Vec<u8>)>,
     /// The colour setting and width of standard output.
-    pub look: TextStyle,
+    pub style: TextStyle,
     /// Whether to hide notes.
     pub quiet: bool,
     /// Whether standard output supports hyperlinks.
@@ -50,7 +50,7 @@ impl Terminal {
             choice => choice != ColorChoice::Never,
         };
         Self {
-            look: TextStyle {
+            style: TextStyle {
                 color: colored(AutoStream::choice(&io::stdout())),
                 width: width(&io::stdout()).unwrap_or(80),
             },
@@ -88,7 +88,7 @@ impl Terminal {
     /// Sends the results to a file instead, without colours. [`Self::flush`] writes it.
     pub(super) fn redirect_to(&mut self, path: PathBuf) {
         self.report_file = Some((path, Vec::new()));
-        self.look.color = false;
+        self.style.color = false;
         self.links = false;
     }
 
@@ -99,7 +99,7 @@ impl Terminal {
 
     /// The colour setting and width of standard error.
     pub(crate) fn error_style(&self) -> TextStyle {
-        TextStyle { color: self.err_color, width: self.err_width.unwrap_or(self.look.width) }
+        TextStyle { color: self.err_color, width: self.err_width.unwrap_or(self.style.width) }
     }
 
     /// Prints an error to standard error.

@@ -165,7 +165,7 @@ pub(super) fn run(args: &UpgradeArgs, terminal: &mut Terminal) -> Result<Status,
     }
 
     let format = args.format.to_format(args.pin);
-    let style = terminal.look;
+    let style = terminal.style;
     if piped {
         format.write(&report, TextStyle { color: false, ..style }, terminal.err())?;
     } else if !args.diff {
@@ -227,7 +227,7 @@ fn apply_edits(
         }
 
         if args.diff {
-            let style = terminal.look;
+            let style = terminal.style;
             if let Some(note) = write_patch(before, &after, style, terminal.verbatim_out())? {
                 terminal.note(&note);
             }

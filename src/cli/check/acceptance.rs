@@ -27,8 +27,8 @@ pub(super) fn how_to_accept(
     stale: Option<&Path>,
 ) -> Vec<String> {
     let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-    if args.known.diff_base.is_none()
-        || args.mend.add_suppressions.is_some()
+    if args.comparison.diff_base.is_none()
+        || args.fixes.add_suppressions.is_some()
         || run.incomplete
         || blocking.is_empty()
     {
@@ -95,7 +95,7 @@ fn for_work_tree(mut words: Vec<String>) -> Vec<String> {
 /// Puts the revision that was compared into the `typed` arguments, because pre-commit's base is unknown in a shell.
 fn with_compared_base(args: &CheckArgs, typed: &[String]) -> Vec<String> {
     let mut words = typed.to_vec();
-    let Some(base) = args.known.compared_base() else { return words };
+    let Some(base) = args.comparison.compared_base() else { return words };
 
     if let Some(flag) = words.iter().position(|word| word == "--diff-base") {
         words[flag + 1] = base;

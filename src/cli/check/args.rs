@@ -94,11 +94,11 @@ pub struct CheckArgs {
 
     #[command(flatten)]
     #[allow(missing_docs, reason = "a doc comment would become the help text")]
-    pub mend: FixArgs,
+    pub fixes: FixArgs,
 
     #[command(flatten)]
     #[allow(missing_docs, reason = "a doc comment would become the help text")]
-    pub known: BaselineArgs,
+    pub comparison: BaselineArgs,
 
     /// Show the options that apply to a file and where each is set, without checking it
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, help_heading = "Project", hide_short_help = true)]

@@ -52,7 +52,7 @@ pub(super) fn report_fixes(args: &FixArgs, run: &Run, terminal: &mut Terminal) -
             ));
         }
         if args.diff {
-            let style = terminal.look;
+            let style = terminal.style;
             if let Some(note) = write_patch(before, after, style, terminal.verbatim_out())? {
                 terminal.note(&note);
             }

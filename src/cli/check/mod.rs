@@ -38,13 +38,13 @@ use crate::{
 /// Checks the files and writes the findings.
 pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     terminal.quiet = args.quiet;
-    if args.mend.unsafe_fixes && !args.mend.fix && !args.mend.diff {
+    if args.fixes.unsafe_fixes && !args.fixes.fix && !args.fixes.diff {
         terminal.warning("--unsafe-fixes is ignored: it needs --fix or --diff");
     }
     let overrides = overrides(args);
     overrides.check_names(terminal)?;
     if let Some(file) = &args.show_settings {
-        return settings::run(&args.reading, overrides, file, &args.known, terminal);
+        return settings::run(&args.reading, overrides, file, &args.comparison, terminal);
     }
 
     // Reject invalid arguments before any file is checked or edited.
@@ -60,7 +60,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
 
     withhold_piped_log(&mut run, terminal);
     // Report the fixes before the cap, so that their counts include every finding. Statistics need them all too.
-    fix::report_fixes(&args.mend, &run, terminal)?;
+    fix::report_fixes(&args.fixes, &run, terminal)?;
     if !args.statistics {
         cap_findings(&mut run.report, terminal);
     }
@@ -72,7 +72,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
         notice.is_hidden &= !args.verbose;
     }
     output::write(args, &targets, &mut run, &result, terminal)?;
-    if args.known.staged {
+    if args.comparison.staged {
         acceptance::note_unstaged_changes(&run, &check.scope.here, terminal)?;
     }
 
@@ -85,15 +85,15 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
 /// Whether the check itself may write files, before any report is written.
 fn writes_during_check(args: &CheckArgs) -> bool {
     args.render
-        || args.mend.fix
-        || args.mend.add_suppressions.is_some()
-        || args.known.write_baseline.is_some()
+        || args.fixes.fix
+        || args.fixes.add_suppressions.is_some()
+        || args.comparison.write_baseline.is_some()
 }
 
 /// Returns the input options, including a path to check that was parsed as the value of `--write-baseline`.
 fn files_to_read(args: &CheckArgs) -> ReadingArgs {
     let mut files = args.reading.clone();
-    files.paths.extend(args.known.misparsed_input_path().map(Into::into));
+    files.paths.extend(args.comparison.misparsed_input_path().map(Into::into));
     files
 }
 
@@ -103,10 +103,10 @@ fn build_check(args: &CheckArgs, files: &ReadingArgs, overrides: Overrides) -> R
     Ok(Check {
         scope: reading::build_scope(files, overrides)?,
         brokers,
-        mending: (&args.mend).into(),
-        add_suppressions: args.mend.add_suppressions.clone(),
-        diff_base: args.known.compared_base(),
-        baselines: (&args.known).into(),
+        mending: (&args.fixes).into(),
+        add_suppressions: args.fixes.add_suppressions.clone(),
+        diff_base: args.comparison.compared_base(),
+        baselines: (&args.comparison).into(),
     })
 }
 
@@ -137,11 +137,11 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         purpose: Purpose::Findings,
         fails_on_unchecked: args.fail_on_unchecked,
-        tracked_only: args.known.ignores_untracked(),
-        reads_index: args.known.staged,
+        tracked_only: args.comparison.ignores_untracked(),
+        reads_index: args.comparison.staged,
         renderer: args.render.then(|| Renderer::with_progress(render_progress(args.quiet)).into()),
-        finds_deciding_lines: args.known.diff_base.is_some(),
-        ignores_baseline: args.known.no_baseline,
+        finds_deciding_lines: args.comparison.diff_base.is_some(),
+        ignores_baseline: args.comparison.no_baseline,
         lists_clients: may_note_unpaired_files || output_needs_clients,
         names_assumed_release: !args.verbose && output::shows_summary(args, targets),
         detail: if args.verbose { Detail::Full } else { Detail::Brief },

@@ -51,7 +51,7 @@ pub(super) fn write(
 
     // People are told only about the gaps that a change adds.
     let all_gaps = run.report.not_checked.clone();
-    let noted_gaps = if args.known.diff_base.is_none() || args.verbose || run.incomplete {
+    let noted_gaps = if args.comparison.diff_base.is_none() || args.verbose || run.incomplete {
         &all_gaps
     } else {
         &result.new_gaps
@@ -72,8 +72,8 @@ pub(super) fn write(
 
     // Advice follows only a text report on standard output.
     let is_text = |target: &FormatSpec| target.file.is_none() && target.format == Format::Text;
-    if targets.iter().any(is_text) && !args.mend.diff && run.piped.is_none() {
-        if args.quiet && args.known.diff_base.is_some() {
+    if targets.iter().any(is_text) && !args.fixes.diff && run.piped.is_none() {
+        if args.quiet && args.comparison.diff_base.is_some() {
             write_assumption(args, run, result, terminal)?;
         }
         for line in how_to_accept(args, &terminal.arguments, run, result.stale_baseline.as_deref()) {
@@ -111,13 +111,13 @@ fn write_target(
     result: &RunDetails,
     terminal: &mut Terminal,
 ) -> Result<usize, CliError> {
-    let style = terminal.look;
+    let style = terminal.style;
     let plain = TextStyle { color: false, ..style };
     if let Some(path) = &target.file {
         return write_to_file(path, true, |out| write_format(args, target, run, result, plain, out));
     }
     // Standard output has the patches.
-    if args.mend.diff {
+    if args.fixes.diff {
         return Ok(0);
     }
 
@@ -152,7 +152,7 @@ pub(super) fn shows_summary(args: &CheckArgs, targets: &[FormatSpec]) -> bool {
 
 /// Whether the report in this format ends with a summary of the run.
 pub(super) fn prints_summary(args: &CheckArgs, FormatSpec { format, file }: &FormatSpec) -> bool {
-    let is_written = file.is_some() || !args.mend.diff;
+    let is_written = file.is_some() || !args.fixes.diff;
     let shows_statistics = args.statistics && !format.is_machine_readable();
     is_written && !args.quiet && (*format == Format::Text || shows_statistics)
 }
@@ -247,9 +247,9 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a 
         is_verbose: args.verbose,
         steps: AllowedSteps {
             // After --fix or --diff, a separate note already reports the remaining fixes.
-            fix: !args.mend.fix && !args.mend.diff,
+            fix: !args.fixes.fix && !args.fixes.diff,
             // In a comparison, excluding a file would hide its change.
-            exclude: args.known.diff_base.is_none() && run.report.findings.iter().any(fails_requirement),
+            exclude: args.comparison.diff_base.is_none() && run.report.findings.iter().any(fails_requirement),
             sizing: may_suggest_sizing(args, run).then(|| release.unwrap_or_default()),
         },
     }
@@ -257,7 +257,7 @@ fn verdict<'a>(args: &CheckArgs, run: &Run, result: &'a RunDetails, report: &'a 
 
 /// Whether to name `txn-window`. A hook would repeat that on every commit, and standard input has no path to name.
 fn may_suggest_sizing(args: &CheckArgs, run: &Run) -> bool {
-    let is_hook = args.known.diff_base.is_some()
+    let is_hook = args.comparison.diff_base.is_some()
         || ["PRE_COMMIT", "GIT_INDEX_FILE"].iter().any(|name| std::env::var_os(name).is_some());
     !is_hook && run.tasks.iter().all(|task| matches!(task.input.place, InputSource::Disk(_)))
 }

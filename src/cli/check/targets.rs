@@ -28,7 +28,7 @@ pub(super) fn resolve(args: &CheckArgs) -> Result<Vec<FormatSpec>, CliError> {
         }
 
         let Some(path) = &target.file else { continue };
-        let flags = [&args.broker.broker, &args.known.baseline];
+        let flags = [&args.broker.broker, &args.comparison.baseline];
         refuse_input(path, args.reading.named_files().chain(flags.into_iter().flatten()))?;
     }
 

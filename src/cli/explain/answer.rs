@@ -111,7 +111,7 @@ impl Inquiry<'_> {
             });
         }
 
-        let style = terminal.look;
+        let style = terminal.style;
         let out = terminal.out();
         if self.is_answered && !report.findings.is_empty() {
             write_findings(report, false, style, out)?;

@@ -18,7 +18,7 @@ pub(super) fn explain(
     args: &ExplainArgs,
     terminal: &mut Terminal,
 ) -> Result<Option<Status>, CliError> {
-    let style = terminal.look;
+    let style = terminal.style;
     let mut diagnoses = diagnose(text);
     // The findings about a named setting are more exact than those about any ignored one.
     diagnoses.retain(|diagnosis| settings.is_empty() || !diagnosis.symptom.any_ignored_setting);
@@ -74,7 +74,7 @@ pub(super) fn explain_unmatched(
     args: &ExplainArgs,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let style = terminal.look;
+    let style = terminal.style;
     let has_paths = !args.reading.paths.is_empty();
     match search::write_suggestions(text, &audience(args)?, style, terminal.out()) {
         Err(CliError::NothingToExplain { .. }) if has_paths && is_about_kafka(text) => {
@@ -88,7 +88,7 @@ pub(super) fn explain_unmatched(
 fn write_key_pages(names: &[String], terminal: &mut Terminal) -> Result<(), CliError> {
     for name in names {
         let mut page = b"\n".to_vec();
-        if keys::write(name, terminal.look, &mut page)? {
+        if keys::write(name, terminal.style, &mut page)? {
             terminal.out().write_all(&page)?;
         }
     }

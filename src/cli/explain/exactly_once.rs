@@ -43,7 +43,7 @@ pub(super) fn write(args: &ExplainArgs, terminal: &mut Terminal) -> Result<(), C
     })?;
     let audience = audience(args)?;
 
-    let style = terminal.look;
+    let style = terminal.style;
     let out = terminal.out();
     writeln!(out, "Exactly-once needs three settings, and code that uses them.")?;
     for (guarantee, heading) in SETTINGS {

@@ -63,7 +63,7 @@ pub(super) fn run(args: &ExplainArgs, terminal: &mut Terminal) -> Result<Status,
     let text =
         if args.what == "-" { read_text("<stdin>", Ok(io::stdin().lock()))? } else { args.what.clone() };
     let query = if asks_about(&text, &["monitor", "metric"]) { "metrics" } else { text.trim() };
-    let style = terminal.look;
+    let style = terminal.style;
 
     // `ordering` is a topic, and with paths a symptom to look for.
     let is_symptom = has_paths && Topic::from_name(query).is_some() && !diagnose(query).is_empty();

@@ -93,7 +93,7 @@ impl<'a> Answers<'a> {
             return Ok(query);
         }
         query.request.driver = driver;
-        self.sizing.said.transaction.get_or_insert_default().driver = driver;
+        self.sizing.flags.transaction.get_or_insert_default().driver = driver;
 
         let Some(mut again) = self.read_files()?.into_iter().next() else { return Ok(query) };
         again.is_one_of_several = query.is_one_of_several;
@@ -104,10 +104,10 @@ impl<'a> Answers<'a> {
 
     /// Whether the command line names the file with this display path.
     fn names(&self, file: &str) -> bool {
-        let Sizing { here, paths, said, .. } = &self.sizing;
+        let Sizing { here, paths, flags, .. } = &self.sizing;
         let file = normalize_path(here.join(file));
 
-        paths.iter().chain(&said.consumer).any(|path| normalize_path(here.join(path)) == file)
+        paths.iter().chain(&flags.consumer).any(|path| normalize_path(here.join(path)) == file)
     }
 
     /// Returns false if the user goes back from the first question.

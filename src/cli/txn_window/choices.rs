@@ -67,7 +67,7 @@ pub(super) fn ask(
     }
 
     show_window(answers, &other_changes, prompter.terminal)?;
-    let width = prompter.terminal.look.width;
+    let width = prompter.terminal.style.width;
     prompter.list(&menu_rows(&choices, width))?;
 
     let parse = |typed: &str| match typed.parse::<usize>() {
@@ -98,7 +98,7 @@ fn show_window(
     // There is no plan yet, so the screen has no notes about an advised timeout or its limits.
     let window = query.solve_window().map_err(|error| query_error(query, error))?;
 
-    let style = terminal.look;
+    let style = terminal.style;
     let out = terminal.out();
     if args.verbose || !args.vary.is_empty() {
         writeln!(out)?;

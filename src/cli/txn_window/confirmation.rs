@@ -190,7 +190,7 @@ fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Termina
         shown.add_note(&Note::warning(warning));
     }
 
-    let style = terminal.look;
+    let style = terminal.style;
     if args.verbose || !args.vary.is_empty() {
         writeln!(terminal.out())?;
         text::write(&shown, args.verbose, style, terminal.out())?;

@@ -132,7 +132,7 @@ fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
         here: reading::current_dir(),
         paths: files.paths.clone(),
         given: reads_stdin.then(|| reading::read_stdin(None)).transpose()?,
-        said: flags,
+        flags,
         pipeline: files.pipeline.clone(),
         config: files.project.config.clone(),
         isolated: files.project.isolated,
@@ -348,9 +348,9 @@ pub(super) const EXACTLY_ONCE: &str = "exactly-once";
 /// Explains the cost of exactly-once delivery. The figures come from `inputs`, or else the project's
 /// pipelines, or else Kafka's defaults.
 pub(super) fn explain_exactly_once(inputs: &InputArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
-    let style = terminal.look;
+    let style = terminal.style;
     let flags = WindowArgs { inputs: inputs.clone(), ..WindowArgs::default() }.to_pipeline();
-    let sizing = Sizing { here: reading::current_dir(), said: flags, ..Sizing::default() };
+    let sizing = Sizing { here: reading::current_dir(), flags, ..Sizing::default() };
 
     let queries = sizing.queries(&[], terminal)?.into_iter().filter_map(|mut queries| queries.pop());
     for (index, query) in queries.enumerate() {

@@ -37,7 +37,7 @@ fn print(
     terminal: &mut Terminal,
     write: impl FnOnce(TextStyle, &mut dyn Write) -> io::Result<()>,
 ) -> Result<(), CliError> {
-    let style = terminal.look;
+    let style = terminal.style;
     let Some(path) = args.output_file() else { return Ok(write(style, terminal.out())?) };
     write_to_file(path, false, |out| write(TextStyle { color: false, ..style }, out))
 }
@@ -208,7 +208,7 @@ pub(super) fn apply_plan(
         if args.diff {
             let before = reader::read(before.clone());
             let after = reader::read(after.clone());
-            let style = terminal.look;
+            let style = terminal.style;
             if let Some(note) = write_patch(&before, &after, style, terminal.verbatim_out())? {
                 terminal.note(&note);
             }

@@ -87,7 +87,7 @@ pub(super) fn change_inputs(
 /// Prints the partial result and a hint for each missing input.
 fn show_missing_inputs(mut query: Query, terminal: &mut Terminal) -> Result<(), CliError> {
     let missing = query.missing_inputs();
-    let style = terminal.look;
+    let style = terminal.style;
     writeln!(terminal.out())?;
     query.request.sources.default_to_shortest_interval();
     if let Ok(solution) = query.solve_window() {

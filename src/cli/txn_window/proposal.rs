@@ -99,7 +99,7 @@ impl<'a> Proposal<'a> {
         let [consumer] = &confirmed[..] else { return Ok(alone) };
 
         let mut named = sizing.with_paths(sizing.paths.clone());
-        named.said.consumer = Some(consumer.into());
+        named.flags.consumer = Some(consumer.into());
         let Some(with_consumer) = self.saving_for(named)? else { return Ok(alone) };
 
         let edited = self.edited_files(self.all_parts());

@@ -127,7 +127,7 @@ pub(super) fn warn_of_unsaved_values(
     terminal: &mut Terminal,
 ) {
     // A later run would assume the Java client, whose limits differ.
-    if sizing.said.client.is_some()
+    if sizing.flags.client.is_some()
         && windows.iter().any(|window| window.newest().request.client.family() != Family::Java)
     {
         terminal.note(

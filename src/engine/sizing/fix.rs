@@ -87,8 +87,8 @@ impl Sizing {
     pub(crate) fn saved_windows_of(&self, queries: &[&Query]) -> Result<Vec<SizedClient>, SizingError> {
         let sources = queries.iter().filter_map(|query| query.owner()).flat_map(Participant::sources);
         let paths = sorted_unique(sources.map(|source| PathBuf::from(source.name())));
-        let said = Pipeline { client: self.said.client.clone(), ..Pipeline::default() };
-        let without_flags = Self { said, given: None, ..self.with_paths(Vec::new()) };
+        let flags = Pipeline { client: self.flags.client.clone(), ..Pipeline::default() };
+        let without_flags = Self { flags, given: None, ..self.with_paths(Vec::new()) };
 
         let mut sizer = without_flags.sizer(&[])?;
         let Some(listing) = Listing::with_windows(&paths, None, &sizer.lookup, &mut NoNotices)? else {

@@ -90,7 +90,7 @@ impl Sizing {
             .find(|client| window::participants(client)[0].key() == producer.key());
 
         // A consumer does not belong to the producer merely because they share a file.
-        if self.said.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
+        if self.flags.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
             participants.retain(|other| other.role != Role::Consumer || other.input != producer.input);
         }
         Ok(vec![sizer.queries_by_release(located, participants, releases, client)?])
@@ -136,7 +136,7 @@ impl Sizing {
         located: &LocatedPipeline,
         notices: &mut dyn Notices,
     ) -> Result<VersionSet, SizingError> {
-        let spec = self.said.client.as_ref().or(located.pipeline.client.as_ref());
+        let spec = self.flags.client.as_ref().or(located.pipeline.client.as_ref());
         let releases = match spec {
             Some(spec) => ReleaseSpec::parse(spec)?,
             None => ReleaseSpec::newest_known(),

@@ -26,7 +26,7 @@ pub struct Sizing {
     /// The contents of standard input, used for the path `-`.
     pub given: Option<Source>,
     /// The command-line flags, represented as a `Pipeline`. They override every pipeline in `ackward.toml`.
-    pub said: Pipeline,
+    pub flags: Pipeline,
     /// If set, selects only the pipeline with this name.
     pub pipeline: Option<String>,
     /// A project configuration file to use instead of the nearest `ackward.toml`.
@@ -39,7 +39,7 @@ impl Sizing {
     /// Whether no files and no input values are specified.
     pub fn is_empty(&self) -> bool {
         self.paths.is_empty()
-            && self.said == Pipeline { client: self.said.client.clone(), ..Pipeline::default() }
+            && self.flags == Pipeline { client: self.flags.client.clone(), ..Pipeline::default() }
     }
 
     /// Returns the input for a path, treating `-` as standard input.
@@ -50,12 +50,12 @@ impl Sizing {
     /// Returns the same options for other paths.
     #[cfg(feature = "system")]
     pub(crate) fn with_paths(&self, paths: Vec<PathBuf>) -> Self {
-        let Self { here, given, said, pipeline, config, isolated, .. } = self;
+        let Self { here, given, flags, pipeline, config, isolated, .. } = self;
         Self {
             here: here.clone(),
             paths,
             given: given.clone(),
-            said: said.clone(),
+            flags: flags.clone(),
             pipeline: pipeline.clone(),
             config: config.clone(),
             isolated: *isolated,
@@ -63,7 +63,7 @@ impl Sizing {
     }
 
     pub(super) fn overrides(&self, profiles: &[String]) -> Overrides {
-        Overrides { client: self.said.client.clone(), ..Overrides::default() }.with_profiles(profiles)
+        Overrides { client: self.flags.client.clone(), ..Overrides::default() }.with_profiles(profiles)
     }
 
     /// Returns the directory of the nearest `ackward.toml`, unless `--config` replaces it.
@@ -93,6 +93,6 @@ impl Sizing {
         let lookup =
             Lookup::new(&self.here, self.config.as_deref(), self.isolated, self.overrides(profiles))?
                 .with_roots(&self.paths);
-        Ok(Sizer::new(lookup, &self.said, self.given.as_ref()))
+        Ok(Sizer::new(lookup, &self.flags, self.given.as_ref()))
     }
 }

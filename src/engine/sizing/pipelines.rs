@@ -50,7 +50,7 @@ impl Sizing {
         pipelines.sort_by(|a, b| a.pipeline.name.cmp(&b.pipeline.name));
 
         // A flag such as `--producer` names the writer in place of the pipeline's own.
-        if self.said.writers().next().is_some() {
+        if self.flags.writers().next().is_some() {
             return Ok(pipelines);
         }
         Ok(pipelines.into_iter().flat_map(LocatedPipeline::split_by_writer).collect())

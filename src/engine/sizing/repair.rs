@@ -23,7 +23,7 @@ impl Sizing {
     /// A deleted file is dropped only from the pipeline that `--pipeline` names. A path that only served to repair that
     /// pipeline is removed from the options, because it is not a client to size.
     pub(crate) fn repair_pipelines(&mut self, notices: &mut dyn Notices) -> Result<bool, SizingError> {
-        let named = self.paths.iter().map(PathBuf::as_path).chain(self.said.files().map(|(_, path)| path));
+        let named = self.paths.iter().map(PathBuf::as_path).chain(self.flags.files().map(|(_, path)| path));
         let named: Vec<_> = named.map(|path| normalize_path(self.here.join(path))).collect();
         let directory = named.iter().flat_map(|path| path.ancestors()).find(|path| path.is_dir());
         let project = self.sizer(&[])?.lookup.project(directory.unwrap_or(&self.here))?;

@@ -53,7 +53,7 @@ impl Sizing {
     /// Whether the flags give input values, and name neither a file nor a pipeline. `--config` requests the pipelines of
     /// its file, so it counts as naming them.
     fn has_only_values(&self) -> bool {
-        let names_file = !self.paths.is_empty() || self.said.files().next().is_some();
+        let names_file = !self.paths.is_empty() || self.flags.files().next().is_some();
         !self.is_empty() && !names_file && !self.requests_pipelines()
     }
 
@@ -95,7 +95,7 @@ impl Sizing {
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
     ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let flagged = self.said.writers().map(|(_, path)| path.to_owned());
+        let flagged = self.flags.writers().map(|(_, path)| path.to_owned());
         let named: Vec<PathBuf> = self.paths.iter().cloned().chain(flagged).collect();
         if named.is_empty() {
             return Ok(Vec::new());
@@ -118,7 +118,7 @@ impl Sizing {
 
     /// Whether the command line names a client that can write, and not only a consumer or a broker.
     fn names_writer(&self, sizer: &Sizer<'_>) -> Result<bool, SizingError> {
-        if self.said.writers().next().is_some() {
+        if self.flags.writers().next().is_some() {
             return Ok(true);
         }
         if self.paths.is_empty() {
@@ -182,7 +182,7 @@ impl Sizing {
                 && listing.producers.is_outside_profiles(&writer, &sizer.lookup)
             {
                 let cause = "not sized, because --profile leaves out its environment";
-                if !self.paths.is_empty() || self.said.writers().next().is_some() {
+                if !self.paths.is_empty() || self.flags.writers().next().is_some() {
                     return Err(SizingError::Lint(located.error(cause).into()));
                 }
                 notices.warning(&format!("pipeline {}: {cause}", located.name));

@@ -236,7 +236,7 @@ impl Sizing {
         let id =
             if query.pipeline.is_some() { None } else { window_files.id(query, &file, reused.is_some())? };
         edit.keys.extend(id.clone().map(|id| ("id", id)));
-        edit.keys.extend(self.said.broker_version.clone().map(|version| ("broker-version", version)));
+        edit.keys.extend(self.flags.broker_version.clone().map(|version| ("broker-version", version)));
         Ok(Target { config, writer: file, id, edit, warnings: local.warnings, refusal })
     }
 
@@ -264,12 +264,12 @@ impl Sizing {
 
             let absolute = self.absolute(&participant.input.shown);
             let mut named =
-                self.paths.iter().map(PathBuf::as_path).chain(self.said.files().map(|(_, file)| file));
+                self.paths.iter().map(PathBuf::as_path).chain(self.flags.files().map(|(_, file)| file));
             let is_named = named.any(|file| self.absolute(file) == absolute);
 
             let is_consumer = participant.role == Role::Consumer;
             let is_found_with_writer =
-                is_consumer && self.said.consumer.is_none() && query.reads(&participant.input.shown);
+                is_consumer && self.flags.consumer.is_none() && query.reads(&participant.input.shown);
             let is_listed = is_consumer
                 && existing.is_some_and(|located| {
                     located.pipeline.consumers.iter().any(|file| located.absolute(file) == absolute)
@@ -294,7 +294,7 @@ impl Sizing {
             keys.push((input.name(), Some(figure.as_flag())));
         }
 
-        let flags = self.said.transaction.clone().unwrap_or_default();
+        let flags = self.flags.transaction.clone().unwrap_or_default();
         let measured = [
             ("latencies", flags.latencies.as_deref().map(relative)),
             ("latency-column", flags.latency_column),
@@ -320,7 +320,7 @@ impl Sizing {
     /// Returns the keys of `[pipeline.transaction]` for the inputs that the user entered. The value is `None` if the
     /// files supply the input, or if the user withdrew it at the prompt.
     fn typed_inputs(&self, query: &Query) -> Vec<(&'static str, Option<String>)> {
-        let flags = self.said.transaction.clone().unwrap_or_default();
+        let flags = self.flags.transaction.clone().unwrap_or_default();
         let mut keys = Vec::from_iter(flags.driver.map(|driver| ("for", Some(driver.name().to_owned()))));
         for &input in InputName::VARIANTS {
             let supplied =

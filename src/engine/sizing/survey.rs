@@ -52,7 +52,7 @@ impl Sizing {
         profiles: &[String],
         notices: &mut dyn Notices,
     ) -> Result<Survey, SizingError> {
-        let flags = &self.said;
+        let flags = &self.flags;
         let scope = self.scope(self.paths.clone(), profiles);
         let brokers = Brokers {
             given: None,

@@ -28,7 +28,7 @@ fn build_request(client: &str, files: &[(&str, &str)], driver: Option<Driver>) -
         };
         *slot = Some(path);
     }
-    let sizing = Sizing { here: project.path().to_owned(), said: flags, isolated: true, ..Sizing::default() };
+    let sizing = Sizing { here: project.path().to_owned(), flags, isolated: true, ..Sizing::default() };
     sizing.requests(&mut NoNotices).unwrap().remove(0).remove(0)
 }
 

@@ -130,8 +130,8 @@ impl<'a> WindowFiles<'a> {
 
     /// Returns the paths of the command line that may have a writer.
     fn requested(&self) -> impl Iterator<Item = PathBuf> {
-        let Sizing { paths, said, .. } = self.sizing;
-        let flagged = said.writers().map(|(_, path)| path);
+        let Sizing { paths, flags, .. } = self.sizing;
+        let flagged = flags.writers().map(|(_, path)| path);
 
         paths.iter().map(PathBuf::as_path).chain(flagged).map(|path| self.sizing.absolute(path))
     }
@@ -141,7 +141,7 @@ impl<'a> WindowFiles<'a> {
     /// no roles.
     fn role_would_change(&self, writer: &Participant, file: &Path) -> Result<bool, SizingError> {
         let sizing = self.sizing;
-        if sizing.said.writers().any(|(_, path)| sizing.absolute(path) == file) {
+        if sizing.flags.writers().any(|(_, path)| sizing.absolute(path) == file) {
             return Ok(false);
         }
 
