@@ -4,14 +4,9 @@
 use std::{hint::black_box, time::Instant};
 
 use ackward::{
-    classify::classify,
-    finding::FileId,
-    reader::read,
+    lint::lint_all,
     render::{TextStyle, check::Format},
-    report::{Report, ReportedFile},
-    rule::{File, Options, check},
     source::Source,
-    version::{VersionSet, release},
 };
 
 const TEXT: &str = "\
@@ -27,27 +22,9 @@ max.poll.records=500
 ";
 
 fn main() {
-    let clients = VersionSet::one(release!("3.9.1"));
-    let mut report = Report::default();
-    while report.findings.len() < 500 {
-        let id = FileId(report.files.len());
-        let document =
-            read(Source::new(format!("services/{}/producer.properties", id.0), TEXT.as_bytes().to_vec()));
-        let classification = classify(&document);
-        let file = File { id, document: &document, classification: &classification };
-        report.findings.extend(check(&file, clients, &Options::default()));
-        let (role, roles) =
-            (classification.kind.name(), classification.views.iter().map(|view| view.role).collect());
-        let (role_because, client_because) = (classification.because, "".into());
-        report.files.push(ReportedFile {
-            document: document.into(),
-            role,
-            roles,
-            role_because,
-            clients,
-            client_because,
-        });
-    }
+    let file = |index| Source::new(format!("services/{index}/producer.properties"), TEXT.as_bytes().to_vec());
+    let findings_per_file = lint_all([file(0)], "3.9.1").unwrap().findings.len();
+    let mut report = lint_all((0..500_usize.div_ceil(findings_per_file)).map(file), "3.9.1").unwrap();
     report.findings.truncate(500);
     report.sort();
     println!("{} findings in {} files", report.findings.len(), report.files.len());

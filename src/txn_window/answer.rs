@@ -23,6 +23,7 @@ use crate::{analysis::finding::Severity, base::rule_id, base::version::VersionSe
 /// of the current timeout, and any remedies and notes. Every output format renders this value, so all formats
 /// report the same figures.
 #[derive(Debug, Clone)]
+#[non_exhaustive]
 pub struct Answer {
     /// The pipeline's name in the project, if any.
     pub pipeline: Option<String>,
@@ -63,6 +64,7 @@ pub struct Answer {
 
 /// An error that prevents the window from being computed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
 pub enum SolveError {
     /// Inputs needed for the floor are missing. The application type determines how they are described.
     #[error("{}", missing_inputs_message(.0, *.1))]

@@ -14,6 +14,7 @@ use super::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumDiscriminants)]
 #[strum_discriminants(name(FlawName), doc = "The kind of reason.")]
 #[strum_discriminants(derive(Serialize, JsonSchema), serde(rename_all = "kebab-case"))]
+#[non_exhaustive]
 pub enum TimeoutProblem {
     /// Zero or below: `initTransactions()` cannot succeed (measured, 0.11.0.3 to 4.4.0).
     NotPositive,
@@ -45,6 +46,7 @@ impl TimeoutProblem {
 /// A short timeout risks aborting slow transactions. A long one prolongs the stall, during which an abandoned
 /// transaction blocks consumers. An assessment quantifies both for one set of inputs.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Assessment {
     /// The assessed timeout.
     pub timeout: Millis,
@@ -71,6 +73,7 @@ pub struct Assessment {
 
 /// A transaction that lasts longer than its timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Overrun {
     /// How far the slowest transaction exceeds its deadline: floor − timeout.
     pub by: Millis,

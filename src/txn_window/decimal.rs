@@ -21,6 +21,7 @@ pub struct Scaled {
 
 /// An error from parsing a decimal number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum DecimalError {
     /// The string is not a sequence of digits with an optional fractional part.
     Malformed,

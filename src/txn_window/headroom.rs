@@ -81,6 +81,7 @@ impl fmt::Display for Headroom {
 
 /// An error from parsing a headroom factor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
 pub enum HeadroomError {
     /// Not a decimal number.
     #[error("invalid factor: use a number such as 2, 1.5 or 2.25")]

@@ -221,6 +221,7 @@ impl Inputs {
 
 /// An invalid input. The message is worded to follow the input's name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
 pub enum InputError {
     /// A duration is negative.
     #[error("is {1}: a duration cannot be negative")]

@@ -11,6 +11,7 @@ use super::{
 ///
 /// A field is `None` if changing that input alone cannot make the timeout fit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Extremes {
     /// The longest (critical) commit interval: ceiling ÷ headroom − commit latency − restart, rounded down.
     /// `None` if that is not positive.

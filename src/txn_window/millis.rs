@@ -131,6 +131,7 @@ pub fn group_thousands(number: i64) -> String {
 
 /// A parsed duration, and whether its unit was specified.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct ParsedDuration {
     /// The duration.
     pub millis: Millis,
@@ -158,6 +159,7 @@ impl ParsedDuration {
 
 /// An error from parsing a duration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
 pub enum DurationError {
     /// The string is empty or contains only whitespace.
     #[error("empty: use a duration such as 30s, 7m30s or 450000ms")]

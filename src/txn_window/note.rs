@@ -8,6 +8,7 @@ use crate::{analysis::finding::Severity, base::rule_id};
 
 /// A diagnostic message that accompanies the solver's result.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Note {
     /// The note's severity. An error means that the configuration will not work. A warning means that the
     /// result is unreliable, or that a setting has no effect.

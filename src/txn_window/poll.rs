@@ -8,6 +8,7 @@ use super::{
 
 /// The worst-case time between a consumer's polls, and the limit on that time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct PollGap {
     /// The consumer's `max.poll.interval.ms`.
     pub allowed: Millis,

@@ -11,6 +11,7 @@ use super::{
 
 /// A change that is sufficient on its own to make the required timeout fit in the window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Remedy {
     /// Commit at least this often. This requires changing a client setting.
     CommitInterval(Millis),

@@ -44,6 +44,7 @@ impl Range {
 /// An error from parsing a `--vary` range.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
+#[non_exhaustive]
 pub struct RangeError(String);
 
 /// Parses a range of the form `INPUT=FROM..TO/STEP`, or a list such as `INPUT=A,B,C`.
@@ -110,6 +111,7 @@ fn parse_factor_step(text: &str) -> Result<Quantity, RangeError> {
 
 /// One value of the varied input, and the resulting window.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Row {
     /// The value of the varied input.
     pub at: Quantity,
@@ -141,6 +143,7 @@ impl Row {
 
 /// The exact input value at which the verdict changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Crossing {
     /// The last value with this verdict or a better one.
     pub at: Quantity,
@@ -153,6 +156,7 @@ pub struct Crossing {
 
 /// The table of results from varying one input over a range.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Variation {
     /// The varied input.
     pub input: InputName,

@@ -46,6 +46,7 @@ impl Verdict {
 
 /// How far a timeout exceeds each upper bound. A field is `None` if its bound is not exceeded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[non_exhaustive]
 pub struct Excess {
     /// How far the worst stall exceeds the visibility limit.
     pub visibility: Option<Millis>,
@@ -73,6 +74,7 @@ impl Excess {
 
 /// Each input's share of the floor, rounded to the nearest thousandth.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Shares {
     /// The commit interval's share, in thousandths.
     pub commit_interval: u16,
@@ -88,6 +90,7 @@ pub struct Shares {
 /// broker rejects the timeout or consumers may be blocked beyond the visibility limit. The window is empty if
 /// the floor exceeds the ceiling. Otherwise the recommended value is always between the two.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Window {
     /// The worst-case transaction duration: commit interval + commit latency + restart.
     pub floor: Millis,

@@ -30,6 +30,7 @@ mod layout;
 mod library;
 #[cfg(feature = "lsp")]
 mod lsp;
+mod made_up;
 mod main_checks;
 mod model;
 mod mutants;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use ackward::{
     classify::classify_as,
     document::Document,
-    finding::{FileId, Finding, Outcome, Related, Severity},
+    finding::{FileId, Finding},
     fix::{FixLevel, apply_edits, fix_until_stable},
     kafka::Role,
     reader::read,
@@ -16,7 +16,7 @@ use ackward::{
 };
 use proptest::prelude::*;
 
-use crate::project::Project;
+use crate::{made_up, project::Project};
 
 /// The short aliases used in these tests, each with the rule id that it expands to.
 const ALIASES: [(&str, &str); 4] = [
@@ -47,22 +47,7 @@ fn expand_aliases(text: &str) -> String {
 }
 
 fn finding(rule: &'static str, at: usize) -> Finding {
-    Finding {
-        rule,
-        severity: Severity::Warning,
-        outcome: Outcome::Hygiene,
-        file: FileId(0),
-        span: Some(Span::new(at, at + 1)),
-        keys: Vec::new(),
-        roles: vec![Role::Producer],
-        inner: Vec::new(),
-        clients: VersionSet::ALL,
-        message: String::new(),
-        label: None,
-        help: None,
-        related: Vec::new(),
-        fix: None,
-    }
+    made_up::finding(rule, Some(Span::new(at, at + 1)))
 }
 
 /// Creates a finding for each marker in a value: `1` for rule `R`, `2` for rule `S`, and `3` for rule `R`
@@ -73,7 +58,7 @@ fn fake_findings(source: &Source) -> Vec<Finding> {
     let found = offsets.filter_map(|at| match source.bytes()[at] {
         b'1' => Some(finding(R, at)),
         b'2' => Some(finding(S, at)),
-        b'3' => Some(Finding { span: None, ..finding(R, at) }),
+        b'3' => Some(made_up::finding(R, None)),
         _ => None,
     });
     found.collect()
@@ -146,11 +131,7 @@ fn comment_at_a_related_location_suppresses_the_finding() {
     let source = source(expand_aliases("# ackward: ignore[r] x\na=b\nc=1\n"));
     for (file, reported) in [(FileId(0), 0), (FileId(1), 2)] {
         let mut found = fake_findings(&source);
-        found[0].related.push(Related {
-            file,
-            span: read(source.clone()).entry(0).span(),
-            message: "".into(),
-        });
+        found[0].related.push(made_up::related(file, read(source.clone()).entry(0).span(), ""));
         assert_eq!(apply_suppressions(&source, found).0.len(), reported);
     }
 }

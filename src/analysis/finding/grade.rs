@@ -30,6 +30,7 @@ impl Severity {
 #[cfg_attr(ackward_schema, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
+#[non_exhaustive]
 pub enum Outcome {
     /// The client's constructor throws an exception.
     RefusesToStart,

@@ -18,6 +18,7 @@ pub struct FileId(pub usize);
 /// is meaningful only together with the file list of the run that produced it. A problem that affects several
 /// clients or releases in the same way is one finding that lists them all.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Finding {
     /// The id of the rule, which is the name of its file: `idempotence-silently-off`.
     pub rule: &'static str,
@@ -61,6 +62,7 @@ impl Finding {
 
 /// A client that a framework, such as Streams or Connect, creates from its configuration file.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct InnerClient {
     /// The component that owns the client, such as `tasks`, `streams main consumer` or `us-east->us-west`.
     pub of: String,
@@ -72,6 +74,7 @@ pub struct InnerClient {
 
 /// A secondary location that is relevant to a finding.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Related {
     /// The file that contains the location.
     pub file: FileId,
@@ -83,6 +86,7 @@ pub struct Related {
 
 /// A set of edits that fixes a finding. The edits are applied together or not at all.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Fix {
     /// Whether the fix leaves the client's behaviour unchanged, except for the reported problem.
     pub safe: bool,
@@ -94,6 +98,7 @@ pub struct Fix {
 
 /// A replacement of one byte range in a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Edit {
     /// The file to edit.
     pub file: FileId,

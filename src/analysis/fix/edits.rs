@@ -25,6 +25,7 @@ impl FixLevel {
 
 /// The result of one round of applying fixes.
 #[derive(Debug, Default)]
+#[non_exhaustive]
 pub struct Round {
     /// The changed files, with their new contents.
     pub changed: Vec<(FileId, Vec<u8>)>,

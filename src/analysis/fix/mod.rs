@@ -29,6 +29,7 @@ const MAX_ROUNDS: usize = 100;
 
 /// The result of fixing a file repeatedly until no applicable fix is left.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct FixedDocument {
     /// The final document, which is the original if nothing was fixed.
     pub document: Arc<Document>,

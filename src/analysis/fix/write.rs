@@ -16,6 +16,7 @@ use super::interrupt::WriteGuard;
 
 /// The reason why a file could not be written. The file is unchanged.
 #[derive(Debug, Error)]
+#[non_exhaustive]
 pub enum WriteError {
     /// The file was modified after it was read.
     #[error("not changed: another process modified the file after it was read")]

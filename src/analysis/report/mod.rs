@@ -48,6 +48,7 @@ pub(crate) const MAX_FINDINGS: usize = 1000;
 /// A report keeps the checked documents together with the findings, which refer to them by index, so that
 /// renderers can compute positions, show snippets and redact secrets without reading the files again.
 #[derive(Default, Debug)]
+#[non_exhaustive]
 pub struct Report {
     /// The checked files, indexed by [`FileId`].
     pub files: Vec<ReportedFile>,
@@ -66,6 +67,7 @@ pub struct Report {
 
 /// A file, or a place in one, with Kafka settings that were not checked.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct NotChecked {
     /// The path of the file, in the same form as in findings.
     pub path: String,
@@ -118,6 +120,7 @@ impl NotChecked {
 
 /// A checked file, with the role and the releases that it was checked for and the reasons for both.
 #[derive(Debug)]
+#[non_exhaustive]
 pub struct ReportedFile {
     /// The parsed file.
     pub document: Arc<Document>,

@@ -14,6 +14,7 @@ use crate::{
 
 /// An error that prevents the engine from completing an operation. Each message is one line.
 #[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
 pub enum Error {
     /// A path that does not exist.
     #[error("{}: no such file or directory", escaped(.path))]

@@ -22,6 +22,7 @@ pub(crate) const OLDEST_WORKING_CLIENT: Version = release!("0.11.0.0");
 
 /// The oldest broker release that can serve a client, and the reason.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct MinBrokerRelease {
     /// The minimum broker release.
     pub release: Version,

@@ -7,6 +7,7 @@ use crate::kafka::{KeyId, ValueError};
 /// It records the settings involved and the exception that the real client throws. A failure that depends on
 /// the environment, such as a file that may be missing, is recorded too, with `certain` set to false.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Refusal {
     /// The kind of failure.
     pub reason: Reason,
@@ -57,6 +58,7 @@ impl Refusal {
 
 /// The outcome of constructing a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Construction {
     /// Whether the client starts.
     pub verdict: StartupVerdict,
@@ -103,6 +105,7 @@ macro_rules! reasons {
     ($($variant:ident = $name:literal, $doc:literal;)*) => {
         /// The reason why a client fails to start.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+        #[non_exhaustive]
         pub enum Reason {
             $(#[doc = $doc] $variant,)*
         }

@@ -6,6 +6,7 @@
 /// release, so clients can be compared. A field is `None` if it is unknown or does not apply to the client's
 /// role.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
+#[non_exhaustive]
 pub struct Guarantees {
     /// Whether the broker discards duplicates caused by retries within one producer session.
     pub idempotent: Option<bool>,

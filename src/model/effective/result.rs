@@ -14,6 +14,7 @@ use crate::{
 /// the start-up failures and the delivery guarantees. Resolution continues after a failure, so the settings
 /// are present even if the client does not start.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Effective<'a> {
     /// The client's role.
     pub role: Role,

@@ -51,6 +51,7 @@ impl SetBy {
 /// The effective value can differ from both the configured value and the one in the start-up log, because
 /// clients override some settings during construction.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Setting<'a> {
     /// The key's definition in this release.
     pub definition: &'static Definition,

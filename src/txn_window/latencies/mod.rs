@@ -126,6 +126,7 @@ pub struct Latencies {
 /// An error from reading a latency file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{}{problem}", .line.map(|line| format!("line {line}: ")).unwrap_or_default())]
+#[non_exhaustive]
 pub struct LatencyError {
     /// The 1-based line number, if the error concerns a single line.
     pub line: Option<u64>,

@@ -1,14 +1,14 @@
 //! A report full of edge cases for the output formats: secrets, control characters, markup and unusual paths.
 
 use ackward::{
-    finding::{Edit, FileId, Finding, Fix, Outcome, Related, Severity},
-    kafka::Role,
-    reader::read,
-    report::{Report, ReportedFile},
+    finding::{FileId, Finding, Outcome, Severity},
+    report::Report,
     source::{Source, Span},
     suppress::{Suppressed, SuppressedBy},
     version::{VersionSet, release, releases},
 };
+
+use crate::made_up::{self, changed, fix, related};
 
 /// Secrets that must not appear in any format.
 pub(crate) const SECRETS: [&str; 3] = ["hunter2", "s3cr3t-token", "alice-secret"];
@@ -37,23 +37,13 @@ pub(crate) fn report() -> Report {
 
 /// Returns the edge-case report with `lines` blank lines inserted at the start of each file.
 pub(crate) fn report_with_line_offset(lines: usize) -> Report {
-    let files: Vec<ReportedFile> = PATHS
-        .iter()
-        .zip(CONTENTS)
-        .map(|(path, text)| ReportedFile {
-            document: read(Source::new(
-                path.strip_prefix("services/").unwrap(),
-                [&b"\n".repeat(lines)[..], text].concat(),
-            ))
-            .into(),
-            role: "producer",
-            roles: vec![Role::Producer],
-            role_because: String::new(),
-            clients: releases!("3.0.0"..),
-            client_because: "".into(),
-        })
-        .collect();
-    let mut report = Report { files, here: "services/".into(), ..Report::default() };
+    let mut report = Report::default();
+    report.here = "services/".into();
+    for (path, text) in PATHS.iter().zip(CONTENTS) {
+        let name = path.strip_prefix("services/").unwrap();
+        let source = Source::new(name, [&b"\n".repeat(lines)[..], text].concat());
+        report.files.push(made_up::file(source, releases!("3.0.0"..)));
+    }
     let find = |report: &Report, file: usize, text: &str, nth: usize| {
         let bytes = report.files[file].source().bytes();
         let starts = (0..bytes.len()).filter(|&at| bytes[at..].starts_with(text.as_bytes()));
@@ -67,60 +57,44 @@ pub(crate) fn report_with_line_offset(lines: usize) -> Report {
     let client_id = find(&report, 1, "client.id", 0);
     let linger = find(&report, 1, "linger.ms=5", 1);
     let latin = find(&report, 2, "acks=1", 0);
+    let idempotence = |span| {
+        finding("idempotence-silently-off", Severity::Warning, 0, Some(span), &["acks", "enable.idempotence"])
+    };
+    let bad_password =
+        finding("placeholder-password", Severity::Error, 0, Some(password), &["ssl.key.password"]);
+    let jaas_edits = [(Span::new(jaas.start, jaas.start + 4), "SASL"), (Span::new(jaas.end, jaas.end), "x")];
     report.findings = vec![
-        Finding {
-            label: Some("a retry can now write a record twice".into()),
-            help: Some("acks=all keeps it\r\nor: 100 % of it".into()),
-            related: vec![Related {
-                file: FileId(0),
-                span: acks_again,
-                message: "written again: hunter2".into(),
-            }],
-            fix: Some(fix(0, true, &[(acks, "acks=all")])),
-            ..finding(
-                "idempotence-silently-off",
-                Severity::Warning,
-                0,
-                Some(acks),
-                &["acks", "enable.idempotence"],
-            )
-        },
-        finding(
-            "idempotence-silently-off",
-            Severity::Warning,
-            0,
-            Some(acks_again),
-            &["acks", "enable.idempotence"],
+        changed(idempotence(acks), |finding| {
+            finding.label = Some("a retry can now write a record twice".into());
+            finding.help = Some("acks=all keeps it\r\nor: 100 % of it".into());
+            finding.related = vec![related(FileId(0), acks_again, "written again: hunter2")];
+            finding.fix = Some(fix(0, true, &[(acks, "acks=all")]));
+        }),
+        idempotence(acks_again),
+        changed(bad_password, |finding| {
+            finding.message = "hunter2 is a 100 % bad password,\nisn't it: ::error::x".into();
+            finding.fix = Some(fix(0, true, &[(password, "hunter2!")]));
+        }),
+        changed(finding("jaas-cut-off", Severity::Error, 0, Some(jaas), &["sasl.jaas.config"]), |finding| {
+            finding.message = "`x` hides nothing; alice-secret does".into();
+            finding.fix = Some(fix(0, false, &jaas_edits));
+        }),
+        changed(
+            finding("control-character", Severity::Info, 1, Some(client_id), &["client.id\u{1b}"]),
+            |finding| {
+                finding.message =
+                    "client.id holds \u{1b}[31m, \u{202e} and <script>|a|`b`*c*_d_ @someone #12 [x](y)"
+                        .into();
+            },
         ),
-        Finding {
-            message: "hunter2 is a 100 % bad password,\nisn't it: ::error::x".into(),
-            fix: Some(fix(0, true, &[(password, "hunter2!")])),
-            ..finding("placeholder-password", Severity::Error, 0, Some(password), &["ssl.key.password"])
-        },
-        Finding {
-            message: "`s3cr3t-token` hides nothing; alice-secret does".replace("s3cr3t-token", "x"),
-            fix: Some(fix(
-                0,
-                false,
-                &[(Span::new(jaas.start, jaas.start + 4), "SASL"), (Span::new(jaas.end, jaas.end), "x")],
-            )),
-            ..finding("jaas-cut-off", Severity::Error, 0, Some(jaas), &["sasl.jaas.config"])
-        },
-        Finding {
-            message: "client.id holds \u{1b}[31m, \u{202e} and <script>|a|`b`*c*_d_ @someone #12 [x](y)"
-                .into(),
-            ..finding("control-character", Severity::Info, 1, Some(client_id), &["client.id\u{1b}"])
-        },
-        Finding {
-            related: vec![Related { file: FileId(0), span: password, message: "as there".into() }],
-            fix: Some(fix(1, false, &[(linger, ""), (client_id, "client.id\n")])),
-            ..finding("duplicate-key", Severity::Warning, 1, Some(linger), &["linger.ms"])
-        },
+        changed(finding("duplicate-key", Severity::Warning, 1, Some(linger), &["linger.ms"]), |finding| {
+            finding.related = vec![related(FileId(0), password, "as there")];
+            finding.fix = Some(fix(1, false, &[(linger, ""), (client_id, "client.id\n")]));
+        }),
         finding("missing-bootstrap", Severity::Error, 1, None, &["bootstrap.servers"]),
-        Finding {
-            clients: VersionSet::one(release!("3.9.1")),
-            ..finding("lost-line-end", Severity::Info, 2, Some(latin), &[])
-        },
+        changed(finding("lost-line-end", Severity::Info, 2, Some(latin), &[]), |finding| {
+            finding.clients = VersionSet::one(release!("3.9.1"));
+        }),
     ];
     report.suppressed = vec![
         Suppressed {
@@ -145,25 +119,12 @@ fn finding(
     span: Option<Span>,
     keys: &[&str],
 ) -> Finding {
-    Finding {
-        rule,
-        severity,
-        outcome: Outcome::WeakerGuarantee,
-        file: FileId(file),
-        span,
-        keys: keys.iter().map(|&key| key.to_owned()).collect(),
-        roles: vec![Role::Producer],
-        inner: Vec::new(),
-        clients: releases!("3.0.0"..),
-        message: "acks=1 silently disables idempotence".into(),
-        label: None,
-        help: None,
-        related: Vec::new(),
-        fix: None,
-    }
-}
-
-fn fix(file: usize, safe: bool, edits: &[(Span, &str)]) -> Fix {
-    let edits = edits.iter().map(|&(span, text)| Edit { file: FileId(file), span, text: text.to_owned() });
-    Fix { safe, title: "write it as it is meant".into(), edits: edits.collect() }
+    changed(made_up::finding(rule, span), |finding| {
+        finding.severity = severity;
+        finding.outcome = Outcome::WeakerGuarantee;
+        finding.file = FileId(file);
+        finding.keys = keys.iter().map(|&key| key.to_owned()).collect();
+        finding.clients = releases!("3.0.0"..);
+        finding.message = "acks=1 silently disables idempotence".into();
+    })
 }

@@ -24,6 +24,7 @@ use crate::{
 
 /// The identity of a finding in a baseline. It has no line number, so it survives unrelated edits.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct Known {
     /// The path of the file, relative to the baseline's directory and with `/` separators.
     pub(super) path: String,

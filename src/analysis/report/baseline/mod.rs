@@ -66,6 +66,7 @@ const fn is_one(count: &usize) -> bool {
 
 /// Why a file cannot be used as a baseline.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
+#[non_exhaustive]
 pub enum BaselineError {
     /// The file is not valid baseline JSON.
     #[error("{path}: invalid baseline: {why}")]

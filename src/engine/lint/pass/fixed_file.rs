@@ -31,6 +31,7 @@ impl FixOptions {
 }
 
 /// A file before and after its fixes.
+#[non_exhaustive]
 pub struct FixedFile {
     /// The original document.
     pub before: Arc<Document>,

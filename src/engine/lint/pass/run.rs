@@ -56,6 +56,7 @@ use crate::{
 ///
 /// `tasks` is parallel to `report.files`, so a finding's `FileId` indexes both. A run without findings may
 /// still be `incomplete`.
+#[non_exhaustive]
 pub struct Run {
     /// The findings, and the files that they are in.
     pub report: Report,

@@ -20,6 +20,7 @@ use crate::{
 /// They combine the command line, `ackward.toml` and the build files, and are shared between files with the
 /// same settings. A client may declare another release than its file; `releases_for` accounts for that.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct FileSettings {
     /// The Java client releases to check the file against.
     pub clients: VersionSet,
@@ -45,6 +46,7 @@ pub struct FileSettings {
 
 /// The releases that a file is checked against, and how they were chosen.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct ReleaseSelection {
     /// The selected releases.
     pub clients: VersionSet,
@@ -86,6 +88,7 @@ impl ReleaseSelection {
 
 /// The source of the releases that a file is checked against.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[non_exhaustive]
 pub enum ReleaseOrigin {
     /// A flag or the project's configuration.
     Settings,

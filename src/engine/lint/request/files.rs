@@ -56,6 +56,7 @@ pub enum InputSource {
 
 /// The result of searching a scope's paths for input files.
 #[derive(Debug, Default)]
+#[non_exhaustive]
 pub struct FoundInputs {
     /// The files, sorted by display path and without duplicates.
     pub inputs: Vec<Input>,

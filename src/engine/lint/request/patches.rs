@@ -23,6 +23,7 @@ pub struct Patches {
 
 /// The rules or keys for which one file's results differ on other patch releases.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct PatchDifference {
     patches: Patches,
     on: VersionSet,

@@ -39,6 +39,7 @@ pub struct Context {
 }
 
 /// The result of checking one file in isolation.
+#[non_exhaustive]
 pub struct FileCheckResult {
     /// The kind of configuration in the file.
     pub classification: Classification,
