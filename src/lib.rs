@@ -73,9 +73,8 @@ pub use model::effective;
 #[doc(hidden)]
 pub use self::{
     analysis::{rule, suppress},
-    base::text,
-    engine::{simulate, sizing, upgrade},
-    input::{container, env, json, properties, quarkus, reader, spring, yaml},
+    engine::{simulate, upgrade},
+    input::{properties, reader},
     model::{classify, framework, resolve},
-    workspace::{build_files, git, project},
+    workspace::{build_files, project},
 };

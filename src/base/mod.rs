@@ -10,6 +10,6 @@ pub(crate) mod sort;
 pub mod source;
 pub(crate) mod spelling;
 pub(crate) mod stage;
-pub mod text;
+pub(crate) mod text;
 pub mod version;
 pub mod vfs;

@@ -63,7 +63,7 @@ pub(crate) fn spell_acks(reason: &str) -> String {
 }
 
 /// Returns a suffix such as ` and 3 more`, or an empty string if `others` is zero.
-pub fn and_more(others: usize) -> String {
+pub(crate) fn and_more(others: usize) -> String {
     if others == 0 { String::new() } else { format!(" and {others} more") }
 }
 
@@ -112,7 +112,7 @@ pub(crate) const fn is_key_char(char: char) -> bool {
 }
 
 /// Whether a character can be part of a class name or an address, neither of which should be split in output.
-pub const fn is_name_char(char: char) -> bool {
+pub(crate) const fn is_name_char(char: char) -> bool {
     char.is_ascii_alphanumeric() || matches!(char, '.' | '$' | '_' | '-' | ':' | '/' | '[' | ']')
 }
 

@@ -67,9 +67,4 @@ pub enum CliError {
     Output(#[from] io::Error),
 }
 
-impl CliError {
-    /// Whether standard output was closed by its reader, which does not count as a failure.
-    pub fn is_broken_pipe(&self) -> bool {
-        matches!(self, Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe)
-    }
-}
+impl CliError {}

@@ -1,6 +1,6 @@
 //! The project around the checked files: git, build files and `ackward.toml`.
 
 pub mod build_files;
-pub mod git;
+pub(crate) mod git;
 pub mod project;
 pub(crate) mod rendering;

@@ -35,8 +35,8 @@ mod tests;
 
 #[cfg(any(feature = "system", feature = "web"))]
 pub(crate) use super::lint::window::Query;
-pub use super::lint::window::{SizingError, answer};
-pub use options::Sizing;
+pub(crate) use super::lint::window::SizingError;
+pub(crate) use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
     super::lint::window::{

@@ -6,19 +6,17 @@ use crate::{
     base::source::Source,
     engine::lint::{
         Lookup, Overrides, Scope,
-        files::Input,
-        window::{Sizer, SizingError, input_for},
+        window::{Sizer, SizingError},
     },
     workspace::{git::display_path, project::pipeline::Pipeline},
 };
 
 /// The files and values that a transaction window is computed from.
 ///
-/// This is the library equivalent of the arguments of `ackward txn-window`. `requests` merges them into one
-/// solver request for each pipeline and release. Flags override `ackward.toml` and the client
-/// files.
+/// These are the arguments of `ackward txn-window`. `queries` merges them into one query for each pipeline and
+/// release. Flags override `ackward.toml` and the client files.
 #[derive(Debug, Default)]
-pub struct Sizing {
+pub(crate) struct Sizing {
     /// The directory that paths are relative to.
     pub here: PathBuf,
     /// Files whose roles are detected from their content.
@@ -37,14 +35,9 @@ pub struct Sizing {
 
 impl Sizing {
     /// Whether no files and no input values are specified.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.paths.is_empty()
             && self.flags == Pipeline { client: self.flags.client.clone(), ..Pipeline::default() }
-    }
-
-    /// Returns the input for a path, treating `-` as standard input.
-    pub fn input(&self, path: &Path) -> Input {
-        input_for(path, &self.here, self.given.as_ref())
     }
 
     /// Returns the same options for other paths.

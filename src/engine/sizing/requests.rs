@@ -13,26 +13,9 @@ use crate::{
         },
     },
     kafka::Role,
-    txn_window::request::Request,
 };
 
 impl Sizing {
-    /// Builds one list of requests for each client of a pipeline, or a single list if there is none. Each list has one
-    /// request per release, oldest first.
-    pub fn requests(&self, notices: &mut dyn Notices) -> Result<Vec<Vec<Request>>, SizingError> {
-        self.requests_with_profiles(&[], notices)
-    }
-
-    /// Like `requests`, with these application profiles active.
-    pub fn requests_with_profiles(
-        &self,
-        profiles: &[String],
-        notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Request>>, SizingError> {
-        let requests = |queries: Vec<Query>| queries.into_iter().map(|query| query.request).collect();
-        Ok(self.queries(profiles, notices)?.into_iter().map(requests).collect())
-    }
-
     /// Builds the queries for each pipeline and release: the requests plus the constraints from their files.
     pub(crate) fn queries(
         &self,

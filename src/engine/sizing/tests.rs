@@ -1,7 +1,10 @@
-use super::{Sizing, answer};
+use super::Sizing;
 use crate::analysis::finding::Severity;
 use crate::base::version::Version;
-use crate::engine::lint::{NoNotices, window::brokers};
+use crate::engine::lint::{
+    NoNotices,
+    window::{answer_for, brokers},
+};
 use crate::txn_window::answer::Answer;
 use crate::txn_window::driver::Driver;
 use crate::txn_window::inputs::InputName;
@@ -29,7 +32,7 @@ fn build_request(client: &str, files: &[(&str, &str)], driver: Option<Driver>) -
         *slot = Some(path);
     }
     let sizing = Sizing { here: project.path().to_owned(), flags, isolated: true, ..Sizing::default() };
-    sizing.requests(&mut NoNotices).unwrap().remove(0).remove(0)
+    sizing.queries(&[], &mut NoNotices).unwrap().remove(0).remove(0).request
 }
 
 fn input_millis(request: &Request, input: InputName) -> Option<i64> {
@@ -43,7 +46,7 @@ fn solve_with_defaults(mut request: Request) -> Answer {
             request.sources.offer_time(input, Millis::seconds(1), Origin::Prompt);
         }
     }
-    answer(request).unwrap()
+    answer_for(request, None).unwrap()
 }
 
 fn reported_rules(answer: &Answer) -> Vec<&'static str> {

@@ -21,7 +21,7 @@ const FRAMEWORK_ROOTS: [&str; 3] = ["mp", "quarkus", "spring"];
 
 /// Returns a client for each application-defined map of Kafka keys in an application's file.
 #[must_use]
-pub fn application_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
+pub(crate) fn application_maps<'a>(root: &'a Node<'_>) -> Vec<Part<'a>> {
     let uses_smallrye = is_smallrye_config(root);
     let is_framework_key = |name: &str| {
         let root_key = name.split('.').next().unwrap_or_default();

@@ -6,7 +6,7 @@ use super::{Content, Node, Part};
 use crate::input::document::{ClientKind, ClientMetadata};
 
 /// Returns the connectors that a file defines, or `None` if there are none.
-pub fn connectors<'a>(root: &'a Node<'_>) -> Option<Vec<Part<'a>>> {
+pub(crate) fn connectors<'a>(root: &'a Node<'_>) -> Option<Vec<Part<'a>>> {
     match &*root.content {
         Content::List(items) => Some(items.iter().filter_map(read_connector).collect::<Vec<_>>())
             .filter(|parts| !parts.is_empty()),

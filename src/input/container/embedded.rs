@@ -12,7 +12,7 @@ use crate::{
 /// maps between them so that findings and fixes refer to the outer file. Quoted and folded strings are never
 /// edited.
 #[derive(Debug)]
-pub struct Embedded {
+pub(crate) struct Embedded {
     /// The embedded text, parsed as a standalone file.
     document: Document,
     lines: Vec<SegmentStart>,
@@ -40,7 +40,7 @@ impl Embedded {
     /// Maps a literal block that is indented by `indent` spaces and whose first non-blank line begins at
     /// `start`. Returns `None` if `text` does not match the file line by line.
     #[must_use]
-    pub fn of(file: &str, start: usize, indent: usize, mut text: String) -> Option<Self> {
+    pub(crate) fn of(file: &str, start: usize, indent: usize, mut text: String) -> Option<Self> {
         let mut lines = Vec::new();
         let mut at = 0;
         let mut rest = start;
@@ -82,7 +82,7 @@ impl Embedded {
     /// Maps the contents of a double-quoted YAML string at `span`. Returns `None` if the string is folded
     /// across lines.
     #[must_use]
-    pub fn quoted(file: &str, span: Span, text: String) -> Option<Self> {
+    pub(crate) fn quoted(file: &str, span: Span, text: String) -> Option<Self> {
         let mut lines = Vec::new();
         let mut inside = 0;
         let mut outside = span.start;
@@ -121,7 +121,7 @@ impl Embedded {
     /// Maps a folded string at `span`, whose lines were trimmed and joined. Returns `None` if a line does not
     /// appear verbatim in `text`.
     #[must_use]
-    pub fn folded(file: &str, span: Span, text: String) -> Option<Self> {
+    pub(crate) fn folded(file: &str, span: Span, text: String) -> Option<Self> {
         let mut lines = Vec::new();
         let mut inside = 0;
         let mut outside = span.start;
@@ -169,32 +169,32 @@ impl Embedded {
 
     /// Returns the embedded text, parsed as a standalone file.
     #[must_use]
-    pub fn document(&self) -> &Document {
+    pub(crate) fn document(&self) -> &Document {
         &self.document
     }
 
     /// Returns the whole embedded text.
     #[must_use]
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         let source = self.document.source();
         source.borrowed_text(Span::new(0, source.bytes().len())).unwrap_or_default()
     }
 
     /// Whether each embedded line is also a separate line of the outer file.
     #[must_use]
-    pub const fn has_own_lines(&self) -> bool {
+    pub(crate) const fn has_own_lines(&self) -> bool {
         !self.is_quoted
     }
 
     /// Returns the span of the embedded text in the outer file.
     #[must_use]
-    pub fn span(&self) -> Span {
+    pub(crate) fn span(&self) -> Span {
         Span::new(self.lines.first().map_or(self.end, |line| line.outside), self.end)
     }
 
     /// Maps a span of the embedded text to the outer file.
     #[must_use]
-    pub fn outer_span(&self, span: Span) -> Span {
+    pub(crate) fn outer_span(&self, span: Span) -> Span {
         let start = self.outer_offset(span.start);
         // Map the last byte, so that the span does not extend into the next line's indentation.
         let end = if span.is_empty() { start } else { self.outer_offset(span.end - 1) + 1 };
@@ -231,12 +231,12 @@ impl Embedded {
 
     /// Returns the embedded document together with its mapping to the outer file.
     #[must_use]
-    pub fn mapped_document(&self) -> EmbeddedDocument<'_> {
+    pub(crate) fn mapped_document(&self) -> EmbeddedDocument<'_> {
         EmbeddedDocument { document: &self.document, text: self }
     }
 
     /// Calls `change` on the embedded counterpart of an outer entry, and maps the edit to the outer file.
-    pub fn edit_entry(
+    pub(crate) fn edit_entry(
         &self,
         entry: Entry<'_>,
         change: impl FnOnce(Entry<'_>) -> Option<Change>,
@@ -246,7 +246,7 @@ impl Embedded {
 
     /// Maps an edit of the embedded text to the outer file. Returns `None` if the text is quoted or folded.
     #[must_use]
-    pub fn change(&self, change: Change) -> Option<Change> {
+    pub(crate) fn change(&self, change: Change) -> Option<Change> {
         if self.is_quoted {
             return None;
         }
@@ -271,7 +271,7 @@ impl Embedded {
     }
 
     /// Returns the syntax problems of the embedded text, with spans in the outer file.
-    pub fn problems(&self, is_key: &dyn Fn(&str) -> bool) -> Vec<SyntaxProblem> {
+    pub(crate) fn problems(&self, is_key: &dyn Fn(&str) -> bool) -> Vec<SyntaxProblem> {
         let problems = self.mapped_document().problems(is_key).into_iter();
         problems.chain(self.folded_entry_problems(is_key)).collect()
     }

@@ -28,22 +28,22 @@ mod transactional_ids;
 
 use std::{collections::HashSet, sync::Arc};
 
-pub use application_maps::application_maps;
+pub(crate) use application_maps::application_maps;
 pub(crate) use application_maps::{has_unit, infer_client_kind, read_top_level_keys};
 pub(crate) use assemble::Deployment;
 pub(crate) use clients::{find_clients, find_clients_with_neighbours};
 pub(crate) use compose::{ComposeFile, Definitions, Interpolator, MergeTag, MergeTags};
 pub(crate) use connect_clusters::ConnectCluster;
-pub use connector::connectors;
-pub use embedded::Embedded;
+pub(crate) use connector::connectors;
+pub(crate) use embedded::Embedded;
 pub(crate) use env_var::EnvVar;
-pub use environment::{Image, Variable, release_in_image, variables};
+pub(crate) use environment::{Image, Variable, release_in_image, variables};
 pub(crate) use kubernetes::is_jmx_exporter_config;
 pub(crate) use module_link::{ModuleLink, ModuleQuery, SETTING_ARGUMENTS, is_address_name, is_setting_name};
 pub(crate) use mounts::{LoadedMounts, MountedFile};
 pub(crate) use neighbours::{Companion, Neighbours, NoNeighbours};
-pub use node::{Content, Member, Node, is_properties};
-pub use part::Part;
+pub(crate) use node::{Content, Member, Node, is_properties};
+pub(crate) use part::Part;
 pub(crate) use part::yaml_scalar;
 pub(crate) use resources::{
     ResourceRef, VariableSources, defined_resources, env_from_references, mounted_config_map_overrides,
@@ -56,7 +56,7 @@ use crate::{
 };
 
 /// The settings and comments of a parsed file, grouped by client.
-pub struct Contents<'a> {
+pub(crate) struct Contents<'a> {
     /// The settings of each client in the file.
     pub parts: Vec<Part<'a>>,
     /// All settings of the file, and its syntax problems.
@@ -67,7 +67,7 @@ pub struct Contents<'a> {
 
 /// The information that a grammar needs to edit a document and report its problems.
 #[derive(Default)]
-pub struct GrammarContext {
+pub(crate) struct GrammarContext {
     /// The syntax problems of the document.
     pub problems: Vec<SyntaxProblem>,
     /// The embedded properties file that the document represents, if any.
@@ -80,12 +80,12 @@ pub struct GrammarContext {
 
 impl GrammarContext {
     /// Returns the last entry after which a new one can be inserted.
-    pub fn last<'d>(&self, document: &'d Document) -> Option<Entry<'d>> {
+    pub(crate) fn last<'d>(&self, document: &'d Document) -> Option<Entry<'d>> {
         document.entries().rfind(|entry| !self.beside.contains(&entry.key_span))
     }
 
     /// Returns the file's spelling of a client key, or `None` if the key cannot be expressed in this file.
-    pub fn name(&self, key: &str) -> Option<String> {
+    pub(crate) fn name(&self, key: &str) -> Option<String> {
         self.image.map_or_else(|| Some(key.to_owned()), |image| image.variable(key))
     }
 }
@@ -93,14 +93,14 @@ impl GrammarContext {
 impl<'a> Contents<'a> {
     /// Collects the contents of a file from its root nodes, clients and comments.
     #[must_use]
-    pub fn of(roots: &'a [Node<'_>], parts: Vec<Part<'a>>, comments: Vec<Span>) -> Self {
+    pub(crate) fn of(roots: &'a [Node<'_>], parts: Vec<Part<'a>>, comments: Vec<Span>) -> Self {
         Self { parts, whole: Part::flatten(roots), comments }
     }
 
     /// Builds the document. A file with one client and nothing else becomes that client's document. Otherwise
     /// the document has all settings, with the clients as parts. `grammar` creates the grammar that edits
     /// them.
-    pub fn document(
+    pub(crate) fn document(
         mut self,
         source: &Source,
         grammar: impl Fn(GrammarContext) -> Box<dyn Grammar>,

@@ -10,7 +10,7 @@ use crate::base::source::Span;
 /// Both parsers produce this tree, so the code that finds clients is independent of the syntax. Clones share
 /// their content, so they are cheap however large the value is.
 #[derive(Clone, Debug)]
-pub struct Node<'a> {
+pub(crate) struct Node<'a> {
     /// The span of the value, excluding any quotes.
     pub span: Span,
     /// The scalar, list or map that the node contains.
@@ -21,7 +21,7 @@ pub struct Node<'a> {
 
 /// The value of a node: a scalar, a list or a map.
 #[derive(Debug)]
-pub enum Content<'a> {
+pub(crate) enum Content<'a> {
     /// An explicit `null`.
     Null,
     /// A quoted string.
@@ -38,7 +38,7 @@ pub enum Content<'a> {
 
 /// A name and its value in a map.
 #[derive(Clone, Debug)]
-pub struct Member<'a> {
+pub(crate) struct Member<'a> {
     /// The member's key in the map.
     pub name: Cow<'a, str>,
     /// The span of the name, excluding any quotes.
@@ -50,25 +50,25 @@ pub struct Member<'a> {
 impl<'a> Node<'a> {
     /// Creates a node that is not an alias.
     #[must_use]
-    pub fn new(span: Span, content: Content<'a>) -> Self {
+    pub(crate) fn new(span: Span, content: Content<'a>) -> Self {
         Self { span, content: Rc::new(content), is_alias: false }
     }
 
     /// Returns the members of a map, or an empty slice for any other node.
     #[must_use]
-    pub fn members(&self) -> &[Member<'a>] {
+    pub(crate) fn members(&self) -> &[Member<'a>] {
         if let Content::Map(members) = &*self.content { members } else { &[] }
     }
 
     /// Returns the items of a list, or an empty slice for any other node.
     #[must_use]
-    pub fn items(&self) -> &[Self] {
+    pub(crate) fn items(&self) -> &[Self] {
         if let Content::List(items) = &*self.content { items } else { &[] }
     }
 
     /// Returns the value of the last map member with this name.
     #[must_use]
-    pub fn get(&self, name: &str) -> Option<&Self> {
+    pub(crate) fn get(&self, name: &str) -> Option<&Self> {
         self.members().iter().rfind(|member| member.name == name).map(|member| &member.value)
     }
 
@@ -87,13 +87,13 @@ impl<'a> Node<'a> {
 
     /// Returns the text of a single-line scalar.
     #[must_use]
-    pub fn text(&self) -> Option<&str> {
+    pub(crate) fn text(&self) -> Option<&str> {
         if let Content::Text(text) | Content::Bare(text) = &*self.content { Some(text) } else { None }
     }
 
     /// Returns the text and span of a scalar with any number of lines.
     #[must_use]
-    pub fn whole_text(&self) -> Option<(&str, Span)> {
+    pub(crate) fn whole_text(&self) -> Option<(&str, Span)> {
         match &*self.content {
             Content::Lines(text) => Some((text.text(), text.span())),
             _ => Some((self.text()?, self.span)),
@@ -103,7 +103,7 @@ impl<'a> Node<'a> {
 
 /// Whether a file name denotes a properties file. In other files, lines that look like settings are ignored.
 #[must_use]
-pub fn is_properties(name: &str) -> bool {
+pub(crate) fn is_properties(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
     matches!(extension, "properties" | "props" | "conf" | "config" | "cfg") || name.ends_with("properties")

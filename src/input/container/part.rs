@@ -23,7 +23,7 @@ use crate::{
 /// the current file; settings from other files appear only in `environment`.
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "separate facts about a part, not states")]
-pub struct Part<'a> {
+pub(crate) struct Part<'a> {
     pub(super) metadata: ClientMetadata,
     pub(super) settings: Vec<ParsedEntry<'a>>,
     pub(super) problems: Vec<SyntaxProblem>,
@@ -122,7 +122,7 @@ impl<'a> Part<'a> {
 
     /// Marks the client as also receiving settings from another source.
     #[must_use]
-    pub fn with_external_settings(mut self) -> Self {
+    pub(crate) fn with_external_settings(mut self) -> Self {
         self.metadata.is_completed = true;
         self
     }
@@ -146,7 +146,7 @@ impl<'a> Part<'a> {
 
     /// Returns the number of settings.
     #[must_use]
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.settings.len().max(self.environment.variables().count())
     }
 
@@ -240,7 +240,7 @@ impl<'a> Part<'a> {
     }
 
     /// Records a syntax problem.
-    pub fn problem(&mut self, problem: SyntaxProblem) {
+    pub(crate) fn problem(&mut self, problem: SyntaxProblem) {
         self.problems.push(problem);
     }
 

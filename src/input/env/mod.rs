@@ -24,7 +24,7 @@ const LINES: Limit = Limit::new(262_144, "lines in an environment file");
 
 /// Whether a file name denotes an environment file or a systemd unit.
 #[must_use]
-pub fn is_env_file_name(name: &str) -> bool {
+pub(crate) fn is_env_file_name(name: &str) -> bool {
     name == ".env"
         || name.starts_with(".env.")
         || name.to_ascii_lowercase().ends_with(".env")
@@ -34,7 +34,7 @@ pub fn is_env_file_name(name: &str) -> bool {
 /// Parses an environment file. Accepts any bytes and runs in linear time. `container_image` is the image of
 /// the container that loads the file, if known. That container may set other variables.
 #[must_use]
-pub fn read(source: &Source, container_image: Option<&str>) -> Document {
+pub(crate) fn read(source: &Source, container_image: Option<&str>) -> Document {
     let (text, _) = source.as_utf8(MAX_OFFSET);
     if memchr::memchr_iter(b'\n', text.as_bytes()).count() > LINES.max {
         return unparsed_document(source, Syntax::Data).with_gaps([LINES.exceeded()]);
@@ -60,12 +60,6 @@ pub fn read(source: &Source, container_image: Option<&str>) -> Document {
 
     let contents = Contents { parts, whole, comments };
     contents.document(source, grammar_for).with_gaps(line_ending_gap(&text))
-}
-
-/// Returns the grammar that edits environment files.
-#[must_use]
-pub fn grammar() -> Box<dyn Grammar> {
-    grammar_for(GrammarContext::default())
 }
 
 pub(crate) fn grammar_for(context: GrammarContext) -> Box<dyn Grammar> {

@@ -39,7 +39,7 @@ const KAFKA_MARKERS: [&str; 8] = [
 /// Whether the contents start like JSON, for files whose name does not identify the format. No line of a
 /// properties file starts this way.
 #[must_use]
-pub fn looks_like_json(bytes: &[u8]) -> bool {
+pub(crate) fn looks_like_json(bytes: &[u8]) -> bool {
     let mut characters = bytes.iter().filter(|byte| !byte.is_ascii_whitespace());
     match characters.next() {
         Some(b'{') => characters.next() == Some(&b'"'),
@@ -50,7 +50,7 @@ pub fn looks_like_json(bytes: &[u8]) -> bool {
 
 /// Parses a JSON file. Accepts any bytes and runs in linear time.
 #[must_use]
-pub fn read(source: &Source) -> Document {
+pub(crate) fn read(source: &Source) -> Document {
     // A .NET environment file may override one setting of a section without naming a broker.
     let may_override = source.file_name().starts_with("appsettings.")
         && source.contains_any(&["afka", "Acks", "Idempotence", "Producer", "Consumer"]);

@@ -30,7 +30,7 @@ pub(super) fn split_channel(name: &str) -> Option<(&str, &str)> {
 
 /// Returns the corrected name of a channel property whose prefix is misspelled, such as
 /// `ms.messaging.incoming.…`.
-pub fn suggest_channel_property(name: &str) -> Option<String> {
+pub(crate) fn suggest_channel_property(name: &str) -> Option<String> {
     let (start, channels) = name.split_once(".messaging.")?;
     let is_near = start.len() == 2 && start != "mp" && (start.starts_with('m') || start.ends_with('p'));
     let (direction, rest) = channels.split_once('.')?;

@@ -15,7 +15,6 @@ mod problems;
 mod profiles;
 mod sources;
 
-pub use self::attributes::suggest_channel_property;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use self::connector::is_global_setting;
 pub(crate) use self::dev_services::has_registry_extension;

@@ -141,25 +141,25 @@ const FIRST_BUNDLED_RELEASE: Version = release!("0.10.1.1");
 /// `spring.kafka.<name>`. If the first Spring Boot with Kafka support had it, all older releases are included
 /// too.
 #[must_use]
-pub fn releases_of(name: &str) -> VersionSet {
+pub(crate) fn releases_of(name: &str) -> VersionSet {
     releases(&relaxed_name(name))
 }
 
 /// Whether Spring Boot defines the property `spring.kafka.<name>`.
 #[must_use]
-pub fn is_known(name: &str) -> bool {
+pub(crate) fn is_known(name: &str) -> bool {
     documented_name(name).is_some()
 }
 
 /// Returns the spelling that Spring Boot's documentation uses for `name`, a property name without the
 /// `spring.kafka.` prefix.
 #[must_use]
-pub fn documented_name(name: &str) -> Option<&'static str> {
+pub(crate) fn documented_name(name: &str) -> Option<&'static str> {
     lookup(&relaxed_name(name)).map(|property| property.name)
 }
 
 /// Returns the documented names of all `spring.kafka.*` properties, without that prefix.
-pub fn names() -> impl Iterator<Item = &'static str> {
+pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     PROPERTIES.iter().map(|property| property.name)
 }
 

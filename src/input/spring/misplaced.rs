@@ -61,7 +61,7 @@ fn lacks_kafka_prefix(parts: &[&str]) -> bool {
 /// Returns the correct name of a misplaced property. For example, a client setting belongs under the
 /// binding's `configuration`, and a Kafka binder property under `kafka`.
 #[must_use]
-pub fn correct_misplaced_property(name: &str) -> Option<String> {
+pub(crate) fn correct_misplaced_property(name: &str) -> Option<String> {
     let names = elements(name);
     let parts: Vec<String> = names.iter().take(7).map(|name| relaxed_name(name)).collect();
     let parts: Vec<&str> = parts.iter().map(String::as_str).collect();

@@ -51,10 +51,9 @@ pub(crate) use self::{
     declared::FunctionBean,
     framework::kafka_properties_in,
 };
-pub use self::{
+pub(crate) use self::{
     description::PropertyDescription,
     keys::{documented_name, is_known, names, releases_of},
     misplaced::correct_misplaced_property,
     names::kafka_property_name,
-    variables::variable,
 };

@@ -43,7 +43,7 @@ pub(super) fn to_kebab_case(element: &str) -> String {
 /// Strips the `spring.kafka.` prefix and returns the rest in kebab case, as Spring Boot documents it. Returns
 /// `None` if the prefix is missing.
 #[must_use]
-pub fn kafka_property_name(name: &str) -> Option<String> {
+pub(crate) fn kafka_property_name(name: &str) -> Option<String> {
     let names = elements(name);
     let [first, second, rest @ ..] = &names[..] else { return None };
     let has_prefix =

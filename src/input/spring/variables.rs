@@ -42,7 +42,7 @@ pub(super) fn property_name(variable: &str) -> Option<String> {
 
 /// Returns the environment variable that sets a property, such as `SPRING_KAFKA_CONSUMER_GROUP_ID`.
 #[must_use]
-pub fn variable(name: &str) -> String {
+pub(crate) fn variable(name: &str) -> String {
     variable_name(name)
 }
 

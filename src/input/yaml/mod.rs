@@ -20,30 +20,20 @@ mod schemas;
 mod template;
 mod tree;
 
-use std::sync::Arc;
-
 pub(crate) use self::anchors::UsedAnchors;
 pub(crate) use self::comments::has_same_values;
 pub(crate) use self::deployment::{is_invalid_manifest, read_custom_maps, read_deployment, read_standalone};
 pub(crate) use self::detect::is_unnamed_yaml;
-use self::grammar::Yaml;
 pub(crate) use self::nested_insert::insert_nested;
 pub(crate) use self::properties::{Leaf, Shape, read_expanded_properties, read_properties};
 pub(crate) use self::template::TemplateAction;
 pub(crate) use self::tree::{inspect, inspect_template};
-use crate::{input::container::GrammarContext, input::document::Grammar};
 
 /// Whether the contents start like a Kubernetes resource printed by `kubectl`. Used for files whose name does
 /// not identify them as YAML.
 #[must_use]
-pub fn looks_like_yaml(bytes: &[u8]) -> bool {
+pub(crate) fn looks_like_yaml(bytes: &[u8]) -> bool {
     bytes.starts_with(b"apiVersion:")
-}
-
-/// Returns the grammar for editing a YAML file that has no embedded properties files.
-#[must_use]
-pub fn grammar() -> Box<dyn Grammar> {
-    Box::new(Yaml { about: GrammarContext::default(), embedded: Arc::new([]), alias_uses: Arc::new([]) })
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! Runs `git` to read the files of a revision and to find the files renamed since then.
 
 use std::{
-    collections::BTreeMap,
     env,
     ffi::OsStr,
     io,
@@ -25,7 +24,7 @@ const REPOSITORY_VARIABLES: [&str; 5] =
 ///
 /// Queries run the `git` command in the repository's root and do not modify the repository.
 #[derive(Clone, Debug)]
-pub struct Git {
+pub(crate) struct Git {
     pub(crate) root: PathBuf,
 }
 
@@ -36,14 +35,14 @@ pub struct GitError(pub(crate) String);
 
 impl Git {
     /// Opens the repository that contains `directory`.
-    pub fn at(directory: &Path) -> Result<Self, GitError> {
+    pub(crate) fn at(directory: &Path) -> Result<Self, GitError> {
         let root = run_git(directory, ["rev-parse", "--show-toplevel"])?;
         let root = PathBuf::from(String::from_utf8_lossy(&root).trim_end_matches(['\r', '\n']));
         Ok(Self { root })
     }
 
     /// Returns the root directory of the working tree.
-    pub fn top(&self) -> &Path {
+    pub(crate) fn top(&self) -> &Path {
         &self.root
     }
 
@@ -59,7 +58,7 @@ impl Git {
     }
 
     /// Returns the merge base of `revision` and `HEAD`.
-    pub fn base(&self, revision: &str) -> Result<String, GitError> {
+    pub(crate) fn base(&self, revision: &str) -> Result<String, GitError> {
         let commit = self.commit_named(revision);
         if commit.is_none() && revision == "HEAD" {
             // Before the first commit, everything is new.
@@ -124,21 +123,6 @@ impl Git {
             is_inside.then(|| (path.to_owned(), commit.to_owned()))
         };
         Ok(String::from_utf8_lossy(&listing).split('\0').filter_map(submodule).collect())
-    }
-
-    /// Returns the files renamed since `commit`, as a map from old path to new path.
-    pub fn renames(&self, commit: &str) -> Result<BTreeMap<String, String>, GitError> {
-        let listing = run_git(
-            &self.root,
-            ["diff", "--name-status", "-z", "-M", "--diff-filter=R", "--no-ext-diff", commit, "--"],
-        )?;
-        let mut fields =
-            listing.split(|byte| *byte == 0).map(|field| String::from_utf8_lossy(field).into_owned());
-        let mut renames = BTreeMap::new();
-        while let (Some(_status), Some(old), Some(new)) = (fields.next(), fields.next(), fields.next()) {
-            renames.insert(old, new);
-        }
-        Ok(renames)
     }
 }
 
@@ -232,8 +216,6 @@ fn trimmed_output(bytes: &[u8]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use super::*;
 
     fn git(directory: &Path, args: &[&str]) {
@@ -245,24 +227,6 @@ mod tests {
         }
         let output = command.args(args).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    }
-
-    #[test]
-    fn detects_renames() {
-        let directory = tempfile::tempdir().unwrap();
-        let root = directory.path();
-        git(root, &["init", "-q", "-b", "main"]);
-        fs::create_dir(root.join("a b")).unwrap();
-        fs::write(root.join("a b/x.properties"), "acks=1\nlinger.ms=5\nretries=3\n").unwrap();
-        git(root, &["add", "."]);
-        git(root, &["commit", "-qm", "one"]);
-        git(root, &["mv", "a b/x.properties", "y.properties"]);
-        git(root, &["commit", "-qm", "two"]);
-
-        let repository = Git::at(&root.join("a b/..")).unwrap();
-        let base = repository.base("HEAD~1").unwrap();
-        let renames = repository.renames(&base).unwrap();
-        assert_eq!(renames.get("a b/x.properties").map(String::as_str), Some("y.properties"));
     }
 
     #[test]

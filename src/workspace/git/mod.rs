@@ -13,10 +13,10 @@ mod snapshot;
 mod work_tree;
 
 #[cfg(feature = "system")]
-pub use history::{Git, GitError};
+pub(crate) use history::{Git, GitError};
 #[cfg(feature = "system")]
 pub(crate) use history::{existed_together, tracked_files, unstaged_files};
-pub use repository::{display_path, is_repository_root, repository};
+pub(crate) use repository::{display_path, is_repository_root, repository};
 pub(crate) use repository::{display_path_in, repository_root_in};
 #[cfg(feature = "system")]
 pub(crate) use snapshot::Snapshot;

@@ -9,7 +9,7 @@ use crate::{
 
 /// Returns the nearest directory at or above `directory` that contains `.git`, or the file system root if
 /// there is none.
-pub fn repository(directory: &Path) -> PathBuf {
+pub(crate) fn repository(directory: &Path) -> PathBuf {
     repository_root_in(&Disk, directory).to_owned()
 }
 
@@ -21,13 +21,13 @@ pub(crate) fn repository_root_in<'p>(file_system: &dyn FileSystem, directory: &'
 }
 
 /// Whether a directory is the root of a git repository.
-pub fn is_repository_root(directory: &Path) -> bool {
+pub(crate) fn is_repository_root(directory: &Path) -> bool {
     Disk.is_repository(directory)
 }
 
 /// Formats a path for display, with `/` separators. The result is relative to `working_dir` if the path is in
 /// the same repository.
-pub fn display_path(path: &Path, working_dir: &Path) -> String {
+pub(crate) fn display_path(path: &Path, working_dir: &Path) -> String {
     display_path_in(&Disk, path, working_dir)
 }
 

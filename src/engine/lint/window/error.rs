@@ -10,6 +10,7 @@ use crate::{
 
 /// An error that prevents computing a transaction window.
 #[derive(Debug, thiserror::Error)]
+#[cfg_attr(not(feature = "system"), allow(unreachable_pub, reason = "the command line's error exposes it"))]
 pub enum SizingError {
     /// The lint engine failed to load an input.
     #[error(transparent)]

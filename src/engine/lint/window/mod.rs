@@ -54,8 +54,9 @@ mod trials;
 mod values;
 mod verdict;
 
-pub use error::SizingError;
-pub use query::answer;
+pub(crate) use error::SizingError;
+#[cfg(test)]
+pub(crate) use query::answer_for;
 pub(crate) use {
     check::WindowResults,
     covered_clients::writers_left_out,
@@ -66,7 +67,7 @@ pub(crate) use {
     rejection::WindowViolation,
     saved::SavedWindows,
     select::{Selected, SelectedWindow, Selection, SizedClient, select},
-    sizer::{Sizer, input_for},
+    sizer::Sizer,
 };
 #[cfg(feature = "system")]
 pub(crate) use {

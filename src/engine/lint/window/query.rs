@@ -86,11 +86,7 @@ impl From<Request> for Query {
 }
 
 /// Solves a request, and adds the findings that a configuration with its values would have.
-pub fn answer(request: Request) -> Result<Answer, SolveError> {
-    answer_for(request, None)
-}
-
-fn answer_for(request: Request, owner: Option<&Participant>) -> Result<Answer, SolveError> {
+pub(crate) fn answer_for(request: Request, owner: Option<&Participant>) -> Result<Answer, SolveError> {
     let entry = owner.and_then(|owner| owner.timeout_entry(request.client));
     let mut answer = Answer::of(request)?;
     let notes = findings::check_values(&answer, entry.map_or(answer.timeout_key, |entry| entry.key));

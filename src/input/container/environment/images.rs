@@ -19,7 +19,7 @@ enum Naming {
 /// Images differ in their prefix, escaping and aliases. The mapping also works in reverse, so that messages
 /// and fixes can name the variable for a key.
 #[derive(Clone, Copy, Debug)]
-pub struct Image {
+pub(crate) struct Image {
     /// The last path segments of the image name. A trailing `*` also matches a suffix that starts with a
     /// hyphen.
     name: &'static str,
@@ -176,7 +176,7 @@ impl Image {
 
     /// Returns the name of the variable that sets `key`, or `None` if no variable can.
     #[must_use]
-    pub fn variable(self, key: &str) -> Option<String> {
+    pub(crate) fn variable(self, key: &str) -> Option<String> {
         let alias = self.unprefixed.iter().find(|(_, aliased_key)| *aliased_key == key);
         alias.map(|(name, _)| (*name).to_owned()).or_else(|| self.prefixed_variable(key))
     }

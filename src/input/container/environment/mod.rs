@@ -20,14 +20,14 @@ use super::{
 use crate::base::source::Span;
 
 pub(super) use generic::{OVERRIDES, find_environments};
-pub use images::Image;
+pub(crate) use images::Image;
 pub(super) use spec::ContainerSpec;
-pub use tags::release as release_in_image;
+pub(crate) use tags::release as release_in_image;
 pub(super) use workload::read_workload;
 
 /// An environment variable with its location in a file.
 #[derive(Clone)]
-pub struct Variable<'a> {
+pub(crate) struct Variable<'a> {
     /// The variable's name.
     pub name: &'a str,
     /// The span of the name.
@@ -40,7 +40,7 @@ pub struct Variable<'a> {
 
 /// Returns the clients that the variables configure for `image`, and a part that lists every variable.
 #[must_use]
-pub fn variables<'a>(image: &str, all: &'a [Variable<'_>]) -> (Vec<Part<'a>>, Part<'a>) {
+pub(crate) fn variables<'a>(image: &str, all: &'a [Variable<'_>]) -> (Vec<Part<'a>>, Part<'a>) {
     let mut whole = Part::default();
     for Variable { name, name_span, value, value_span } in all {
         whole.set(*name, *name_span, &**value, *value_span);

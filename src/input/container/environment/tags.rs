@@ -74,7 +74,7 @@ pub(super) fn split_tag(image: &str) -> (&str, Option<&str>) {
 
 /// Returns the Kafka releases that an image's tag implies. Returns `None` for `latest`, for a tag that comes
 /// from a variable, and for unknown vendors, whose version numbers are unrelated.
-pub fn release(image: &str) -> Option<DeclaredReleases> {
+pub(crate) fn release(image: &str) -> Option<DeclaredReleases> {
     let (name, tag) = split_tag(image);
     let mut path = name.rsplit('/');
     let repository = path.next()?;

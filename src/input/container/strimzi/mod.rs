@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// The reason why a connector may have settings from a worker that was not identified.
-pub(crate) const TEMPLATED_WORKER: &str = "a template names its worker";
+const TEMPLATED_WORKER: &str = "a template names its worker";
 
 /// Reads the clients and brokers that a Strimzi resource defines.
 pub(super) fn read_strimzi_resource<'a>(
