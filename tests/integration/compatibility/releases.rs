@@ -16,7 +16,7 @@ const STREAMS_DEFAULT: &[&str] =
     &["3.0.0/streams-class-unusable-4/streams.properties idempotence-default-not-applied"];
 
 /// Every release, the oldest first.
-pub(super) static RELEASES: [Release; 15] = [
+pub(super) static RELEASES: [Release; 16] = [
     Release {
         commit: "f210034",
         missed: &[
@@ -38,6 +38,7 @@ pub(super) static RELEASES: [Release; 15] = [
     Release { commit: "e1573ed", missed: &[] },
     Release { commit: "931d6af", missed: &[] },
     Release { commit: "ba2e02c", missed: &[] },
+    Release { commit: "05197bf", missed: &[] },
 ];
 
 impl Release {
