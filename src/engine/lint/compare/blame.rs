@@ -86,10 +86,10 @@ pub(super) fn report_changes<'a>(
         }
 
         let mut losses = decide_verdicts(client, lines, may_have_moved, has_startup_error);
-        drop_explained_doubts(&mut losses, report);
+        drop_explained_doubts(&mut losses);
 
         for loss in losses {
-            let consequence = loss.consequence(report);
+            let consequence = loss.consequence();
             // A line that the user is told about needs no second notice.
             if has_startup_error || loss.is_shown(consequence) {
                 report.account_for(loss.change.places());
@@ -140,7 +140,7 @@ fn decide_verdicts<'a>(
 }
 
 /// Removes the doubts about a client that another of its losses explains.
-fn drop_explained_doubts(losses: &mut Vec<Loss<'_>>, report: &LossReport<'_>) {
+fn drop_explained_doubts(losses: &mut Vec<Loss<'_>>) {
     // A weak value also rules out what was unknown, such as transactions.
     let is_definite = |loss: &Loss<'_>| {
         matches!(loss.verdict, CellVerdict::Lost(_) | CellVerdict::WeakValue(_) | CellVerdict::GaveUp(_))
@@ -151,8 +151,7 @@ fn drop_explained_doubts(losses: &mut Vec<Loss<'_>>, report: &LossReport<'_>) {
 
     // The finding of a weak line stands for the doubt that it casts on other guarantees.
     let is_blocking_line = |loss: &Loss<'_>| {
-        matches!(loss.verdict, CellVerdict::WeakLine(_))
-            && loss.consequence(report) == Some(Consequence::Blocks)
+        matches!(loss.verdict, CellVerdict::WeakLine(_)) && loss.consequence() == Some(Consequence::Blocks)
     };
     if losses.iter().any(is_blocking_line) {
         losses.retain(|loss| !loss.is_doubt());
@@ -161,27 +160,17 @@ fn drop_explained_doubts(losses: &mut Vec<Loss<'_>>, report: &LossReport<'_>) {
 
 impl<'a> Loss<'a> {
     /// Returns whether the loss blocks or is a notice. `None` if there is nothing to report.
-    fn consequence(&self, report: &LossReport<'_>) -> Option<Consequence> {
+    fn consequence(&self) -> Option<Consequence> {
         let CellChange { client, guarantee, end, .. } = &self.change;
         let is_in_doubt = match self.verdict {
             CellVerdict::FailsToStart | CellVerdict::DidNotRun | CellVerdict::NoLoss => return None,
             CellVerdict::InferredLineRemoved => true,
-            _ if !report.has_file(&client.now.path) => self.is_in_doubt_without_file(),
             CellVerdict::OutsideSource => return Some(Consequence::Notice("outside-source")),
             // Source code may supply the value that the line gave. The end of exactly-once blocks all the same.
             CellVerdict::LineRemoved => client.now.is_left_to_code(*guarantee) && end.is_none(),
             _ => self.is_doubt(),
         };
         Some(if is_in_doubt { Consequence::Notice("guarantee-in-doubt") } else { Consequence::Blocks })
-    }
-
-    /// Whether a notice is enough for a client whose file the run lacks, such as an application that left a config
-    /// repository. Such a client can only lose a guarantee that was proved.
-    fn is_in_doubt_without_file(&self) -> bool {
-        let change = &self.change;
-        let is_due_to_override = change.own_answers().is_worse() != change.written_answers().is_worse();
-        !change.proved_answers().was_yes()
-            || (self.is_doubt() && (change.client.was_replaced || is_due_to_override))
     }
 
     /// Returns the environments that the compared clients have in common, or else the current one's.

@@ -26,8 +26,6 @@ pub(crate) struct ChangedClient {
     pub(super) kept_by_peers: Vec<DeliveryGuarantee>,
     /// Whether the application's files left a config repository, so that `now` has only the shared files.
     pub(super) is_removed: bool,
-    /// Whether a library's factory replaced the client at the base revision.
-    pub(super) was_replaced: bool,
 }
 
 impl ChangedClient {
@@ -39,7 +37,6 @@ impl ChangedClient {
             guarantees,
             kept_by_peers: Vec::new(),
             is_removed: false,
-            was_replaced: false,
         }
     }
 
@@ -161,7 +158,6 @@ pub(crate) fn compare(
     });
     let changed = differing.map(|&[before, now]| {
         let mut client = ChangedClient::new(running_before(before, now), now);
-        client.was_replaced = before.replacement.is_some();
         // A library's factory runs instead of this default, so the guarantees that it gives are kept.
         if let Some(factory) = &now.replacement {
             client.guarantees.retain(|&guarantee| factory.has_guarantee_as_written(guarantee) != Some(true));

@@ -126,7 +126,7 @@ impl<'a> CellChange<'a> {
         CellVerdict::NoLoss
     }
 
-    pub(super) fn proved_answers(&self) -> AnswerChange {
+    fn proved_answers(&self) -> AnswerChange {
         self.answers(|cell| cell)
     }
 
