@@ -51,9 +51,6 @@ pub(crate) struct ModuleLink {
     pub(crate) modules: Vec<PathBuf>,
     /// Whether the container is known to run the module with these variables.
     pub(crate) is_certain: bool,
-    /// Whether the container builds a JVM module and configures it only with known variables. Services that share
-    /// a YAML anchor are duplicates only if they agree on this.
-    pub(crate) is_plain_build: bool,
     /// The profiles that an argument selects. They take precedence over variables. Empty if they are unknown.
     pub(crate) argument_profiles: Option<String>,
     /// The profiles that the Dockerfile selects, unless a variable does. Empty if they are unknown.

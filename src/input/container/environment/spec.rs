@@ -33,9 +33,6 @@ const APPLICATION_PREFIXES: [&str; 7] = [
     "mp.messaging.",
 ];
 
-/// Substrings of a Dockerfile which show that the image runs a JVM application, or a native build of one.
-const JVM_MARKERS: [&str; 7] = ["java", ".jar", "mvn", "gradle", "jdk", "jre", "-runner"];
-
 /// The mount point of a `server.properties` to which the Apache image appends its variables.
 const SHARED_CONFIG: &str = "/mnt/shared/config";
 
@@ -112,10 +109,6 @@ impl ContainerSpec {
             return;
         }
 
-        let dockerfile = self.dockerfile.to_ascii_lowercase();
-        link.is_plain_build = link == ModuleLink::default()
-            && !self.environment.is_open()
-            && JVM_MARKERS.iter().any(|marker| dockerfile.contains(marker));
         let variables = self.environment.effective_variables();
         for options in variables.into_iter().filter(|variable| has_unknown_options(variable)) {
             link.has_outside_options |= options.value.is_none();
