@@ -27,6 +27,7 @@ pub(crate) const DEFAULT_REASON: &str = "not reviewed yet";
 
 /// A finding that is hidden by a suppression comment or a baseline.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Suppressed {
     /// The hidden finding.
     pub finding: Finding,
@@ -36,8 +37,17 @@ pub struct Suppressed {
     pub reason: Option<String>,
 }
 
+impl Suppressed {
+    /// Marks a finding as hidden.
+    #[must_use]
+    pub const fn new(finding: Finding, by: SuppressedBy, reason: Option<String>) -> Self {
+        Self { finding, by, reason }
+    }
+}
+
 /// The mechanism that suppressed a finding.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum SuppressedBy {
     /// A suppression comment in the file.
     Comment,

@@ -70,6 +70,7 @@ pub struct Setting<'a> {
 /// The origin of an effective value.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
+#[non_exhaustive]
 pub enum ValueOrigin {
     /// The value is explicitly set in the file.
     Written,

@@ -97,16 +97,16 @@ pub(crate) fn report_with_line_offset(lines: usize) -> Report {
         }),
     ];
     report.suppressed = vec![
-        Suppressed {
-            finding: finding("duplicate-key", Severity::Warning, 1, Some(linger), &["linger.ms"]),
-            by: SuppressedBy::Comment,
-            reason: Some("both are meant \u{1b}".into()),
-        },
-        Suppressed {
-            finding: finding("only-suppressed", Severity::Error, 3, None, &["acks"]),
-            by: SuppressedBy::Baseline,
-            reason: None,
-        },
+        Suppressed::new(
+            finding("duplicate-key", Severity::Warning, 1, Some(linger), &["linger.ms"]),
+            SuppressedBy::Comment,
+            Some("both are meant \u{1b}".into()),
+        ),
+        Suppressed::new(
+            finding("only-suppressed", Severity::Error, 3, None, &["acks"]),
+            SuppressedBy::Baseline,
+            None,
+        ),
     ];
     report.sort();
     report
