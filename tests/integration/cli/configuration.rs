@@ -108,6 +108,15 @@ fn several_files_with_a_preset_get_one_note() {
 }
 
 #[test]
+fn a_command_that_loads_the_project_twice_gives_one_note_about_a_preset() {
+    let config = "client = '3.9.1'\npreset = '2027.4'\n";
+    let repository =
+        Project::repository(&[("ackward.toml", config), ("a.properties", BAD), ("b.properties", BAD)]);
+    let run = repository.run_line("diff a.properties b.properties");
+    assert_eq!(run.err.matches("selects nothing").count(), 1, "{}", run.err);
+}
+
+#[test]
 fn a_file_with_a_preset_keeps_its_rules_if_it_extends_one_that_selects() {
     let repository = Project::repository(&[
         ("base.toml", "client = '3.9.1'\nselect = ['duplicate-key']\n"),

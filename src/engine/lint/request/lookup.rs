@@ -307,7 +307,7 @@ impl Lookup {
         }
         if let Some(note) = project.preset_note() {
             // One note is enough, however many files have the key.
-            self.notify_once("preset", |_| notices.note(&note));
+            self.notify_once("preset", |_| notices.closing_note(&note));
         }
 
         let mut settings = files.settings(&self.projects)?;
