@@ -7,17 +7,19 @@ use std::{
 
 use crate::{base::source::normalize_path, input::assembly::Files};
 
-/// The maximum number of projects to visit. A cycle of symbolic links could otherwise make the search
-/// endless.
-const MAX_PROJECTS: usize = 500;
-
 /// Returns the projects that are referenced, directly or transitively, by the projects in `paths`, nearest
 /// first.
 pub(super) fn transitive_references(paths: &[PathBuf], files: &Files) -> Vec<PathBuf> {
     let mut level: Vec<PathBuf> = paths.iter().filter(|path| is_project(path)).cloned().collect();
     let mut seen: HashSet<PathBuf> = level.iter().cloned().collect();
     let mut referenced = Vec::new();
-    while !level.is_empty() && referenced.len() < MAX_PROJECTS {
+    // A cycle of links gives a project endless paths, so its name and text decide whether it was followed.
+    let mut followed = HashSet::new();
+    while !level.is_empty() {
+        level.retain(|project| {
+            let text = files.scan(project).ok().map(|source| source.bytes().to_vec());
+            followed.insert((project.file_name().map(ToOwned::to_owned), text))
+        });
         let next = level.iter().filter_map(|project| direct_references(project, files)).flatten();
         level = next.filter(|project| seen.insert(project.clone())).collect();
         referenced.extend_from_slice(&level);

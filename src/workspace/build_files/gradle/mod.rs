@@ -24,9 +24,6 @@ use crate::{
     input::layout::{Comments, GRADLE_SETTINGS, Script, project_path},
 };
 
-/// The maximum number of subprojects, and of project dependencies, to inspect.
-const MAX_PROJECTS: usize = 200;
-
 /// A cache of parsed Gradle projects.
 #[derive(Debug, Default)]
 pub(super) struct GradleProjects {
@@ -74,9 +71,7 @@ impl GradleProjects {
 
         let mut pending = local.projects.clone();
         let mut seen = HashSet::default();
-        while seen.len() < MAX_PROJECTS
-            && let Some((project, outer)) = pending.pop()
-        {
+        while let Some((project, outer)) = pending.pop() {
             if !seen.insert((project.clone(), outer.is_runtime, outer.is_certain))
                 || !project.starts_with(top)
             {
@@ -180,7 +175,7 @@ fn subprojects(directory: &Path, files: &mut BuildFileCache) -> Vec<PathBuf> {
     let names = script.literals().into_iter().map(|literal| project_path(literal.text));
     let paths =
         names.filter(|name| !name.is_empty() && !name.contains(['$', '\\'])).map(|name| directory.join(name));
-    paths.filter(|path| !files.entries(path).is_empty()).take(MAX_PROJECTS).collect()
+    paths.filter(|path| !files.entries(path).is_empty()).collect()
 }
 
 /// Maps the name of each project in a build added by `includeBuild` to its directory.

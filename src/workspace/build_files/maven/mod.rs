@@ -3,7 +3,7 @@
 mod resolve;
 
 use std::{
-    collections::VecDeque,
+    collections::{HashSet, VecDeque},
     iter,
     path::{Path, PathBuf},
 };
@@ -12,13 +12,13 @@ use super::{
     evidence::{ArtifactKind, DeclaredRelease, Evidence},
     libraries::Library,
 };
-use crate::input::{
-    assembly::Files,
-    layout::{MavenProject, POM, Pom},
+use crate::{
+    base::source::normalize_path,
+    input::{
+        assembly::Files,
+        layout::{MavenProject, POM, Pom},
+    },
 };
-
-/// The maximum number of modules to inspect for one POM.
-const MAX_MODULES: usize = 200;
 
 /// Detects the releases of the POM in a directory. A POM with modules has no code, so those of its modules that use Kafka
 /// come first, and its other modules last.
@@ -44,12 +44,17 @@ fn modules_of(project: &MavenProject, directory: &Path, files: &Files) -> Vec<Ma
         project.with_default_profiles().chain[0].modules.iter().map(|name| directory.join(name)).collect()
     };
 
+    // Modules may list each other. A cycle of links gives a POM endless paths, so its text identifies it.
+    let text_of = |project: &MavenProject| Some(files.scan(&project.chain[0].path).ok()?.bytes().to_vec());
+
     let mut pending = VecDeque::from(listed_in(project, directory));
     let mut modules = Vec::new();
-    while modules.len() < MAX_MODULES
-        && let Some(directory) = pending.pop_front()
-    {
-        let Some(module) = MavenProject::read(&directory, files) else { continue };
+    let mut seen = HashSet::from([text_of(project)]);
+    while let Some(directory) = pending.pop_front() {
+        let Some(module) = MavenProject::read(&normalize_path(&directory), files) else { continue };
+        if !seen.insert(text_of(&module)) {
+            continue;
+        }
         pending.extend(listed_in(&module, &directory));
         modules.push(module);
     }

@@ -104,7 +104,6 @@ impl ManagedVersion {
     /// Searches for an artifact's managed version: first in the project and its parents, then in the imported
     /// BOMs in order.
     fn search(&mut self, project: &MavenProject, target: (&str, &str, ArtifactKind), files: &Files) {
-        const MAX_BOMS: usize = 100;
         let (group, artifact, kind) = target;
         if let Some((pom, entry)) =
             project.managed_dependencies().find(|(_, entry)| entry.is_artifact(group, artifact))
@@ -127,9 +126,7 @@ impl ManagedVersion {
                 return;
             }
             match (project.find_module(import, files), &import.version) {
-                (Some(bom), _)
-                    if self.visited.len() < MAX_BOMS && self.visited.insert(bom.chain[0].path.clone()) =>
-                {
+                (Some(bom), _) if self.visited.insert(bom.chain[0].path.clone()) => {
                     self.search(&bom, target, files);
                 }
                 (None, Some(version)) if is_clients => {
