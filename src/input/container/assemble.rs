@@ -6,9 +6,7 @@ use std::{
 };
 
 use super::{
-    Contents, GrammarContext, LoadedMounts, ModuleLink, Part,
-    clients::{MAX_LINKED_BROKERS, brokers_by_host},
-    env_var::EnvVar,
+    Contents, GrammarContext, LoadedMounts, ModuleLink, Part, clients::brokers_by_host, env_var::EnvVar,
 };
 use crate::{
     base::sort::sorted_unique,
@@ -80,7 +78,7 @@ impl Deployment {
         let hosts =
             addresses.split(',').filter_map(|address| address.rsplit("://").next()?.trim().split(':').next());
         let brokers = sorted_unique(hosts.filter_map(|host| self.broker_hosts.get(host)).flatten().copied());
-        client.metadata.brokers = brokers.into_iter().take(MAX_LINKED_BROKERS).collect();
+        client.metadata.brokers = brokers;
         let nodes = client.metadata.brokers.iter().map(|index| self.clients[*index].metadata.container.nodes);
         client.metadata.container.nodes = nodes.max().unwrap_or_default();
     }

@@ -137,9 +137,6 @@ fn drop_duplicate_parts(parts: &mut Vec<Part<'_>>) {
     });
 }
 
-/// The maximum number of brokers linked to a client. They are treated as representative of the cluster.
-pub(super) const MAX_LINKED_BROKERS: usize = 16;
-
 fn is_broker(part: &Part<'_>) -> bool {
     part.metadata.reader == Some(ClientKind::Broker)
 }
@@ -152,7 +149,7 @@ pub(super) fn brokers_by_host<'p, 'a: 'p>(
     for (index, part) in parts.enumerate().filter(|(_, part)| is_broker(part)) {
         for name in &part.host_names {
             let indices = brokers.entry(name.clone()).or_default();
-            if indices.len() < MAX_LINKED_BROKERS && indices.last() != Some(&index) {
+            if indices.last() != Some(&index) {
                 indices.push(index);
             }
         }
@@ -173,7 +170,6 @@ fn link_clients_to_brokers(parts: &mut [Part<'_>]) {
             .collect();
         indices.sort_unstable();
         indices.dedup();
-        indices.truncate(MAX_LINKED_BROKERS);
         part.metadata.brokers = indices;
     }
 }
