@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
     sync::{
         Arc,
-        atomic::{AtomicUsize, Ordering},
+        atomic::{AtomicBool, AtomicUsize, Ordering},
     },
 };
 
@@ -199,6 +199,7 @@ pub(crate) struct Files {
     uses_parent_paths: bool,
     cache: Cache,
     cached_bytes: AtomicUsize,
+    has_stopped_search: AtomicBool,
 }
 
 impl std::fmt::Debug for Files {
@@ -222,7 +223,17 @@ impl Files {
             uses_parent_paths: true,
             cache: Cache::default(),
             cached_bytes: AtomicUsize::new(0),
+            has_stopped_search: AtomicBool::new(false),
         }
+    }
+
+    /// Records that a search of directories reached its limit, so that files which affect a client may be unread.
+    pub(crate) fn record_stopped_search(&self) {
+        self.has_stopped_search.store(true, Ordering::Relaxed);
+    }
+
+    pub(crate) fn has_stopped_search(&self) -> bool {
+        self.has_stopped_search.load(Ordering::Relaxed)
     }
 
     /// Names files outside the working directory by their absolute path.

@@ -66,4 +66,4 @@ pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};
 pub(crate) use source_set::{SourceSet, split_words};
 pub(crate) use statements::GradleStatement;
 pub(crate) use test_paths::{is_test_code, is_test_path};
-pub(crate) use walk::{Walk, directories, subdirectories};
+pub(crate) use walk::{MAX_DIRECTORIES_ELSEWHERE, Walk, directories, subdirectories};

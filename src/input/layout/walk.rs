@@ -17,10 +17,8 @@ use crate::{
     input::assembly::Files,
 };
 
-/// The number of directories to visit in a build that is not in a repository, if the run checks only a part of it.
-const MAX_DIRECTORIES_IN_BUILD: usize = 100_000;
 /// The number of directories to visit without a repository or a build file. The root may then be a home directory.
-const MAX_DIRECTORIES_ELSEWHERE: usize = 5000;
+pub(crate) const MAX_DIRECTORIES_ELSEWHERE: usize = 5000;
 
 /// An iterator over a directory and those below it, the nearest first. It leaves out the skipped directories.
 pub(crate) struct Walk<'a, F> {
@@ -35,13 +33,9 @@ impl<'a, F: Fn(&Path) -> bool> Walk<'a, F> {
     pub(crate) fn new(root: &Path, files: &'a Files, enters: F) -> Self {
         let is_in_repository =
             files.ancestors(root).last().is_some_and(|top| files.file_system().is_repository(top));
-        let remaining = if is_in_repository || files.project().is_requested(root) {
-            usize::MAX
-        } else if has_build_file(root, files) {
-            MAX_DIRECTORIES_IN_BUILD
-        } else {
-            MAX_DIRECTORIES_ELSEWHERE
-        };
+        let is_project =
+            is_in_repository || files.project().is_requested(root) || has_build_file(root, files);
+        let remaining = if is_project { usize::MAX } else { MAX_DIRECTORIES_ELSEWHERE };
         Self { remaining, ..Self::unlimited(root, files, enters) }
     }
 
@@ -60,6 +54,9 @@ impl<F: Fn(&Path) -> bool> Iterator for Walk<'_, F> {
     type Item = PathBuf;
 
     fn next(&mut self) -> Option<PathBuf> {
+        if self.remaining == 0 && !self.pending.is_empty() {
+            self.files.record_stopped_search();
+        }
         self.remaining = self.remaining.checked_sub(1)?;
         let directory = self.pending.pop_front()?;
         self.pending

@@ -10,5 +10,6 @@ mod partly_checked;
 mod places;
 mod remaining_steps;
 pub(super) mod run;
+mod stopped_search;
 pub(super) mod subjects;
 mod violations;

@@ -11,6 +11,7 @@ use super::{
     findings::{self, Collected},
     fixed_file::FixedFile,
     harmful_fixes::remove_harmful_fixes,
+    stopped_search,
     subjects::Subjects,
 };
 use crate::engine::lint::{load::rendering::locations, request::rendering::renders::Renders};
@@ -190,6 +191,7 @@ impl Pass {
         let ids = pass.list_files(&inventory, &findings);
         pass.keep_files_with_weak_values(&inventory, &ids);
         pass.add_findings(findings, &ids);
+        pass.skipped.not_checked.extend(stopped_search::report(&inventory, lookup)?);
 
         let Run { report, tasks, .. } = &mut pass.run;
         pass.requirement_warnings = empty_selections::report(&inventory, request, context, report, tasks)?;
