@@ -42,7 +42,10 @@ impl Settings {
     /// Adds what an override, a pipeline or a nested project sets for one file. `general` has the settings that apply
     /// to all files, which must not replace those of an earlier file.
     pub(crate) fn add_file(&mut self, file: &Self, general: &Self) {
-        take_if_specific(&mut self.client, &file.client, &general.client);
+        if is_specific(&file.client, &general.client) && (file.is_client_exact || !self.is_client_exact) {
+            self.client.clone_from(&file.client);
+            self.is_client_exact = file.is_client_exact;
+        }
         take_if_specific(&mut self.role, &file.role, &general.role);
         take_if_specific(&mut self.complete, &file.complete, &general.complete);
         take_if_specific(&mut self.fail_on, &file.fail_on, &general.fail_on);

@@ -217,9 +217,8 @@ impl Project {
 
     /// Whether overrides, pipelines or inherited requirements can give files in the same directory different settings.
     pub fn has_overrides(&self) -> bool {
-        self.layers
-            .iter()
-            .any(|layer| !layer.config.overrides.is_empty() || !layer.config.pipelines.is_empty())
+        self.enclosing_layers()
+            .any(|(_, layer)| !layer.config.overrides.is_empty() || !layer.config.pipelines.is_empty())
             || self.inherits_requirements()
     }
 }

@@ -14,6 +14,7 @@ mod layers;
 pub mod nearest;
 pub mod pipeline;
 mod properties;
+mod release;
 mod requirements;
 pub mod selection;
 pub mod settings;

@@ -17,6 +17,8 @@ use crate::{analysis::finding::Severity, base::source::normalize_path, kafka::Ro
 pub struct Settings {
     /// The unparsed kafka-clients release, such as `auto`, `3.9.1` or `3.0.0..4.4.0`.
     pub client: Sourced<String>,
+    /// Whether a flag, an override or a pipeline sets `client`. The release of a build or an image then does not count.
+    pub(crate) is_client_exact: bool,
     /// The file's role, or `None` to detect it from the content.
     pub role: Sourced<Option<Role>>,
     /// Whether the file is its client's complete configuration.
@@ -80,7 +82,7 @@ impl<T> Sourced<T> {
         Sourced { value: value(self.value), by: self.by }
     }
 
-    fn from_layer<U>(value: T, at: &Spanned<U>, layer: &Layer) -> Self {
+    pub(super) fn from_layer<U>(value: T, at: &Spanned<U>, layer: &Layer) -> Self {
         Self { value, by: SettingSource::Line(Arc::clone(&layer.shown), layer.line(at)) }
     }
 }
@@ -99,6 +101,7 @@ impl Default for Settings {
     fn default() -> Self {
         Self {
             client: Sourced::default("auto".into()),
+            is_client_exact: false,
             role: Sourced::default(None),
             complete: Sourced::default(false),
             fail_on: Sourced::default(FailOn::default()),
@@ -115,8 +118,8 @@ impl Project {
     /// Resolves the settings for a file. Extended configurations are applied first, and overrides last within
     /// each configuration. Later values take precedence.
     pub fn settings(&self, file: &Path) -> Settings {
-        let mut settings = Settings::default();
         let file = normalize_path(self.here.join(file));
+        let mut settings = self.settings_with_release(Some(&file));
         for layer in self.layers.iter().rev() {
             settings.apply_layer(layer);
             for (pipeline, id) in layer.pipelines_with(&file) {
@@ -125,7 +128,6 @@ impl Project {
 
             for block in layer.overrides_for(&file, &self.here) {
                 let overrides = &layer.config.overrides[block].value;
-                override_if_set(&mut settings.client, overrides.client.as_ref(), layer, Clone::clone);
                 override_if_set(&mut settings.role, overrides.role.as_ref(), layer, |role| role.role());
                 override_if_set(&mut settings.complete, overrides.complete.as_ref(), layer, |complete| {
                     *complete
@@ -143,7 +145,7 @@ impl Project {
 
     /// Returns the settings of a file that no override or pipeline names.
     pub(crate) fn general_settings(&self) -> Settings {
-        let mut settings = Settings::default();
+        let mut settings = self.settings_with_release(None);
         for layer in self.layers.iter().rev() {
             settings.apply_layer(layer);
         }
@@ -168,7 +170,6 @@ impl Settings {
 
     fn apply_layer(&mut self, layer: &Layer) {
         let config = &layer.config;
-        override_if_set(&mut self.client, config.client.as_ref(), layer, Clone::clone);
         override_if_set(&mut self.complete, config.complete.as_ref(), layer, |complete| *complete);
         override_if_set(&mut self.fail_on, config.fail_on.as_ref(), layer, |fail_on| *fail_on);
         override_if_set(&mut self.preview, config.preview.as_ref(), layer, |preview| *preview);
@@ -187,7 +188,7 @@ impl Settings {
         self.apply_severities(&config.severity, layer);
     }
 
-    /// Applies a pipeline's name, release and role if `file` is a member. The role is skipped if the pipeline
+    /// Applies a pipeline's name and role if `file` is a member. The role is skipped if the pipeline
     /// lists the file under several roles.
     fn apply_pipeline(&mut self, pipeline: &Spanned<Pipeline>, sets_role: bool, file: &Path, layer: &Layer) {
         let is_file = |path: &Path| normalize_path(layer.folder.join(path)) == file;
@@ -199,9 +200,6 @@ impl Settings {
         self.pipelines.push(sourced(pipeline).map(|pipeline| pipeline.value.name.clone()));
         if sets_role && others.iter().all(|role| role == first) {
             self.role = sourced(pipeline).map(|_| Some(*first));
-        }
-        if let Some(client) = &pipeline.value.client {
-            self.client = sourced(pipeline).map(|_| client.clone());
         }
     }
 
@@ -311,7 +309,7 @@ mod tests {
         let found = project.settings(Path::new("x/y"));
         assert_eq!(
             (found.client.value.as_str(), found.client.by.to_string().as_str()),
-            ("3.9.1", "ackward.toml:2")
+            ("2.0.0", "base.toml:10")
         );
         assert_eq!(found.select.unwrap()[0].by.to_string(), "base.toml:2");
         assert_eq!(

@@ -156,6 +156,7 @@ impl Overrides {
     pub(super) fn apply_to(&self, mut settings: Settings) -> Settings {
         if let Some(client) = &self.client {
             settings.client = Sourced::flag(client.clone(), "--client");
+            settings.is_client_exact = true;
         }
         if self.role.is_some() {
             settings.role = Sourced::flag(self.role, "--role");

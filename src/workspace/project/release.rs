@@ -1,0 +1,50 @@
+//! Finds the line of the project's configuration that names the release of a file.
+
+use std::path::Path;
+
+use super::{
+    config::{Override, Spanned},
+    layers::{Layer, Project},
+    settings::{Settings, Sourced},
+};
+
+impl Project {
+    /// Returns the default settings with the release for the absolute path `file`. That is the `client` of an override or
+    /// a pipeline, or else the nearest general one.
+    pub(super) fn settings_with_release(&self, file: Option<&Path>) -> Settings {
+        let layers = || self.enclosing_layers().map(|(_, layer)| layer);
+        if let Some(file) = file
+            && let Some(client) = layers().find_map(|layer| layer.exact_release(file, &self.here))
+        {
+            return Settings { client, is_client_exact: true, ..Settings::default() };
+        }
+
+        let mut settings = Settings::default();
+        if let Some((client, layer)) = layers().find_map(|layer| Some((layer.config.client.as_ref()?, layer)))
+        {
+            settings.client = Sourced::from_layer(client.value.clone(), client, layer);
+        }
+        settings
+    }
+}
+
+impl Layer {
+    /// Returns the `client` of the last override for `file`, or else of its last pipeline.
+    fn exact_release(&self, file: &Path, working_dir: &Path) -> Option<Sourced<String>> {
+        if let Some((_, client)) = self.release_override(file, working_dir) {
+            return Some(Sourced::from_layer(client.value.clone(), client, self));
+        }
+        let named = self.pipelines_with(file).filter_map(|(pipeline, _)| {
+            Some(Sourced::from_layer(pipeline.value.client.clone()?, pipeline, self))
+        });
+        named.last()
+    }
+
+    /// Returns the last override for `file` that has a `client`, and that key.
+    fn release_override(&self, file: &Path, working_dir: &Path) -> Option<(&Override, &Spanned<String>)> {
+        let blocks = self.overrides_for(file, working_dir).into_iter().rev();
+        blocks
+            .map(|index| &self.config.overrides[index].value)
+            .find_map(|block| Some((block, block.client.as_ref()?)))
+    }
+}
