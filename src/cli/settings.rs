@@ -104,7 +104,7 @@ impl LoadedClients {
 
 fn describe_release(release: &ReleaseSelection, applied: &FileSettings) -> [String; 2] {
     let origin = match release.from {
-        ReleaseOrigin::Settings => applied.settings.client.by.to_string(),
+        ReleaseOrigin::Settings if applied.certainty.is_exact => applied.settings.client.by.to_string(),
         _ => release.because.to_string(),
     };
     [release.clients.to_string(), origin]

@@ -56,14 +56,14 @@ fn essential_checks_fire_on_a_file_with_one_setting() {
 }
 
 #[test]
-fn idempotence_default_bug_is_info_for_an_inferred_release_range() {
+fn idempotence_default_bug_is_a_warning_if_one_maven_profile_has_it() {
     let pom = "<project><properties><kafka>3.0.0</kafka></properties><dependencies><dependency>\
                <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka}</version>\
                </dependency></dependencies><profiles><profile><id>next</id>\
                <properties><kafka>3.0.1</kafka></properties></profile></profiles></project>";
     let report = Project::repository(&[("pom.xml", pom), ("a.properties", "acks=all")]).json("");
     assert_eq!(report["findings"][0]["rule"], "idempotence-default-not-applied");
-    assert_eq!(report["findings"][0]["severity"], "info");
+    assert_eq!(report["findings"][0]["severity"], "warning");
 }
 
 #[test]

@@ -79,6 +79,8 @@ pub(crate) struct ListedClient {
     /// The source of the client's release: a line in a file, or a flag.
     pub(crate) release_reason: Arc<str>,
     pub(crate) is_release_assumed: bool,
+    /// Whether nothing shows that the client uses one of its releases.
+    pub(crate) is_release_in_doubt: bool,
     /// Whether the release is assumed only because the real one is newer than all known releases.
     pub(crate) is_release_newer: bool,
     pub(crate) evidence: EvidenceLevel,
@@ -143,6 +145,7 @@ impl ListedClient {
             application: document.client().and_then(|client| client.application.clone()),
             release_reason: Arc::default(),
             is_release_assumed: false,
+            is_release_in_doubt: false,
             is_release_newer: false,
             span,
             line: span.map(|span| document.source().line_at(span.start)),

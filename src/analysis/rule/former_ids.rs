@@ -68,6 +68,8 @@ const REMOVED: &[FormerId] = &[
 
 /// Rules that took over some findings from existing rules, each paired with the ids that used to report them.
 const MOVED: &[(&str, &[&str])] = &[
+    // The bug of 3.0.0 used to be an info if the release was known only as a range.
+    (rule_id::CLIENT_RELEASE_UNKNOWN, &[rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED]),
     // A choice at run time used to count as a no. An accepted no also accepts an unknown.
     (rule_id::REQUIREMENT_NOT_PROVED, &[rule_id::REQUIREMENT_NOT_MET]),
     (

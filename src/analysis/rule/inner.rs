@@ -1,6 +1,7 @@
 //! Runs the client rules on the clients that Streams, Connect and MirrorMaker 2 create.
 
 use super::{
+    certainty::DEFAULT_IDEMPOTENCE_RULES,
     client_context::{ClientContext, ClientState},
     collector::Collector,
     definition::{MessagePiece, Rule, RuleSet, rule},
@@ -12,7 +13,6 @@ use super::{
 };
 use crate::{
     analysis::finding::{Finding, Outcome, Severity},
-    base::rule_id,
     base::version::{VersionSet, releases},
     kafka::{KeyId, Role, java_trim},
     model::effective::Effective,
@@ -110,7 +110,7 @@ fn check_inner_client(
     }
     // Streams leaves idempotence to the producer's default. Later releases of Connect turn it off on purpose.
     if file.role == Role::Streams {
-        triggered.add(RuleSet::from_iter(rule(rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED)));
+        triggered.add(DEFAULT_IDEMPOTENCE_RULES.into_iter().filter_map(rule).collect());
     }
 
     let Some(mut effective) = resolved.resolve_in_isolation(client) else { return };

@@ -34,8 +34,8 @@ pub(in crate::analysis) struct RuleInput<'a> {
     pub(in crate::analysis) document: &'a Document,
     /// The releases to check.
     pub(in crate::analysis) releases: VersionSet,
-    /// Whether the user chose the releases, rather than a build file or an image.
-    pub(super) is_release_given: bool,
+    /// Those of the releases that may not be in use.
+    pub(super) releases_in_doubt: VersionSet,
     /// Whether neither the user nor the project names the release.
     pub(super) is_release_guessed: bool,
     /// Whether the user specified the file's role; see [`CheckTarget`].
@@ -117,7 +117,7 @@ impl<'a> RuleInput<'a> {
             id: file.id,
             document,
             releases: target.releases,
-            is_release_given: !options.as_named,
+            releases_in_doubt: options.certainty.in_doubt_for(document),
             is_release_guessed: target.is_release_guessed,
             is_role_given: target.is_role_given,
             is_test: target.is_test,

@@ -8,6 +8,7 @@ mod accepted;
 mod advice;
 mod amount;
 mod by_release;
+mod certainty;
 mod check;
 mod class_name;
 mod client_check;
@@ -53,6 +54,7 @@ mod unknown_key;
 mod vocabulary;
 
 pub(crate) use advice::{Advice, AdviceTable, Clause};
+pub use certainty::ReleaseCertainty;
 pub use check::check;
 pub(crate) use check::check_against_broker;
 pub(crate) use check::{check_each_client, deduplicate, with_profile_suffix};

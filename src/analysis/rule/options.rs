@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::{
+    certainty::ReleaseCertainty,
     definition::{Applies, Rule, RuleSet, rule},
     facts::BrokerFacts,
 };
@@ -27,9 +28,8 @@ pub struct Options {
     /// The rules whose severity the user set explicitly. These report a missing key even if the file is only
     /// a snippet.
     pub insisted: RuleSet,
-    /// Whether a part that declares its release is checked against that release. False if the user specified
-    /// a release.
-    pub as_named: bool,
+    /// How certain the requested releases are, and whether a part's own release counts.
+    pub certainty: ReleaseCertainty,
 }
 
 impl Default for Options {
@@ -41,7 +41,7 @@ impl Default for Options {
             rules: RuleSet::ALL,
             severities: Vec::new(),
             insisted: RuleSet::NONE,
-            as_named: true,
+            certainty: ReleaseCertainty::default(),
         }
     }
 }

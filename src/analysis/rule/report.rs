@@ -4,6 +4,7 @@ use std::{borrow::Cow, fmt::Display};
 
 use super::{
     advice::Clause,
+    certainty::DEFAULT_IDEMPOTENCE_RULES,
     client_context::ClientContext,
     collector::{Collector, FindingSite, Grade},
     definition::{Argument, KeyRef, Rule, Variant},
@@ -13,7 +14,6 @@ use super::{
 };
 use crate::{
     analysis::finding::{InnerClient, Outcome, Related, Severity},
-    base::rule_id,
     base::source::Span,
     base::text::join_and,
     base::version::VersionSet,
@@ -56,7 +56,7 @@ pub(super) fn report(
 ) {
     let mut keys = Cow::Borrowed(keys);
     // A framework creates many clients, so report only what an entry of the file or a bug of the release causes.
-    if cx.inner.is_some() && rule.id != rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED {
+    if cx.inner.is_some() && !DEFAULT_IDEMPOTENCE_RULES.contains(&rule.id) {
         let is_set = |key: &KeyRef| cx.entry(*key).is_some();
         let Some(at) = keys.iter().position(is_set) else { return };
         // An unknown worker may set what the connector leaves out.

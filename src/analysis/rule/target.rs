@@ -2,10 +2,7 @@
 
 use super::options::Options;
 use crate::{
-    analysis::finding::FileId,
-    base::stage::Stage,
-    base::version::{Family, VersionSet},
-    input::document::Document,
+    analysis::finding::FileId, base::stage::Stage, base::version::VersionSet, input::document::Document,
     model::classify::Classification,
 };
 
@@ -20,15 +17,9 @@ pub struct File<'a> {
 }
 
 impl<'a> File<'a> {
-    /// Returns the releases to check: the file's declared releases if they apply, and otherwise `requested`.
+    /// Returns the releases to check: `requested`, the file's declared releases, or both.
     pub(super) fn releases(&self, requested: VersionSet, options: &Options) -> VersionSet {
-        let family = self.document.family();
-        let requested = requested.of_family(family);
-        let uses_declared = if family == Family::Java { options.as_named } else { requested.is_empty() };
-        match self.document.release() {
-            Some(declared) if uses_declared => declared.releases,
-            _ => requested,
-        }
+        options.certainty.releases_of(self.document, requested)
     }
 
     /// Returns the parts of the file, or the file itself if it has none.

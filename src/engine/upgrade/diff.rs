@@ -93,7 +93,12 @@ impl Diff {
             side.is_pinned = clients.is_some();
 
             for (position, file) in side.files.iter_mut().enumerate() {
-                let applied = || file.task.applied.releases_for(&file.document).clients;
+                let applied = || {
+                    let releases = file.task.applied.releases_for(&file.document).clients;
+                    // A build or an image is better evidence than a `client` that it contradicts.
+                    let known = releases.difference(file.task.applied.certainty.named);
+                    if is_one_file || known.is_empty() { releases } else { known }
+                };
                 let releases = clients.as_ref().map_or_else(applied, |clients| clients.set);
                 // One file with several releases is compared on the oldest and the newest.
                 let release =

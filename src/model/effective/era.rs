@@ -1,7 +1,7 @@
 //! Groups releases into eras by how their producers handle idempotence. The eras do not follow release order,
 //! and are defined only here.
 
-use crate::base::version::{Version, release};
+use crate::base::version::{Family, Version, VersionSet, release};
 
 /// A set of releases whose producers handle idempotence in the same way.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -29,6 +29,11 @@ pub enum Era {
 }
 
 impl Era {
+    /// Returns those of `releases` that belong to this era.
+    pub(crate) fn among(self, releases: VersionSet) -> VersionSet {
+        releases.of_family(Family::Java).iter().filter(|release| Self::of(*release) == self).collect()
+    }
+
     /// Returns the idempotence era that `version` belongs to.
     pub fn of(version: Version) -> Self {
         if version < release!("0.11.0.0") {

@@ -82,10 +82,19 @@ fn client_state(client: &ListedClient, names_transactions: bool) -> Option<(u8, 
         }
         None if !lacking.is_empty() => Some((3, "not idempotent on some releases".into())),
         None => Some((2, "with unknown idempotence".into())),
+        Some(true) if client.is_release_in_doubt && is_idempotent_by_default(client) => {
+            Some((2, "with unknown idempotence".into()))
+        }
         Some(false) if acks.answer.holds == Some(false) => Some((
             4,
             [Idempotent, AcksAll].map(|guarantee| client.describe_guarantee(guarantee)).join(" and "),
         )),
         Some(holds) => state(if holds { IDEMPOTENT_RANK } else { 3 }, Idempotent),
     }
+}
+
+fn is_idempotent_by_default(client: &ListedClient) -> bool {
+    client
+        .cell(DeliveryGuarantee::Idempotent)
+        .is_some_and(|cell| cell.as_written().answer.basis == Basis::Default)
 }

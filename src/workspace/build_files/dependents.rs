@@ -37,7 +37,7 @@ impl BuildFileDependents {
     pub(crate) fn contains(&mut self, directory: &Path, top: &Path) -> bool {
         let [actual, emptied] = [&mut self.actual, &mut self.emptied].map(|jvm| {
             (
-                jvm.search_ancestors(directory, top),
+                jvm.detect(directory, top),
                 jvm.frameworks(directory, top),
                 stream_binders(directory, &jvm.files.layout),
                 declarations_for(directory, &jvm.files.layout),

@@ -218,9 +218,13 @@ impl Evidence {
         Self { is_guess: true, note: Some(reason.into()), ..self }
     }
 
-    /// Returns the newest known release that matches the version declared in the build file.
+    /// Returns the known releases that match the version declared in the build file.
+    pub(super) const fn releases(&self) -> VersionSet {
+        if let DeclaredRelease::Releases(releases) = self.says { releases } else { VersionSet::NONE }
+    }
+
     pub(super) fn newest_release(&self) -> Option<Version> {
-        if let DeclaredRelease::Releases(releases) = self.says { releases.newest() } else { None }
+        self.releases().newest()
     }
 
     /// Whether the line declares a release of Kafka that is newer than any known one.

@@ -12,7 +12,6 @@ use foldhash::{HashMap, HashSet};
 use crate::{
     base::source::{decode, normalize_path},
     base::vfs::{DirEntry, Disk, FileSystem},
-    input::layout::{is_hidden, skip_reason},
     input::{
         assembly::{Files, NoProject},
         reader,
@@ -93,18 +92,6 @@ impl BuildFileCache {
             .filter(|path| has_suffix(path))
             .cloned()
             .collect()
-    }
-
-    /// Returns the subdirectories in sorted order, except hidden ones, build output and vendored
-    /// dependencies.
-    pub(super) fn source_directories(&self, directory: &Path) -> Vec<PathBuf> {
-        let mut directories = self.entries(directory);
-        directories.retain(|path| {
-            !is_hidden(path)
-                && self.file_system.is_directory(path)
-                && skip_reason(path, &*self.file_system).is_none()
-        });
-        directories
     }
 
     /// Returns the paths in a directory, in sorted order.

@@ -28,13 +28,12 @@ pub(crate) use dependents::BuildFileDependents;
 pub use evidence::{DeclaredRelease, Evidence};
 use files::BuildFileCache;
 pub use names::is_build_file;
-use names::is_jvm_build_file;
 use pattern::is_dockerfile;
 pub(crate) use version_spec::vendor_release;
 
 use crate::{
-    base::source::slash_path,
-    base::version::Version,
+    base::text::and_more,
+    base::version::{Version, VersionSet},
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
     input::layout::{GRADLE_SCRIPTS, POM, applications_of, may_run_by_itself},
@@ -63,18 +62,10 @@ pub struct Detector {
     files: BuildFileCache,
     gradle: gradle::GradleProjects,
     cache: HashMap<(PathBuf, PathBuf), Option<Arc<Detected>>>,
-    /// The cached results of `search_siblings`, keyed by repository root.
-    sibling_cache: HashMap<PathBuf, Option<Arc<Detected>>>,
 }
 
-/// The maximum number of directories to search if no ancestor of a file declares a release.
-const MAX_SIBLING_DIRECTORIES: usize = 300;
-
-/// The maximum number of build file lines to report from sibling directories.
-const MAX_SIBLING_LINES: usize = 3;
-
-/// The maximum number of releases for one project. A longer list is assumed to be a test matrix.
-const MAX_RELEASES_PER_PROJECT: usize = 4;
+/// The maximum number of lines to cite for one build. The releases of the others count all the same.
+const MAX_CITED_LINES: usize = 4;
 
 impl Detector {
     pub(crate) fn in_file_system(file_system: Arc<dyn FileSystem>) -> Self {
@@ -103,13 +94,8 @@ impl Detector {
 
     /// Detects the release for `directory` by searching it and its ancestors up to the project root `top`.
     ///
-    /// The nearest recognised version wins, followed by the nearest unrecognised one. If there is neither,
-    /// build files up to two levels below `top` are reported, with the release marked as unclear.
+    /// The nearest recognised version wins, followed by the nearest unrecognised one.
     pub fn detect(&mut self, directory: &Path, top: &Path) -> Option<Arc<Detected>> {
-        self.search_ancestors(directory, top).or_else(|| self.search_siblings(top))
-    }
-
-    fn search_ancestors(&mut self, directory: &Path, top: &Path) -> Option<Arc<Detected>> {
         let cache_key = (directory.to_owned(), top.to_owned());
         if let Some(cached) = self.cache.get(&cache_key) {
             return cached.clone();
@@ -122,7 +108,7 @@ impl Detector {
             Some(local) if local.has_release() || local.upper_bound().is_some() => Some(local),
             local => {
                 let inherited = match directory.parent() {
-                    Some(parent) if directory != top => self.search_ancestors(parent, top),
+                    Some(parent) if directory != top => self.detect(parent, top),
                     _ => None,
                 };
                 let inherited = inherited.filter(|inherited| local.is_none() || inherited.has_release());
@@ -184,51 +170,6 @@ impl Detector {
         Detected::of(Evidence::strongest(evidence)).unwrap_or(library)
     }
 
-    /// Searches the build files up to two levels below the repository root `top`. They may not apply to the
-    /// checked file, so the release is marked as unclear.
-    fn search_siblings(&mut self, top: &Path) -> Option<Arc<Detected>> {
-        // Outside a repository, `top` is the file system root.
-        top.parent()?;
-        if let Some(cached) = self.sibling_cache.get(top) {
-            return cached.clone();
-        }
-
-        let mut evidence = Vec::new();
-        let children = self.files.source_directories(top);
-        let grandchildren =
-            children.iter().flat_map(|child| self.files.source_directories(child)).collect::<Vec<_>>();
-        for directory in children.iter().chain(&grandchildren).take(MAX_SIBLING_DIRECTORIES) {
-            if !self.has_build_file(directory) {
-                continue;
-            }
-            let Some(detected) = self.detect_in_directory(directory, top) else { continue };
-
-            // A Dockerfile applies only to the software in its image.
-            let is_image = |line: &Evidence| {
-                line.path.file_name().and_then(|name| name.to_str()).is_some_and(is_dockerfile)
-            };
-            evidence.extend(detected.evidence.into_iter().filter(|line| !is_image(line)));
-        }
-
-        let mut evidence = Evidence::strongest(evidence);
-        evidence.truncate(MAX_SIBLING_LINES);
-        for line in &mut evidence {
-            line.upper_bound = None;
-            line.is_guess = false;
-            line.says = DeclaredRelease::Unclear;
-            line.note = Some("which is in a sibling directory, not a parent".into());
-        }
-
-        let detected =
-            (!evidence.is_empty()).then(|| Arc::new(Detected { says: DeclaredRelease::Unclear, evidence }));
-        self.sibling_cache.insert(top.to_owned(), detected.clone());
-        detected
-    }
-
-    fn has_build_file(&self, directory: &Path) -> bool {
-        self.files.entries(directory).iter().any(|path| is_jvm_build_file(&slash_path(path)))
-    }
-
     /// Detects the release from the build files in `directory` itself.
     fn detect_in_directory(&mut self, directory: &Path, top: &Path) -> Option<Detected> {
         let tools: [BuildToolReader; 4] = [
@@ -243,15 +184,7 @@ impl Detector {
         ];
 
         let results = tools.iter().map(|read| Evidence::strongest(read(self, directory, top)));
-        let mut evidence = Evidence::first_understood(results);
-        if evidence.len() > MAX_RELEASES_PER_PROJECT {
-            let note = format!("one of {} specified there", evidence.len());
-            evidence.truncate(1);
-            evidence[0].says = DeclaredRelease::Unclear;
-            evidence[0].note = Some(note);
-            evidence[0].is_guess = false;
-        }
-        Detected::of(evidence)
+        Detected::of(Evidence::first_understood(results))
     }
 }
 
@@ -276,6 +209,29 @@ impl Detected {
             return None;
         }
         self.evidence.iter().filter_map(Evidence::newest_release).max()
+    }
+
+    /// Returns the releases that each line allows, if it names any.
+    pub(crate) fn releases_by_line(&self) -> impl Iterator<Item = VersionSet> {
+        self.evidence.iter().map(Evidence::releases).filter(|releases| !releases.is_empty())
+    }
+
+    /// Returns the releases that any line allows, even as a guess.
+    pub(crate) fn possible_releases(&self) -> VersionSet {
+        self.releases_by_line().fold(VersionSet::NONE, VersionSet::union)
+    }
+
+    /// Whether the build names a release, if only as a guess or by a framework that is newer than all known ones.
+    pub(crate) fn names_release(&self) -> bool {
+        self.has_release() || self.evidence.iter().any(|line| line.framework.is_some())
+    }
+
+    /// Returns the lines which show that the build uses other releases than the `named` ones.
+    pub(crate) fn known_beyond(&self, named: VersionSet) -> Option<Self> {
+        let is_other = |line: &&Evidence| {
+            !line.is_guess && !line.releases().is_empty() && !line.releases().overlaps(named)
+        };
+        Self::of(self.evidence.iter().filter(is_other).cloned().collect())
     }
 
     /// Whether the build uses a release that is newer than any known one.
@@ -304,10 +260,10 @@ impl Detected {
     }
 
     pub(crate) fn format_evidence(&self, file_system: &dyn FileSystem, working_dir: &Path) -> String {
-        let lines = self.evidence.iter().map(|line| {
+        let lines = self.evidence.iter().take(MAX_CITED_LINES).map(|line| {
             let note = line.note.as_ref().map_or_else(String::new, |note| format!(" ({note})"));
             format!("{}:{}{note}", display_path_in(file_system, &line.path, working_dir), line.reason())
         });
-        lines.collect::<Vec<_>>().join("; ")
+        lines.collect::<Vec<_>>().join("; ") + &and_more(self.evidence.len().saturating_sub(MAX_CITED_LINES))
     }
 }

@@ -432,17 +432,9 @@ fn recognised_version_is_preferred_to_an_unresolved_one() {
 }
 
 #[test]
-fn sibling_build_file_is_reported_but_not_applied() {
+fn a_build_that_does_not_hold_the_directory_is_not_read() {
     let clients = "implementation 'org.apache.kafka:kafka-clients:3.0.0'";
-    let expected = "1: kafka-clients is 3.0.0 → unclear: which is in a sibling directory, not a parent";
-    assert_eq!(detect(&[("service/build.gradle", clients)]), format!("service/build.gradle:{expected}"));
-    assert_eq!(
-        detect(&[("java/service/build.gradle", clients)]),
-        format!("java/service/build.gradle:{expected}")
-    );
-    for far in ["a/b/c/build.gradle", "node_modules/x/build.gradle", ".cache/build.gradle"] {
-        assert_eq!(detect(&[(far, clients)]), "nothing", "{far}");
-    }
+    assert_eq!(detect(&[("service/build.gradle", clients)]), "nothing");
 }
 
 #[test]
@@ -461,10 +453,7 @@ fn the_nearest_build_file_wins() {
     let all = all.map(|version| (format!("v{version}/build.gradle"), dependency(version)));
     let mut files: Vec<_> = all.iter().map(|(path, text)| (path.as_str(), text.as_str())).collect();
     files.push(("settings.gradle", "include 'v3.0.0', 'v3.1.0', 'v3.2.0', 'v3.3.1', 'v3.4.0'"));
-    assert_eq!(
-        detect(&files),
-        "v3.0.0/build.gradle:1: kafka-clients is 3.0.0 → unclear: one of 5 specified there"
-    );
+    assert!(detect(&files).contains("3.0.0, 3.1.0, 3.2.0, 3.3.1, 3.4.0"), "{}", detect(&files));
 }
 
 #[test]

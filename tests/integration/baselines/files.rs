@@ -174,7 +174,7 @@ fn all_findings_are_new_before_the_first_commit() {
     let project = Project::with(&[("producer.properties", "acks=1\n")]);
     project.git(&["init", "-q"]);
     project.run_line("--diff-base HEAD").assert_status(1);
-    project.write("producer.properties", "acks=all\n");
+    project.write("producer.properties", "acks=all\nenable.idempotence=true\n");
     project.run_line("--diff-base HEAD").assert_status(0);
 }
 

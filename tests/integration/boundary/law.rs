@@ -210,7 +210,9 @@ fn a_fix_a_comment_and_a_baseline_each_end_the_finding_of_every_reader() {
     for case in one_in(7, cases.iter().filter(|case| case.is_broken() && case.writer.name == "Spring")) {
         let context = case.describe();
         let remaining = |project: &Project, line: &str| {
-            let run = project.run_line(&format!("{line} --format json")).completed();
+            let run = project
+                .run_line(&format!("{line} --ignore client-release-unknown --format json"))
+                .completed();
             assert_eq!(run.status, 0, "{context}: {line}: {}", run.out);
             boundary_findings(&run).len()
         };

@@ -201,34 +201,25 @@ fn init_asks_for_the_release_only_if_it_finds_none() {
 }
 
 #[test]
-fn a_configured_release_that_the_build_does_not_use_gets_a_warning() {
-    let run = |client: &str, version: &str, file: (&str, &str), line: &str| {
+fn a_configured_release_that_the_build_does_not_use_is_checked_beside_it() {
+    let releases = |client: &str, version: &str, file: (&str, &str), line: &str| {
         let pom = pom(&format!("<artifactId>kafka-clients</artifactId><version>{version}</version>"));
         let configuration = format!("client = \"{client}\"\n");
-        Project::repository(&[("ackward.toml", &configuration), ("old/pom.xml", &pom), file]).run_line(line)
+        let project = Project::repository(&[("ackward.toml", &configuration), ("old/pom.xml", &pom), file]);
+        project.json(line)["files"][0]["clients"].to_string().replace(['"', '[', ']'], "")
     };
     let producer = ("old/producer.properties", PRODUCER);
-    let warning = "warning: ackward.toml:1 sets the client to kafka-clients 3.9.1, but a build uses kafka-clients \
-                   2.8.2 (old/pom.xml:3: kafka-clients is 2.8.2); remove `client` to use each build's release";
-    for line in ["check .", "guarantees ."] {
-        let run = run("3.9.1", "2.8.2", producer, line);
-        assert_eq!((run.status, run.err.matches(warning).count()), (0, 1), "{line}: {}", run.err);
-    }
-
     let worker = "bootstrap.servers=a:1\ngroup.id=connect\noffset.storage.topic=offsets\nkey.converter=a.B\n";
-    for (client, version, file, line) in [
-        ("2.8.2,3.9.1", "2.8.2", producer, "check ."),
-        ("3.9.1", "${unknown}", producer, "check ."),
-        ("3.9.1", "2.8.2", producer, "check . --client 4.0.0"),
-        ("3.9.1", "2.8.2", ("old/worker.properties", worker), "check ."),
-        (
-            "3.9.1",
-            "2.8.2",
-            ("old/server.properties", "node.id=1\nlog.dirs=/data\nprocess.roles=broker\n"),
-            "check .",
-        ),
+    let broker = "node.id=1\nlog.dirs=/data\nprocess.roles=broker\n";
+
+    for (client, version, file, line, expected) in [
+        ("3.9.1", "2.8.2", producer, "check .", "2.8.2,3.9.1"),
+        ("2.8.2,3.9.1", "2.8.2", producer, "check .", "2.8.2,3.9.1"),
+        ("3.9.1", "${unknown}", producer, "check .", "3.9.1"),
+        ("3.9.1", "2.8.2", producer, "check . --client 4.0.0", "4.0.0"),
+        ("3.9.1", "2.8.2", ("old/worker.properties", worker), "check .", "3.9.1"),
+        ("3.9.1", "2.8.2", ("old/server.properties", broker), "check .", "3.9.1"),
     ] {
-        let run = run(client, version, file, line);
-        assert!(!run.err.contains("sets the client"), "{client}, {version}, {}: {}", file.0, run.err);
+        assert_eq!(releases(client, version, file, line), expected, "{client}, {version}, {}", file.0);
     }
 }

@@ -251,8 +251,11 @@ fn the_release_is_reported_with_its_source() {
     repository.write("ackward.toml", b"\nclient = \"3.9.1\"\n");
     let run = repository.run(&["a", "--format", "json"]);
     let report: serde_json::Value = serde_json::from_str(&run.out).unwrap();
-    assert_eq!(report["files"][0]["client_because"], "ackward.toml:2");
-    assert!(run.line().starts_with("warning: ackward.toml:2 sets the client to kafka-clients 3.9.1, but "));
+    assert_eq!(
+        report["files"][0]["client_because"],
+        "ackward.toml:2; a/build.gradle:1: kafka-clients is 3.6.1"
+    );
+    assert_eq!(run.err, "");
 }
 
 #[test]

@@ -52,7 +52,8 @@ fn fail_on_sets_the_exit_status_in_every_format() {
 #[test]
 fn an_assumed_release_is_noted_once() {
     let newest = Version::NEWEST;
-    let project = Project::with(&[("a.properties", PRODUCER), ("b.properties", PRODUCER)]);
+    let producer = format!("{PRODUCER}enable.idempotence=true\n");
+    let project = Project::with(&[("a.properties", &producer), ("b.properties", &producer)]);
     let run = project.run(&["."]);
     let assumed =
         format!("Assumed kafka-clients {newest}; set it with --client or `client` in ackward.toml.");

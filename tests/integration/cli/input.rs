@@ -247,7 +247,10 @@ fn explain_reads_utf16() {
 
 #[test]
 fn a_broker_configuration_must_have_a_broker_setting() {
-    let project = Project::with(&[("p.properties", "bootstrap.servers=b:9092\nmax.request.size=3000000\n")]);
+    let project = Project::with(&[(
+        "p.properties",
+        "bootstrap.servers=b:9092\nmax.request.size=3000000\nenable.idempotence=true\n",
+    )]);
     let runs = |bytes: &[u8]| {
         project.write("server.properties", bytes);
         project.write("broker.txt", bytes);
@@ -420,6 +423,7 @@ fn an_unreadable_path_is_an_error_and_other_files_are_still_checked() {
     for name in ["a.properties", "locked.properties", "locked/b.properties"] {
         files.insert(Path::new("/project").join(name), MISSPELT);
     }
+    files.insert("/project/ackward.toml", "client = '3.9.1'");
     let files = Arc::new(LockedFileSystem(files));
     let (directory, file) = ("locked: permission denied", "locked.properties: permission denied");
     for (path, expected, findings) in

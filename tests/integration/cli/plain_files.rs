@@ -107,7 +107,11 @@ fn producer_and_consumer_are_paired_by_name_when_either_is_checked() {
         ("producer-prod", "consumer-prod"),
         ("PayProducer", "PayConsumer"),
     ] {
-        let others = [("0-producer", "acks=all"), ("0-consumer", "group.id=a"), ("1-consumer", "group.id=b")];
+        let others = [
+            ("0-producer", "enable.idempotence=true"),
+            ("0-consumer", "group.id=a"),
+            ("1-consumer", "group.id=b"),
+        ];
         let project = project_with_clients(
             &[&others[..], &[(producer, TRANSACTIONAL), (consumer, "group.id=g")]].concat(),
         );
@@ -137,7 +141,11 @@ fn a_transactional_producer_without_a_paired_consumer_gets_a_note() {
 
 #[test]
 fn a_sibling_broker_file_is_used_or_suggested() {
-    let project = project_with_clients(&[("producer", TRANSACTIONAL), ("a", "acks=all"), ("b", "acks=all")]);
+    let project = project_with_clients(&[
+        ("producer", TRANSACTIONAL),
+        ("a", "enable.idempotence=true"),
+        ("b", "enable.idempotence=true"),
+    ]);
     let used = ["warning[transaction-timeout-above-broker-maximum]", "server.properties", "--broker"];
     for listeners in ["", "listeners=PLAINTEXT://:9092", "advertised.listeners=PLAINTEXT://b:9092"] {
         project.write("server.properties", format!("{BROKER}{listeners}"));

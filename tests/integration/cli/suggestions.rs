@@ -89,7 +89,7 @@ fn an_existing_path_is_not_treated_as_a_typo() {
 
 #[test]
 fn unsafe_fixes_alone_warns_and_keeps_the_exit_status() {
-    let run = project().run_line("--unsafe-fixes");
+    let run = project().run_line("--unsafe-fixes --client 3.9.1");
     run.assert_status(0);
     assert!(run.err.contains("it needs --fix or --diff"), "{}", run.err);
     assert!(!project().run_line("--unsafe-fixes --diff").err.contains("it needs"));

@@ -67,9 +67,9 @@ fn a_producer_is_reported_as_idempotent_only_if_that_is_certain() {
         ("new old", "2 producers (1 not idempotent and not acks-all, 1 idempotent)"),
         ("new --client 3.0.0..3.0.2", "1 producer (not idempotent on 3.0.0)"),
         ("open", "1 producer (with unknown idempotence)"),
-        ("guessed", "1 producer (idempotent).\nAssumed kafka-clients"),
+        ("guessed", "1 producer (with unknown idempotence).\nAssumed kafka-clients"),
         ("unpinned", "1 producer (idempotent).\nAssumed kafka-python"),
-        (".", "5 producers (1 not idempotent and not acks-all, 1 with unknown idempotence, 3 idempotent)"),
+        (".", "5 producers (1 not idempotent and not acks-all, 2 with unknown idempotence, 2 idempotent)"),
     ] {
         let text = unwrapped_output(&project, arguments);
         assert!(text.contains(expected), "{arguments}: {text}");
@@ -208,8 +208,8 @@ fn the_result_claims_only_what_holds_for_all_its_clients() {
     for (arguments, expected) in [
         ("known", "2 producers (idempotent) on kafka-clients 3.9.1.\n"),
         ("known old", "3 producers (idempotent).\n"),
-        ("known guessed", "3 producers (idempotent).\n"),
-        ("guessed --require idempotent", "Checked 1 producer.\n"),
+        ("known guessed", "3 producers (1 with unknown idempotence, 2 idempotent).\n"),
+        ("guessed --require idempotent", "Checked 1 producer (with unknown idempotence).\n"),
     ] {
         let text = unwrapped_output(&project, arguments);
         assert!(text.contains(expected), "{arguments}: {text}");

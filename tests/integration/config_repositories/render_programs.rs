@@ -503,7 +503,8 @@ fn a_varying_variable_makes_the_placeholder_that_it_fills_unknown() {
             ),
         );
         let programs = Programs::new();
-        let mut command = project.command(&["check", "--render", "--require", "acks-all"]);
+        let mut command =
+            project.command(&["check", "--render", "--client", "3.9.1", "--require", "acks-all"]);
         assert_eq!(Run::of(command.env("PATH", programs.path()), b"").status, status, "{variable}");
     }
 }

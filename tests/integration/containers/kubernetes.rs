@@ -53,7 +53,7 @@ fn key_references_and_earlier_variables_are_resolved() {
 #[test]
 fn a_value_that_the_command_rewrites_is_unknown() {
     let map = config_map("producer.properties: |\n    linger.ms=later");
-    let project = Project::repository(&[("a.yaml", &map)]);
+    let project = Project::repository(&[("a.yaml", &map), ("ackward.toml", "client = '3.9.1'")]);
     assert_findings(&project, &[], &["a.yaml:5 value-not-a-number"]);
     project.write(
         "a.yaml",

@@ -71,7 +71,7 @@ fn an_address_gives_no_row_and_no_unknown() {
     let manifest = workload("ledger", "x", "env: [{name: SPRING_KAFKA_BOOTSTRAP_SERVERS, value: 'k:1'}]");
     let files = [PLACEHOLDER, (MANIFEST, &manifest)];
     assert_eq!(rows(&files), ["ledger/producer in default,workload ledger: true"]);
-    Project::repository(&files).run_line("--require acks-all").assert_status(0);
+    Project::repository(&files).run_line("--require acks-all --client 3.9.1").assert_status(0);
 }
 
 #[test]
@@ -121,7 +121,8 @@ fn an_ambiguous_link_gives_unknown() {
 fn every_contributing_file_leads_to_the_finding() {
     let map = ("ops/eu/prod/map.yaml", "kind: ConfigMap\nmetadata: {name: a}\ndata: {LEDGER_ACKS: '1'}\n");
     let manifest = workload("ledger", "x", "envFrom: [{configMapRef: {name: a}}]");
-    let project = Project::repository(&[PLACEHOLDER, map, (MANIFEST, &manifest)]);
+    let project =
+        Project::repository(&[PLACEHOLDER, map, (MANIFEST, &manifest), ("ackward.toml", "client = '3.9.1'")]);
     let expected = project.json("check")["findings"].clone();
     assert_eq!(expected[0]["rule"], "idempotence-silently-off");
     for path in [SETTINGS, MANIFEST, map.0] {
@@ -173,13 +174,13 @@ fn declaring(variables: &str) -> Project {
 #[test]
 fn a_declared_value_counts_and_is_shown_as_declared() {
     let project = declaring("LEDGER_ACKS = 'all'");
-    project.run_line("--require acks-all").assert_status(0);
+    project.run_line("--require acks-all --client 3.9.1").assert_status(0);
     for command in ["guarantees --format json", "effective"] {
         let out = unwrapped(&project.run_line(command).out);
         assert!(out.contains("declared in ackward.toml:4"), "{out}");
     }
     project.write(MANIFEST, workload("pay", "x", WEAK));
-    project.run_line("--require acks-all").assert_status(1);
+    project.run_line("--require acks-all --client 3.9.1").assert_status(1);
 }
 
 #[test]

@@ -45,7 +45,10 @@ fn a_nested_role_does_not_hide_a_client() {
 fn an_inherited_requirement_must_hold_on_the_release_of_the_build() {
     let project = project(
         "",
-        &[(FILE, "bootstrap.servers=k:1\nacks=all"), (NESTED, "client = '3.7.1,kafka-python-latest'")],
+        &[
+            (FILE, "bootstrap.servers=k:1\nacks=all"),
+            (NESTED, "[[override]]\npaths = ['*']\nclient = '3.7.1,kafka-python-latest'"),
+        ],
     );
     assert_run(&project, "check", 0, "");
     project.write("pay/pom.xml", pom("2.8.2"));

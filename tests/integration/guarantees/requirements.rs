@@ -165,7 +165,7 @@ fn an_unmatched_glob_is_reported_only_when_checking_the_whole_project() {
 fn fail_on_unchecked_reports_gaps_that_can_be_ignored_or_baselined() {
     let files = [("A.java", &*JAVA.replace("BODY", "p.putAll(extra);")), ("templates/map.yaml", TEMPLATE)];
     let project = Project::repository(&files);
-    project.run_line("check").assert_status(0);
+    project.run_line("check --client 3.9.1").assert_status(0);
     assert_eq!(project.run_line("check --format github").out.matches("title=not checked").count(), 2);
     assert_eq!(project.run_line("check --format junit").out.matches("<skipped ").count(), 2);
     assert_eq!(findings(&project, "--fail-on-unchecked", "not-checked").len(), 2);

@@ -84,7 +84,7 @@ fn renamed_classes_and_unknown_properties_meet_no_requirement() {
         (("bus.py", "from kafka import KafkaProducer as Sender\ndef close(p: Sender): p.close()\n"), 0),
     ] {
         let project = Project::with(&[file, ("producer.properties", "bootstrap.servers=k:1\nacks=all\n")]);
-        assert_eq!(project.run_line("check --require acks-all").status, status, "{file:?}");
+        assert_eq!(project.run_line("check --require acks-all --client 3.9.1").status, status, "{file:?}");
     }
 }
 

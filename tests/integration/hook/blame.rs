@@ -567,7 +567,10 @@ fn removing_the_only_statement_of_the_release_weakens_the_gate() {
     let build = ("build.gradle", "dependencies { api 'org.apache.kafka:kafka-clients:3.9.1' }");
     let removal = [(CLIENT.0, "")];
 
-    assert_eq!(outcome(&[CLIENT, file], &removal), "gate-weakened");
+    assert_eq!(
+        outcome(&[CLIENT, file], &removal),
+        "client-release-unknown producer.properties:2, gate-weakened"
+    );
     assert_eq!(outcome(&[CLIENT, file, build], &removal), "");
 }
 

@@ -42,7 +42,7 @@ fn code_actions_make_the_same_edits_as_the_cli() {
 #[test]
 fn the_suppression_of_a_requirement_names_its_demand() {
     let (project, mut editor) = start_editor(&[]);
-    project.write("ackward.toml", "[[require]]\nsettings = { 'linger.ms' = 0 }\n");
+    project.write("ackward.toml", "client = '3.9.1'\n[[require]]\nsettings = { 'linger.ms' = 0 }\n");
     let cursor = editor.open_at_cursor(PRODUCER, "§linger.ms=5\n");
     let edited = apply_action("linger.ms=5\n", &editor.request_at("codeAction", PRODUCER, &cursor)[1]);
     assert_eq!(edited, "# ackward: ignore[requirement-not-met:linger.ms] not reviewed yet\nlinger.ms=5\n");

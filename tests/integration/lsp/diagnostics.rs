@@ -23,7 +23,7 @@ fn diagnostics_of_an_unsaved_file_are_published_and_cleared() {
     {
         editor.open(name, "acks=1\n");
         assert_eq!(editor.diagnostic_codes(name), SILENTLY_OFF, "{name}");
-        let version = editor.change(name, "acks=all\n");
+        let version = editor.change(name, "acks=all\nenable.idempotence=true\n");
         let published = editor.wait_for(|message| message["params"]["version"] == version);
         assert_eq!(
             published["params"],
@@ -62,7 +62,7 @@ fn unsaved_build_and_project_files_update_diagnostics() {
     editor.open("pom.xml", &pom.replace("3.9.1", "4.0.0"));
     assert_eq!(editor.diagnostic_codes(PRODUCER), ["idempotence-above-five-in-flight"]);
     assert_eq!(editor.diagnostic_codes("other.properties"), NONE);
-    editor.open("ackward.toml", "client = \"2.8.2\"\n");
+    editor.open("ackward.toml", "[[override]]\npaths = ['*']\nclient = \"2.8.2\"\n");
     assert_eq!(editor.diagnostic_codes(PRODUCER), ["reordering-possible"]);
     editor.change("ackward.toml", "exclude = [\"prod*\"]\n");
     assert_eq!(editor.diagnostic_codes(PRODUCER), NONE);

@@ -35,6 +35,7 @@ fn a_finding_is_reported_in_the_file_that_sets_the_value() {
 #[test]
 fn checking_a_profile_file_ignores_other_profiles() {
     let project = Project::repository(&[
+        ("ackward.toml", "client = '3.9.1'"),
         (BASE, "spring.kafka.producer.acks=all\n"),
         (PROD, "spring.kafka.producer.retries=3\n"),
         ("application-dev.properties", "spring.kafka.producer.acks=7\n"),

@@ -195,7 +195,7 @@ fn checking_a_module_does_not_load_other_modules_of_its_compose_file() {
     );
     let compose =
         "services:\n  a: {build: a, environment: [CODEC=7]}\n  b: {build: b, environment: [CODEC=7]}\n";
-    let mut files = vec![("compose.yaml", compose.into())];
+    let mut files = vec![("compose.yaml", compose.into()), ("ackward.toml", "client = '3.9.1'".into())];
     files.extend(["a/Dockerfile", "b/Dockerfile"].map(|name| (name, DOCKERFILE.into())));
     // The variable of a delivery setting would be searched for in every file.
     files.extend(

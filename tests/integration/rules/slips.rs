@@ -96,5 +96,5 @@ fn a_streams_key_without_its_unit_is_misspelt() {
         "streams.properties",
         "application.id=a\ncommit.interval=5000\nbootstrap.servers=k:9092\n",
     )]);
-    assert_eq!(project.run_line("check --format json").findings(), ["misspelt-key:2"]);
+    assert_eq!(project.run_line("check --client 3.9.1 --format json").findings(), ["misspelt-key:2"]);
 }

@@ -43,7 +43,8 @@ fn baselined_findings_are_counted_but_omitted_from_code_scanning() {
 
 #[test]
 fn a_directory_run_hides_infos_unless_requested() {
-    let project = Project::with(&[("producer.properties", "acks=all\ntransaction.timeout.ms=9000\n")]);
+    let project =
+        Project::with(&[("producer.properties", "enable.idempotence=true\ntransaction.timeout.ms=9000\n")]);
     let text = project.run(&[]).out;
     assert!(text.starts_with("No findings") && text.contains("1 info was hidden"), "{text}");
     for argument in ["--show-info", "-v", "producer.properties", "--fail-on=info", "--format=concise"] {

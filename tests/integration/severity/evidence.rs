@@ -224,7 +224,7 @@ fn settings_read_by_the_application_do_not_fail_the_run() {
         ),
         (&[("application.yml", "spring.kafka.client-id: \"a\"#é\nspring.kafka.producer.acks: 2\n")], true),
     ] {
-        let found = findings(files, "");
+        let found = findings(files, "--ignore client-release-unknown");
         assert!(found.iter().all(|finding| !finding.contains("broken-syntax")), "{found:?}");
         assert_eq!(found.iter().any(|finding| !finding.starts_with("info")), fails, "{files:?}: {found:?}");
     }

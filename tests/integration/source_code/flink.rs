@@ -69,7 +69,7 @@ fn the_default_timeout_is_reported_only_for_exactly_once() {
         problems_with_lines(&Project::with(&[("Job.java", &java_job(&sink_builder("")))])),
         [format!("7 {TOO_LONG}")]
     );
-    let at_least_once = Project::with(&[("job.sql", &sink_table(""))]).json("check");
+    let at_least_once = Project::with(&[("job.sql", &sink_table(""))]).json("check --client 3.9.1");
     assert_eq!(at_least_once["findings"], Value::Array(Vec::new()));
 }
 

@@ -583,7 +583,7 @@ fn a_deleted_file_leaves_its_pipeline_and_no_input_is_lost() {
     run_suggested_command(&project, &project.run_line("check").err);
     assert_eq!(project.read("ackward.toml"), super::LEDGER_PIPELINE);
     std::fs::remove_file(project.path().join("producer.properties")).unwrap();
-    project.write("audit-producer.properties", "acks=all");
+    project.write("audit-producer.properties", "enable.idempotence=true");
     run_suggested_command(&project, &project.run_line("check").err);
     assert_eq!(project.read("ackward.toml").replace("# ", ""), super::LEDGER_PIPELINE);
     project.run_line("check").assert_status(0);

@@ -69,8 +69,8 @@ pub(crate) enum PolicyFlag {
     RemovedSetting,
     /// The rule treats a framework's settings like the user's, as with Flink's transactional id and timeout.
     FrameworkDefaults,
-    /// The severity is info if only part of a release range is affected. User-specified ranges are exempt.
-    InfoInRange,
+    /// The rule asks for the client's release. It judges the settings as written, and only those of an observed client.
+    AsksForRelease,
     /// The rule is about text that was not parsed as a setting.
     UnparsedSetting,
     /// The rule reports a misnamed key, which also explains why the intended key is missing.

@@ -16,11 +16,14 @@ use crate::{
     },
     base::{
         text::{format_releases, join_and},
-        version::{Family, VersionSet, release},
+        version::{VersionSet, release},
     },
     kafka::{
         IDEMPOTENCE_CONDITIONS as CONDITIONS, KeyId,
-        key::{ACKS, ENABLE_IDEMPOTENCE, MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION as IN_FLIGHT, RETRIES},
+        key::{
+            ACKS, ENABLE_IDEMPOTENCE, MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION as IN_FLIGHT, RETRIES,
+            TRANSACTIONAL_ID,
+        },
     },
     model::effective::{Era, Reason},
 };
@@ -98,13 +101,47 @@ const fn is_idempotence_conflict(reason: Reason) -> bool {
 /// Reports that 3.0.0 and 3.1.0 fail to enable idempotence by default, unless a setting is known to disable
 /// it anyway.
 pub(super) fn check_default(cx: &ClientContext<'_>) -> Option<ClientProblem> {
-    if CONDITIONS.iter().any(|key| disables_idempotence(*key, cx) == Some(true)) {
+    if is_release_in_doubt(cx) || has_disabling_setting(cx) {
+        return None;
+    }
+    Some(with_help_and_fix(problem_of_default(cx), &[], true, cx))
+}
+
+/// Reports a producer whose default for idempotence comes from a release that it may not use.
+pub(super) fn check_unknown_release(cx: &ClientContext<'_>) -> Option<ClientProblem> {
+    let producer = cx.own.effective;
+    let is_assigned = |key| producer.setting(key).is_some_and(|setting| setting.by.is_some());
+    if !is_release_in_doubt(cx)
+        || cx.own.file.is_scala
+        || producer.refusals.iter().any(|refusal| refusal.certain)
+        || has_disabling_setting(cx)
+        || is_assigned(ENABLE_IDEMPOTENCE)
+        || is_assigned(TRANSACTIONAL_ID)
+    {
         return None;
     }
 
+    let problem = problem_of_default(cx);
+    match producer.guarantees.idempotent {
+        Some(true) => Some(problem),
+        Some(false) if Era::of(producer.version) == Era::DefaultNotApplied => {
+            Some(problem.variant(Variant::Several).arg(Argument::Release, producer.version.to_string()))
+        }
+        _ => None,
+    }
+}
+
+fn is_release_in_doubt(cx: &ClientContext<'_>) -> bool {
+    cx.own.file.releases_in_doubt.contains(cx.own.effective.version)
+}
+
+fn has_disabling_setting(cx: &ClientContext<'_>) -> bool {
+    CONDITIONS.iter().any(|key| disables_idempotence(*key, cx) == Some(true))
+}
+
+fn problem_of_default(cx: &ClientContext<'_>) -> ClientProblem {
     let explicit = [ACKS, IN_FLIGHT, RETRIES].into_iter().filter(|key| is_set(*key, cx));
-    let problem = ClientProblem::new([ENABLE_IDEMPOTENCE].into_iter().chain(explicit));
-    Some(with_help_and_fix(problem, &[], true, cx))
+    ClientProblem::new([ENABLE_IDEMPOTENCE].into_iter().chain(explicit))
 }
 
 /// Reports a producer that retries, but whose settings explicitly opt out of idempotence.
@@ -134,9 +171,7 @@ pub(super) fn check_deliberate_choice(cx: &ClientContext<'_>) -> Option<ClientPr
 /// same on all checked releases, so that a range of releases gets one message and one fix.
 fn problem_for_cause(key: KeyId, cx: &ClientContext<'_>) -> ClientProblem {
     let causes = disabling_keys(key, cx);
-    let checked = cx.own.file.releases.of_family(Family::Java);
-    let with_bug: VersionSet =
-        checked.iter().filter(|release| Era::of(*release) == Era::DefaultNotApplied).collect();
+    let with_bug = Era::DefaultNotApplied.among(cx.own.file.releases);
 
     let mut others: Vec<String> =
         causes.iter().filter(|other| **other != key).map(|other| format_setting(*other, cx)).collect();

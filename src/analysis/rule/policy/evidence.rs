@@ -30,6 +30,7 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
 
     let has_overridable_entry = || {
         !is_about_a_name(input, finding)
+            && !holds_as_written(input, finding)
             && client.is_some_and(|client| {
                 entries(finding, input.document).any(|entry| client.may_override(entry.key))
             })
@@ -39,6 +40,15 @@ pub(super) fn evidence_for(input: &RuleInput<'_>, finding: &Finding) -> Evidence
     inference_for_finding(input, finding)
         .or_else(|| (has_overridable_entry() || relies_on_unset_key()).then_some(Inference::OpenLayer))
         .map_or(EvidenceLevel::Observed, EvidenceLevel::Inferred)
+}
+
+/// Whether a finding judges the settings as written, and only sources outside the repository may override them.
+fn holds_as_written(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    PolicyFlag::AsksForRelease.applies_to(finding)
+        && input
+            .document
+            .client()
+            .is_some_and(|client| client.unread_sources().all(|source| source.is_outside))
 }
 
 /// Whether a finding is about a name that the client never reads. It stays wrong whatever else is set.
@@ -60,7 +70,10 @@ pub(super) fn assumes_overridable_key_is_unset(input: &RuleInput<'_>, finding: &
     let Some(client) = input.document.client() else { return false };
     // A poll interval that is too short for any session is reported without the session's key.
     let needs_no_other_key = finding.rule == rule_id::POLL_INTERVAL_BELOW_SESSION && finding.keys.len() == 1;
-    if needs_no_other_key || PolicyFlag::UnparsedSetting.applies_to(finding) {
+    if needs_no_other_key
+        || PolicyFlag::UnparsedSetting.applies_to(finding)
+        || holds_as_written(input, finding)
+    {
         return false;
     }
     if (client.lacks_application_files || client.assumes_no_other_settings)

@@ -4,11 +4,12 @@ use crate::{
     analysis::finding::{Finding, Outcome},
     analysis::rule::{
         advice::{Advice, Removal},
+        certainty::DEFAULT_IDEMPOTENCE_RULES,
         completeness::unprefixed_key,
         definition::{GuaranteeRef, KeyRef, NativeRule, PolicyFlag, Predicate, rule},
         display::display_key,
     },
-    base::{rule_id, version::Version},
+    base::version::Version,
     input::document::{Document, Entry},
     kafka::{BrokerSetting, Client, KeyId, Value},
 };
@@ -69,7 +70,7 @@ pub(crate) fn keys_assumed_absent<'a>(
         KeyId::named(name).is_none_or(is_read)
     };
     // Streams has two further ways to make its producer idempotent.
-    let is_of_streams = finding.rule == rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED && !finding.inner.is_empty();
+    let is_of_streams = DEFAULT_IDEMPOTENCE_RULES.contains(&finding.rule) && !finding.inner.is_empty();
     let alternatives: &[&str] =
         if is_of_streams { &["processing.guarantee", "producer.enable.idempotence"] } else { &[] };
 

@@ -120,7 +120,6 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (ignored_keys::asks_for_the_default, Action::Info("the client has this value by default")),
     (reasons::logs_in_with_kerberos, Action::Info("a Kerberos login usually comes from a JAAS file")),
     (reasons::schema_registry_url_is_unused, Action::Info("no serializer uses Schema Registry")),
-    (reasons::release_is_part_of_a_range, Action::Info("the release may not be in use")),
 ];
 
 /// The conditions for dropping or downgrading a finding based on its client's metadata, each with its action.
@@ -164,6 +163,7 @@ pub(super) fn apply(collected: Collected, input: &RuleInput<'_>, options: &Optio
         .map(|finding| {
             finalize_finding(corrections.of(&finding), finding, input, None, options, &adjustments)
         })
+        .filter(|violation| !violation.is_needless_question())
         .collect();
     consequences::merge_lost_idempotence(&mut violations, options);
     violations

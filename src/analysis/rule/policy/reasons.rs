@@ -310,19 +310,6 @@ pub(super) fn schema_registry_url_is_unused(input: &RuleInput<'_>, finding: &Fin
         && classes().all(is_plain)
 }
 
-/// Whether the finding's releases were selected only as part of a range, and so may not be in use.
-///
-/// This is false for user-specified ranges, in which every release counts.
-pub(super) fn release_is_part_of_a_range(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    PolicyFlag::InfoInRange.applies_to(finding)
-        && !input.is_release_given
-        && !input
-            .releases
-            .runs()
-            .into_iter()
-            .any(|(first, last)| first == last && finding.clients.contains(first))
-}
-
 /// Whether the conditions of a bean keep the client from being created under its profiles. It then has no row either.
 pub(super) fn client_is_switched_off(input: &RuleInput<'_>, _: &Finding) -> bool {
     input.document.client().is_some_and(|client| client.profiles.is_switched_off)

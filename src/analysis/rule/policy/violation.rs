@@ -68,6 +68,13 @@ impl Violation {
         Self { finding, advice, evidence, client: 0, shortfall: None, lowered: None, corrections: Vec::new() }
     }
 
+    /// Whether this asks for a release although the client is in doubt too, so that an answer would settle nothing.
+    pub(crate) fn is_needless_question(&self) -> bool {
+        let is_lowered_to_info = self.lowered.is_some() && self.finding.severity == Severity::Info;
+        PolicyFlag::AsksForRelease.applies_to(&self.finding)
+            && (self.evidence != EvidenceLevel::Observed || is_lowered_to_info)
+    }
+
     /// Adds a clause to the help.
     pub(crate) fn advise(&mut self, clause: Clause) {
         self.advice.add(clause, &mut self.finding);

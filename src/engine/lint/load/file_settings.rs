@@ -5,11 +5,13 @@ use std::sync::Arc;
 use super::streams_module::may_configure_streams;
 use crate::{
     engine::lint::{
-        Error, Notices, ReleaseOrigin,
-        request::{applied::FileSettings, files::Input, logs, lookup::Lookup},
+        Error, Notices,
+        request::{applied::FileSettings, files::Input, logs, lookup::Lookup, release_clues::ReleaseClues},
     },
     input::{
-        assembly::Files, client::DeclaredClient, document::Document,
+        assembly::Files,
+        client::DeclaredClient,
+        document::{ClientKind, Document},
         flink::connector::runs_on_connector_of_cluster,
     },
     kafka::Role,
@@ -47,20 +49,36 @@ impl ParsedFile<'_> {
             // The pipeline only selects some of the clients that the framework creates.
             Arc::make_mut(&mut applied).remove_role();
         }
-        if runs_outside_application(document, classification) || runs_on_connector_of_cluster(document, files)
-        {
-            applied = lookup.without_application_release(input, applied);
-        }
-        applied.assume_implied_release(document);
-        lookup.assume_release_of_modules(document, &mut applied);
-        if logs::has_started_client(document) {
-            // The release that a client logged is a fact, so it overrides `--client` and the project.
-            Arc::make_mut(&mut applied).client_from = ReleaseOrigin::File;
+        let clues = self.release_clues(files);
+        if clues != ReleaseClues::default() {
+            let path = input.path(&lookup.here);
+            let file = applied.built_file(&path);
+            let release =
+                lookup.decide_release(&applied.settings, &applied.project, file, &clues, notices)?;
+            Arc::make_mut(&mut applied).set_release(release);
         }
         if classification.kind.is_client() && may_configure_streams(document, files) {
             Arc::make_mut(&mut applied).selection.build.uses_streams = true;
         }
         Ok(applied)
+    }
+
+    fn release_clues(&self, files: &Files) -> ReleaseClues {
+        let Self { document, classification, .. } = *self;
+        let parts = document.parts();
+        let undeclared = parts
+            .iter()
+            .filter(|part| part.release().is_none() && part.client_kind() != Some(ClientKind::Broker));
+        let modules = undeclared.map(|part| part.client()?.deployed_module.clone());
+
+        ReleaseClues {
+            runs_outside_application: runs_outside_application(document, classification)
+                || runs_on_connector_of_cluster(document, files),
+            has_only_brokers: classification.kind.role() == Some(Role::Broker),
+            implied: parts.iter().filter_map(|part| part.client()?.implied_release).max(),
+            deployed_modules: modules.collect::<Option<_>>().unwrap_or_default(),
+            is_logged: logs::has_started_client(document),
+        }
     }
 }
 
@@ -82,7 +100,7 @@ fn settings_of_declared_clients(
 }
 
 /// Whether a file configures only Connect workers, connectors or containerised brokers.
-pub(super) fn runs_outside_application(document: &Document, classification: &Classification) -> bool {
+fn runs_outside_application(document: &Document, classification: &Classification) -> bool {
     classification.is_checked()
         && classification.roles().iter().all(|role| match role {
             Role::Connector | Role::ConnectWorker => true,

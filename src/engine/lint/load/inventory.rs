@@ -13,7 +13,7 @@ use super::{
     coverage,
     declared::assemble_declared,
     families,
-    file_settings::{ParsedFile, runs_outside_application},
+    file_settings::ParsedFile,
     links,
     loaded::{ClientId, Interest, LoadedFile},
     overrides::find_named_overrides,
@@ -23,7 +23,6 @@ use super::{
 use crate::engine::lint::request::rendering::{inputs, renders::Renders};
 use crate::{
     base::source::Source,
-    base::version::Family,
     engine::lint::{
         Error, Notices, parallel,
         request::{
@@ -35,7 +34,7 @@ use crate::{
         },
     },
     input::assembly::{AssembledFile, Files},
-    input::document::{ClientKind, Document, SourceMap, Syntax, unparsed_document},
+    input::document::{Document, SourceMap, Syntax, unparsed_document},
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
@@ -158,7 +157,6 @@ impl Inventory {
         add_contributors(&mut assemblies, &partners, &inventory.cache);
         let pending = inventory.pending_inputs(opened, assemblies.by_file, request);
         let searched = inventory.parse_and_add(pending, request, notices)?;
-        inventory.warn_if_builds_differ(request, notices);
 
         // This adds and drops files, so it must precede the steps that store their indices.
         inventory.account_for_evidence(searched, &elsewhere, request, notices)?;
@@ -253,15 +251,6 @@ impl Inventory {
             self.add(parsed, request, notices)?;
         }
         Ok(searched)
-    }
-
-    /// Warns where the release in `ackward.toml` contradicts the build files.
-    fn warn_if_builds_differ(&self, request: &FileRequest, notices: &mut dyn Notices) {
-        let mut built: Vec<&LoadedFile> = self.files.iter().filter(|file| uses_build_release(file)).collect();
-        built.dedup_by_key(|file| (file.directory(), &file.task.applied.client_because));
-        for LoadedFile { task, .. } in built {
-            request.lookup.warn_if_build_differs(&task.input, &task.applied, notices);
-        }
     }
 
     /// Adds a gap for the evidence that no client accounts for. The `searched` files are kept only if they get one, or
@@ -636,19 +625,6 @@ fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &File
 /// typed it.
 fn cache_path(input: &Input, working_dir: &Path) -> PathBuf {
     if input.named { absolute_path(input, working_dir) } else { input.path(working_dir) }
-}
-
-/// Whether a file has a client that uses the kafka-clients release of the enclosing build.
-fn uses_build_release(file: &LoadedFile) -> bool {
-    let inherits_release = |part: &Document| {
-        part.family() == Family::Java
-            && part.client_kind() != Some(ClientKind::Broker)
-            && part.release().is_none()
-    };
-    file.is_checked()
-        && file.standalone_role() != Some(Role::Broker)
-        && !runs_outside_application(&file.document, &file.classification)
-        && file.parts().iter().any(inherits_release)
 }
 
 pub(crate) fn file_cache(request: &FileRequest) -> Files {

@@ -99,21 +99,20 @@ fn worker_release(worker: ClientId, files: &[LoadedFile]) -> ReleaseSelection {
     }
 }
 
-/// Sets the releases of a file's connectors, unless the user has chosen one.
+/// Gives a file's connectors the releases of their workers, unless the user has chosen exact ones.
 fn inherit_releases(file: &mut LoadedFile, releases: &HashMap<usize, ReleaseSelection>) {
-    if file.task.applied.client_from == ReleaseOrigin::Settings {
+    let applied = &file.task.applied;
+    if applied.certainty.is_exact {
         return;
     }
 
     // If every client of the file has a worker, the file as a whole takes the release of the first.
     if releases.len() == file.parts().len()
-        && let Some(ReleaseSelection { clients, because, from }) = releases.get(&0)
+        && let Some(worker) = releases.get(&0)
     {
-        let clients = *clients;
-        let client_because = Arc::clone(because);
-        let client_from = *from;
-        let applied =
-            FileSettings { clients, client_because, client_from, ..FileSettings::clone(&file.task.applied) };
+        let ReleaseSelection { clients, because: client_because, from: client_from } =
+            applied.with_inherited(worker);
+        let applied = FileSettings { clients, client_because, client_from, ..FileSettings::clone(applied) };
         file.task = Arc::new(Task { input: file.task.input.clone(), applied: Arc::new(applied) });
     }
 

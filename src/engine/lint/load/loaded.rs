@@ -2,7 +2,7 @@
 
 use std::{
     collections::HashMap,
-    path::{Path, PathBuf},
+    path::PathBuf,
     sync::{Arc, OnceLock},
 };
 
@@ -159,12 +159,6 @@ impl LoadedFile {
         let classification = self.classification.parts.get(part).unwrap_or(&self.classification);
         let role = classification.kind.role()?;
         (has_plain_files(&self.parts()[part]) && self.is_checked()).then_some(role)
-    }
-
-    /// Returns the directory part of the display path.
-    pub(crate) fn directory(&self) -> &Path {
-        let name = self.name();
-        Path::new(name.rfind('/').map_or("", |end| &name[..=end]))
     }
 }
 

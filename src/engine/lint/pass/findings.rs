@@ -147,13 +147,14 @@ fn correct_by_surroundings<'a>(
         project_text::stands_despite_lookups(violation, file, file.part(*client), cache)
     });
 
-    for ClientViolation { violation, client, .. } in violations {
+    for ClientViolation { violation, client, .. } in &mut *violations {
         let part = file.part(*client);
         downgrade_if_protocol_is_deployed(violation, part, inventory, in_containers);
         downgrade_if_production_sets_key(violation, part, &inventory.files);
         project_text::downgrade_if_login_is_supplied(violation, file, cache);
         assumptions.downgrade_if_handled_in_code(violation);
     }
+    violations.retain(|found| !found.violation.is_needless_question());
 }
 
 /// Runs the rules that compare the clients of a group.

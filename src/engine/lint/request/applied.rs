@@ -3,12 +3,11 @@
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use super::patches::Patches;
-#[cfg(feature = "system")]
 use super::release_spec::ReleaseSpec;
 use crate::{
-    analysis::finding::Severity,
+    analysis::{finding::Severity, rule::ReleaseCertainty},
     base::text::and_more,
-    base::version::{Family, Version, VersionSet},
+    base::version::{Family, VersionSet},
     input::client::{ClientLibrary, LayeredClient, ReleaseSource},
     input::document::{ClientKind, Document},
     kafka::Role,
@@ -30,6 +29,7 @@ pub struct FileSettings {
     pub client_because: Arc<str>,
     /// The source of the release selection.
     pub client_from: ReleaseOrigin,
+    pub(crate) certainty: ReleaseCertainty,
     /// The explicitly configured role of the file, and where it was set.
     pub role: Option<(Role, String)>,
     /// Whether the file is its client's complete configuration.
@@ -42,6 +42,17 @@ pub struct FileSettings {
     pub settings: Settings,
     /// The project that contains the file.
     pub project: Arc<Project>,
+}
+
+/// The releases for the clients of a file. Those of a client that declares its own follow from `certainty`.
+pub(crate) struct DecidedRelease {
+    pub(crate) spec: ReleaseSpec,
+    pub(crate) from: ReleaseOrigin,
+    pub(crate) certainty: ReleaseCertainty,
+    /// Whether the build or the settings name a newer release than the rules know.
+    pub(crate) is_newer: bool,
+    /// Whether the release is assumed because a build file cannot be parsed.
+    pub(crate) is_build_invalid: bool,
 }
 
 /// The releases that a file is checked against, and how they were chosen.
@@ -129,14 +140,26 @@ impl FileSettings {
         }
     }
 
-    /// Returns the releases for a document's clients. Releases declared in the document are used unless the
-    /// settings override them.
+    /// Returns the releases for a document's clients. Releases declared in the document count unless a flag, an
+    /// override or a pipeline chose others.
     #[must_use]
     pub fn releases_for(&self, document: &Document) -> ReleaseSelection {
         let has_java = document.parts().iter().any(|part| part.family() == Family::Java);
         let others = document.non_java_clients().filter_map(ReleaseSelection::for_non_java_client);
         let selections = has_java.then(|| self.java_releases_in(document)).into_iter().chain(others);
         selections.reduce(|union, next| union.union(&next)).unwrap_or_else(|| self.java_releases_in(document))
+    }
+
+    /// Returns the releases of a file whose clients run in `host`, as connectors do in a worker.
+    pub(crate) fn with_inherited(&self, host: &ReleaseSelection) -> ReleaseSelection {
+        let own = self.default_releases();
+        if self.certainty.named.is_empty() {
+            host.clone()
+        } else if host.from == ReleaseOrigin::File && !host.clients.difference(own.clients).is_empty() {
+            ReleaseSelection { from: ReleaseOrigin::Settings, ..own.union(host) }
+        } else {
+            own
+        }
     }
 
     /// Returns the role that a pipeline gives the file.
@@ -155,19 +178,14 @@ impl FileSettings {
         self.settings.role = Settings::default().role;
     }
 
-    /// Uses the release that a document's class names imply, such as that of Flink's connector class. This applies
-    /// only if the newest release was assumed.
-    pub(crate) fn assume_implied_release(self: &mut Arc<Self>, document: &Document) {
-        let implied = document.parts().iter().filter_map(|part| part.client()?.implied_release);
-        if matches!(self.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
-            && self.clients.contains(Version::NEWEST)
-            && let Some(release) = implied.max()
-        {
-            let settings = Arc::make_mut(self);
-            settings.clients = VersionSet::one(release);
-            settings.client_from = ReleaseOrigin::Unclear;
-            settings.client_because = "a guess from the name of Flink's connector class".into();
-        }
+    pub(crate) fn set_release(&mut self, release: DecidedRelease) {
+        self.clients = release.spec.set;
+        self.partial = release.spec.partial;
+        self.client_because = release.spec.because.into();
+        self.client_from = release.from;
+        self.certainty = release.certainty;
+        self.selection.build.is_release_newer = release.is_newer;
+        self.selection.build.is_invalid = release.is_build_invalid;
     }
 
     /// Whether the release of this part of a file is a guess. Always false for a broker, which has no client
@@ -233,39 +251,46 @@ impl FileSettings {
 
     fn java_releases_in(&self, document: &Document) -> ReleaseSelection {
         let fallback = self.default_releases();
-        if matches!(self.client_from, ReleaseOrigin::Settings | ReleaseOrigin::TooOld) {
+        if self.certainty.is_exact || self.client_from == ReleaseOrigin::TooOld {
             return fallback;
         }
 
-        let clients =
-            document.parts_or_self().iter().filter(|part| part.client_kind() != Some(ClientKind::Broker));
-        let mut declared = VersionSet::NONE;
+        let named = self.certainty.named;
+        let mut clients = VersionSet::NONE;
         let mut because = BTreeSet::new();
         let mut uses_fallback = false;
-        for client in clients {
-            if let Some(release) = client.release() {
-                declared = declared.union(release.releases);
-                because.insert(release.because.as_str());
-            } else {
-                uses_fallback = true;
+        for part in document.parts_or_self() {
+            if part.client_kind() == Some(ClientKind::Broker) {
+                continue;
+            }
+            let releases = self.certainty.releases_of(part, self.clients);
+            match part.release() {
+                None => uses_fallback = true,
+                Some(_) if !named.is_empty() && (part.family() != Family::Java || releases == named) => {
+                    clients = clients.union(named);
+                }
+                Some(declared) => {
+                    clients = clients.union(releases);
+                    because.insert(declared.because.as_str());
+                }
             }
         }
-        if because.is_empty() {
+        if clients.is_empty() || (because.is_empty() && (uses_fallback || clients == fallback.clients)) {
             return fallback;
         }
 
         let others = and_more(because.len().saturating_sub(MAX_CITED_DECLARATIONS));
         let lines: Vec<&str> = because.into_iter().take(MAX_CITED_DECLARATIONS).collect();
-        let because = format!("{}{others}", lines.join(", "));
+        let mut reasons: Vec<String> =
+            (!lines.is_empty()).then(|| lines.join(", ") + &others).into_iter().collect();
         if uses_fallback {
-            let because = format!("{because}; for the rest {}", fallback.because).into();
-            return ReleaseSelection {
-                clients: declared.union(fallback.clients),
-                because,
-                from: ReleaseOrigin::File,
-            };
+            clients = clients.union(fallback.clients);
+            reasons.push(format!("for the rest {}", fallback.because));
+        } else if !named.is_empty() {
+            reasons.insert(0, self.settings.client.by.to_string());
         }
-        ReleaseSelection { clients: declared, because: because.into(), from: ReleaseOrigin::File }
+        let from = if named.is_empty() { ReleaseOrigin::File } else { ReleaseOrigin::Settings };
+        ReleaseSelection { clients, because: reasons.join("; ").into(), from }
     }
 }
 

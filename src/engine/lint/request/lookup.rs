@@ -12,27 +12,26 @@ use super::{
     applied::{FileSettings, ReleaseOrigin},
     deciding_files::DecidingFiles,
     files::Input,
-    release_spec::ReleaseSpec,
+    release_clues::ReleaseClues,
     scope::Overrides,
 };
 use crate::{
-    analysis::rows::Requirement,
+    analysis::{rows::Requirement, rule::ReleaseCertainty},
     base::source::{Source, escaped, normalize_path},
     base::spelling,
-    base::version::Family,
+    base::version::VersionSet,
     base::vfs::{Disk, FileSystem, Memory},
     engine::lint::{Error, Notices, notices::Detail},
     input::assembly::{EditorTexts, Files},
-    input::document::Document,
     input::layout::SourceSet,
     kafka::Role,
-    workspace::build_files::{DeclaredRelease, Detected, Detector},
-    workspace::project::{self, Project, Projects, Selection, SettingSource, Sourced},
+    workspace::build_files::{DeclaredRelease, Detector},
+    workspace::project::{Project, Projects, Selection, SettingSource, Settings},
 };
 
 /// Resolves the ackward settings for each file.
 ///
-/// Flags take precedence over `ackward.toml`, and build files supply the release if neither sets one. Clones
+/// Flags take precedence over `ackward.toml`. Clones
 /// share their caches and the record of emitted notices, so each notice appears only once.
 #[derive(Clone, Debug)]
 pub struct Lookup {
@@ -174,16 +173,16 @@ impl Lookup {
         self.current.is_some()
     }
 
-    /// Returns the release that the current revision names, if this one only guesses it from the same dependencies.
-    fn release_named_later(&self, files: &DecidingFiles<'_>) -> Option<Sourced<String>> {
+    /// Returns the current settings if they name a release that this revision only guesses from the same dependencies.
+    fn release_named_later(&self, files: &DecidingFiles<'_>) -> Option<Settings> {
         let current = self.current.as_ref()?;
         let is_guessed = |lookup: &Self| {
             let Ok(project) = lookup.projects.of(files.in_module) else { return false };
-            let build = lookup.detect_build(&self.here.join(files.in_module), &project);
+            let build = lookup.own_build(files.in_module, &project);
             build.is_none_or(|build| matches!(build.says, DeclaredRelease::Unclear))
         };
-        let named = files.settings(&current.projects).ok()?.client;
-        (named.value.trim() != "auto" && is_guessed(self) && is_guessed(current)).then_some(named)
+        let named = files.settings(&current.projects).ok()?;
+        (named.client.value.trim() != "auto" && is_guessed(self) && is_guessed(current)).then_some(named)
     }
 
     /// Returns a copy for loading single clients again, which renders nothing and keeps its notices to itself.
@@ -314,12 +313,13 @@ impl Lookup {
         if settings.client.value.trim() == "auto"
             && let Some(named) = self.release_named_later(files)
         {
-            settings.client = named;
+            settings.client = named.client;
+            settings.is_client_exact = named.is_client_exact;
         }
         let settings = self.overrides.apply_to(settings);
 
-        let (clients, client_from) =
-            self.resolve_releases(&settings.client, &project, files.in_module, notices)?;
+        let release =
+            self.decide_release(&settings, &project, files.in_module, &ReleaseClues::default(), notices)?;
         let role = settings.role.value.map(|role| {
             let because = match &settings.role.by {
                 SettingSource::Flag(flag) => format!("{flag} {role}"),
@@ -331,179 +331,22 @@ impl Lookup {
         let mut selection = Selection::of(&settings);
         selection.build.is_run_by_test_task =
             self.is_run_by_test_task(&normalize_path(self.here.join(files.last)));
-        if client_from == ReleaseOrigin::Settings {
-            selection.build.is_release_newer =
-                ReleaseSpec::is_newer_than_tables(&settings.client.value, Family::Java);
-        } else if client_from == ReleaseOrigin::Unclear
-            && let Some(build) = self.detect_build(&self.here.join(files.in_module), &project)
-        {
-            selection.build.is_release_newer = build.is_newer_than_tables();
-            selection.build.is_invalid = build.evidence.iter().any(|evidence| evidence.is_invalid);
-        }
 
-        Ok(FileSettings {
-            clients: clients.set,
-            partial: clients.partial,
-            client_because: clients.because.into(),
-            client_from,
+        let mut applied = FileSettings {
+            clients: VersionSet::NONE,
+            partial: Vec::new(),
+            client_because: Arc::default(),
+            client_from: ReleaseOrigin::Nobody,
+            certainty: ReleaseCertainty::default(),
             role,
             complete: settings.complete.value,
             fail_on: settings.fail_on.value.min_severity(),
             selection,
             settings,
             project,
-        })
-    }
-
-    pub(crate) fn resolve_releases(
-        &self,
-        spec: &Sourced<String>,
-        project: &Project,
-        path: &Path,
-        notices: &mut dyn Notices,
-    ) -> Result<(ReleaseSpec, ReleaseOrigin), Error> {
-        if spec.value.trim() != "auto" {
-            let clients = ReleaseSpec::parse(&spec.value).map_err(|error| match &spec.by {
-                SettingSource::Line(path, line) => {
-                    project::ProjectError { place: format!("{path}:{line}"), message: error.to_string() }
-                        .into()
-                }
-                _ => error,
-            })?;
-
-            let is_known = ReleaseSpec::expect_known(&spec.value).is_ok();
-            for note in &clients.notes {
-                self.notify_once(note, |note| {
-                    if is_known { notices.note(note) } else { notices.closing_note(note) }
-                });
-            }
-
-            let because = match &spec.by {
-                SettingSource::Flag(flag) => format!("{flag} {}", spec.value.trim()),
-                by => by.to_string(),
-            };
-            let because = if is_known { because } else { format!("{because}: {}", clients.notes.join("; ")) };
-            let set = clients.set.of_family(Family::Java);
-            if !set.is_empty() {
-                return Ok((ReleaseSpec { set, because, ..clients }, ReleaseOrigin::Settings));
-            }
-        }
-
-        // The settings name no release of the Java client, so the build files decide.
-        let detected = if self.isolated { None } else { self.detect_build(&self.here.join(path), project) };
-        if let Some(detected) = detected {
-            let from = match detected.says {
-                DeclaredRelease::Releases(_) => ReleaseOrigin::BuildFiles,
-                DeclaredRelease::TooOld => ReleaseOrigin::TooOld,
-                DeclaredRelease::Unclear => ReleaseOrigin::Unclear,
-            };
-            let lines = detected.format_evidence(&*self.file_system, &self.here);
-            return Ok((ReleaseSpec::from_evidence(&detected, lines), from));
-        }
-        Ok((ReleaseSpec::newest_known(), ReleaseOrigin::Nobody))
-    }
-
-    /// Discards a release detected in Maven or Gradle files, for a file of Connect workers or connectors.
-    /// These run outside the built application, so only a Dockerfile counts.
-    pub(crate) fn without_application_release(
-        &self,
-        input: &Input,
-        applied: Arc<FileSettings>,
-    ) -> Arc<FileSettings> {
-        if matches!(
-            applied.client_from,
-            ReleaseOrigin::Settings | ReleaseOrigin::File | ReleaseOrigin::Nobody
-        ) {
-            return applied;
-        }
-        let detected = self.detect_build(&input.path(&self.here), &applied.project);
-        if detected.is_some_and(|detected| detected.is_from_image()) {
-            return applied;
-        }
-
-        let ReleaseSpec { set: clients, because, partial, .. } = ReleaseSpec::newest_known();
-        let client_because = because.into();
-        let client_from = ReleaseOrigin::Nobody;
-        Arc::new(FileSettings {
-            clients,
-            partial,
-            client_because,
-            client_from,
-            ..FileSettings::clone(&applied)
-        })
-    }
-
-    /// Gives a manifest the oldest release that is guessed for the modules that it deploys. Otherwise a container
-    /// could be checked with newer defaults than its code has.
-    ///
-    /// Does nothing if the guess would also apply to a client that does not belong to such a module.
-    pub(crate) fn assume_release_of_modules(&self, manifest: &Document, applied: &mut Arc<FileSettings>) {
-        let parts = manifest.parts();
-        if parts.iter().filter_map(Document::client).all(|client| client.deployed_module.is_none()) {
-            return;
-        }
-
-        let guesses = parts.iter().filter(|part| applied.is_release_guessed(part)).map(|part| {
-            let module = part.client()?.deployed_module.as_ref()?;
-            let detected = self.detect_build(&module.join("src"), &applied.project)?;
-            if self.isolated {
-                return None;
-            }
-            let lines = detected.format_evidence(&*self.file_system, &self.here);
-            Some(ReleaseSpec::from_evidence(&detected, lines))
-        });
-        let guesses = guesses.collect::<Option<Vec<_>>>().unwrap_or_default();
-
-        let older = guesses
-            .into_iter()
-            .filter(|guess| !guess.set.is_empty() && guess.set.newest() < applied.clients.newest());
-        if let Some(oldest) = older.min_by_key(|guess| guess.set.newest())
-            && matches!(applied.client_from, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear)
-        {
-            let settings = Arc::make_mut(applied);
-            settings.clients = oldest.set;
-            settings.client_from = ReleaseOrigin::Unclear;
-            settings.client_because = oldest.because.into();
-        }
-    }
-
-    /// Warns if the Java client release in `ackward.toml` contradicts the build files. Checking the wrong
-    /// release's defaults could report a guarantee that the client lacks.
-    pub(crate) fn warn_if_build_differs(
-        &self,
-        input: &Input,
-        applied: &FileSettings,
-        notices: &mut dyn Notices,
-    ) {
-        let (SettingSource::Line(..), ReleaseOrigin::Settings) =
-            (&applied.settings.client.by, applied.client_from)
-        else {
-            return;
         };
-        if self.isolated || !applied.partial.is_empty() {
-            return;
-        }
-
-        let path = input.path(&self.here);
-        let Some(detected) = self.detect_build(applied.built_file(&path), &applied.project) else { return };
-        let built =
-            ReleaseSpec::from_evidence(&detected, detected.format_evidence(&*self.file_system, &self.here));
-        if !built.assumed && !built.set.overlaps(applied.clients) {
-            let text = format!(
-                "{} sets the client to {}, but a build uses {} ({}); remove `client` to use each build's release",
-                applied.client_because,
-                applied.clients.format_with_library(),
-                built.set.format_with_library(),
-                built.because
-            );
-            self.notify_once(&text, |text| notices.warning(text));
-        }
-    }
-
-    /// Detects the client release from the build files that enclose `file`.
-    fn detect_build(&self, file: &Path, project: &Project) -> Option<Arc<Detected>> {
-        let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
-        detector.detect(&normalize_path(file.parent().unwrap_or(&self.here)), &project.top)
+        applied.set_release(release);
+        Ok(applied)
     }
 
     pub(crate) fn notify_once(&self, text: &str, emit: impl FnOnce(&str)) {

@@ -14,6 +14,8 @@ mod non_java_releases;
 pub(super) mod patches;
 pub(super) mod pipelines;
 mod project_info;
+mod release;
+pub(super) mod release_clues;
 pub(super) mod release_spec;
 pub(super) mod rendering;
 pub(super) mod scope;

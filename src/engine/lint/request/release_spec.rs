@@ -7,6 +7,7 @@ use crate::{
     base::version::{Family, Version, VersionSet},
     engine::lint::Error,
     kafka::apache_release_for_platform,
+    model::effective::Era,
     workspace::build_files::{DeclaredRelease, Detected, vendor_release},
 };
 
@@ -83,10 +84,10 @@ impl ReleaseSpec {
 
     pub(super) fn from_evidence(detected: &Detected, lines: String) -> Self {
         if let Some(guess) = detected.guessed_release() {
-            return Self {
-                assumed: true,
-                ..Self::of(VersionSet::one(guess), format!("a guess from {lines}"))
-            };
+            // A newer guess must not hide a release on which the default for idempotence has no effect.
+            let set =
+                VersionSet::one(guess).union(Era::DefaultNotApplied.among(detected.possible_releases()));
+            return Self { assumed: true, ..Self::of(set, format!("a guess from {lines}")) };
         }
         if let Some(bound) = detected.upper_bound() {
             let because = format!("the newest release that the build can use: {lines}");

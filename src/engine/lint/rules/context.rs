@@ -1,12 +1,13 @@
 //! The context shared by a run, and the checks that need only one file.
 
-use std::path::PathBuf;
+use std::{path::PathBuf, sync::Arc};
 
 use super::guessed_release;
 use crate::{
     analysis::finding::{FileId, Finding, Related},
     analysis::rule::{
-        BrokerFacts, CheckTarget, ClientPart, File, Options, Violation, check_each_client, deduplicate,
+        BrokerFacts, CheckTarget, ClientPart, File, Options, ReleaseCertainty, Violation, check_each_client,
+        deduplicate,
     },
     analysis::suppress::{self, Suppressed},
     base::version::VersionSet,
@@ -15,8 +16,8 @@ use crate::{
         Error, ReleaseOrigin,
         load::reading::Reading,
         request::{
-            brokers::Brokers, files::Input, lookup::Lookup, patches::PatchDifference, pipelines::Pipelines,
-            task::Task,
+            applied::FileSettings, brokers::Brokers, files::Input, lookup::Lookup, patches::PatchDifference,
+            pipelines::Pipelines, task::Task,
         },
     },
     input::document::Document,
@@ -93,7 +94,7 @@ impl Context {
             facts: facts.cloned().unwrap_or_default(),
             rules: task.applied.selection.rules,
             insisted: task.applied.selection.rules_with_severity_override(),
-            as_named: task.applied.client_from != ReleaseOrigin::Settings,
+            certainty: task.applied.certainty,
             ..Options::default()
         }
     }
@@ -129,6 +130,11 @@ impl Context {
         file: &File<'_>,
         releases: VersionSet,
     ) -> ClientFindings {
+        // A comparison is about the releases that it was given, so none of them is in doubt.
+        let mut applied = FileSettings::clone(&task.applied);
+        applied.certainty = ReleaseCertainty { is_exact: true, ..ReleaseCertainty::default() };
+        let task = &Task { input: task.input.clone(), applied: Arc::new(applied) };
+
         let mut by_part = vec![Vec::new(); file.document.parts().len().max(1)];
         for violation in self.violations(task, file, releases) {
             let client = violation.client;

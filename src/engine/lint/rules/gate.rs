@@ -344,6 +344,7 @@ fn list_parts(
             let applied = &file.task.applied;
             let part = &file.parts()[client.part];
             client.is_release_assumed = applied.is_release_guessed(part);
+            client.is_release_in_doubt = applied.certainty.in_doubt_for(part).overlaps(client.releases);
             client.is_release_newer = applied.is_release_newer(part);
             client.project_facts.is_complete = applied.complete && part.client().is_some();
             // Without this rule, saved windows are not looked up.

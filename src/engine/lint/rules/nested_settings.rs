@@ -17,6 +17,7 @@ use crate::{
         request::{
             applied::{FileSettings, ReleaseOrigin},
             lookup::Lookup,
+            release_clues::ReleaseClues,
             release_spec::ReleaseSpec,
         },
     },
@@ -24,7 +25,7 @@ use crate::{
     model::classify::{classify, classify_as},
     workspace::{
         build_files::bindings::release_of,
-        project::{Project, SettingSource},
+        project::{Project, SettingSource, Settings},
     },
 };
 
@@ -71,11 +72,17 @@ pub(super) fn overruled_releases(
         Some(outer.settings(path).client).filter(|spec| spec.value != applied.settings.client.value)?;
 
     let built = if part.family() == Family::Java {
-        let auto = spec.clone().map(|_| "auto".to_owned());
-        let (detected, client_from) =
-            lookup.resolve_releases(&auto, outer, applied.built_file(path), &mut NoNotices).ok()?;
-        let selection = FileSettings { clients: detected.set, client_from, ..FileSettings::clone(applied) }
-            .releases_for(part);
+        let clues = ReleaseClues::default();
+        let of_build = lookup.decide_release(
+            &Settings::default(),
+            outer,
+            applied.built_file(path),
+            &clues,
+            &mut NoNotices,
+        );
+        let mut without_client = FileSettings::clone(applied);
+        without_client.set_release(of_build.ok()?);
+        let selection = without_client.releases_for(part);
         match selection.from {
             ReleaseOrigin::Nobody | ReleaseOrigin::Unclear => None,
             ReleaseOrigin::TooOld => Some(VersionSet::ALL),

@@ -20,7 +20,7 @@ fn the_advice_of_every_rule_example_names_its_steps() {
     let trials_of_rule = |rule: &Rule| -> Vec<Trial> {
         Example::all_bad(&read_rule_file(rule)).filter_map(|example| follow(rule, &example)).collect()
     };
-    let rules = sampled_rules(29, &["group-id-empty", "application-id-no-topic-name"]);
+    let rules = sampled_rules(29, &["group-id-empty", "inline-comment", "application-id-no-topic-name"]);
     let trials: Vec<Trial> = rules.into_par_iter().flat_map_iter(trials_of_rule).collect();
 
     assert_law(&trials, &[Effect::AutoCommitOff, Effect::NewGroup, Effect::NewApplicationId]);
