@@ -210,6 +210,11 @@ impl Report {
         self.evidence_and_scope(finding).iter().flat_map(|(_, reach)| reach.declared()).collect()
     }
 
+    /// Returns the number of clients that have a finding. The environments of one client do not count.
+    pub(crate) fn count_clients(&self, finding: &Finding) -> usize {
+        self.finding_scope(finding).count()
+    }
+
     pub(super) fn finding_scope(&self, finding: &Finding) -> AffectedClients {
         self.evidence_and_scope(finding).map(|(_, reach)| reach.clone()).unwrap_or_default()
     }

@@ -131,6 +131,11 @@ impl AffectedClients {
         self
     }
 
+    pub(super) fn count(&self) -> usize {
+        let declared: BTreeSet<_> = self.declared.iter().map(DeclaredInstance::client).collect();
+        declared.len().max(self.functions.len()).max(self.clients.len()).max(1)
+    }
+
     pub(super) fn environments(&self) -> Vec<String> {
         self.environments.iter().cloned().collect()
     }

@@ -135,6 +135,7 @@ impl Check {
         emit_release_notes(&pass, &request.lookup.gate, notices);
 
         let Pass { mut run, clients, .. } = pass;
+        super::pass::other_builds::mention_other_builds(&mut run, &request.lookup);
         if !self.mending.writes() {
             run.piped = None;
         }

@@ -42,6 +42,11 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
         findings[mistake.indices[0]] = Some(mistake.to_finding(report));
     }
 
+    Some(copy_with(report, findings.into_iter().flatten().collect()))
+}
+
+/// Returns a copy of the report that has other findings.
+pub(super) fn copy_with(report: &Report, findings: Vec<Finding>) -> Report {
     let copy = |file: &ReportedFile| ReportedFile {
         document: Arc::clone(&file.document),
         roles: file.roles.clone(),
@@ -52,14 +57,14 @@ pub(super) fn merge_mistakes(report: &Report) -> Option<Report> {
 
     let mut merged = Report {
         files: report.files.iter().map(copy).collect(),
-        findings: findings.into_iter().flatten().collect(),
+        findings,
         suppressed: report.suppressed.clone(),
         not_checked: report.not_checked.clone(),
         here: report.here.clone(),
         links: report.links.clone(),
     };
     merged.sort();
-    Some(merged)
+    merged
 }
 
 /// Counts findings as they would be shown, with one for each mistake.

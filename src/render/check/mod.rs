@@ -28,6 +28,7 @@ mod summary;
 #[cfg(test)]
 mod tests;
 mod text;
+mod unknown_release;
 #[cfg(feature = "system")]
 pub(crate) mod verdict;
 
@@ -102,7 +103,16 @@ impl Format {
 
     /// Returns the report with one finding for each mistake, if this format is for people and any are merged.
     pub(crate) fn merged(self, report: &Report) -> Option<Report> {
-        if self.is_for_people() { merge::merge_mistakes(report) } else { None }
+        let merged = if self.is_for_people() { merge::merge_mistakes(report) } else { None };
+        if !matches!(self, Self::Text | Self::Markdown)
+            || !unknown_release::is_repeated(merged.as_ref().unwrap_or(report))
+        {
+            return merged;
+        }
+
+        let mut merged = merged.unwrap_or_else(|| merge::copy_with(report, report.findings.clone()));
+        unknown_release::show_once(&mut merged);
+        Some(merged)
     }
 
     /// Writes the report's findings in this format.

@@ -7,6 +7,7 @@ use super::{
     exceptions::count_suppressed,
     readers_at_risk::RiskStatement,
     summary::{count_existing, format_counts, release_clause, summarize_gaps},
+    unknown_release::is_question,
 };
 use crate::{
     analysis::{
@@ -234,7 +235,8 @@ impl RunVerdict<'_> {
             .unwrap_or_default();
         // Naming the release does not help if it is newer than all known ones.
         let is_newer = !rows.is_empty() && rows.iter().all(|client| client.is_release_newer);
-        if is_newer || self.release_problem.is_some_and(|problem| problem.names_flag) {
+        let is_asked = self.displayed.iter().any(|finding| is_question(finding));
+        if is_newer || is_asked || self.release_problem.is_some_and(|problem| problem.names_flag) {
             return Some(format!("{assumed}{scope}{problem}"));
         }
         Some(format!("{assumed}{scope}{problem}; set it with --client or `client` in ackward.toml"))

@@ -36,7 +36,7 @@ use crate::{
     base::version::{Version, VersionSet},
     base::vfs::{Disk, FileSystem},
     input::assembly::FrameworkVersion,
-    input::layout::{GRADLE_SCRIPTS, POM, applications_of, may_run_by_itself},
+    input::layout::{GRADLE_SCRIPTS, JvmModules, POM, applications_of, may_run_by_itself},
     workspace::git::display_path_in,
 };
 
@@ -168,6 +168,19 @@ impl Detector {
             return library;
         }
         Detected::of(Evidence::strongest(evidence)).unwrap_or(library)
+    }
+
+    /// Returns the releases that the builds below `root` name, each with one line that does so.
+    pub(crate) fn builds_below(&mut self, root: &Path) -> Vec<(VersionSet, Evidence)> {
+        let modules = JvmModules::below(root, &self.files.layout);
+        let builds = modules.0.iter().filter_map(|module| self.detect_in_directory(module, root));
+        // A Dockerfile applies only to the software in its image.
+        let lines = builds.filter(|build| !build.is_from_image()).flat_map(|build| build.evidence);
+        let mut named: Vec<_> =
+            lines.map(|line| (line.releases(), line)).filter(|(set, _)| !set.is_empty()).collect();
+        named.sort_by_key(|(set, _)| (set.newest(), set.len()));
+        named.dedup_by_key(|(set, _)| *set);
+        named
     }
 
     /// Detects the release from the build files in `directory` itself.

@@ -186,7 +186,8 @@ fn the_summary_has_one_next_step_and_standard_error_repeats_nothing() {
         let summary = run.out.rsplit("\n\n").next().unwrap().replace("\n  ", " ");
         let parts: Vec<_> = summary.lines().rev().collect();
         assert!(parts.len() <= 4 && parts[0].contains(step) && parts[1].starts_with("Assumed"), "{summary}");
-        assert_eq!((summary.matches("--client").count(), &*run.err), (1, ""));
+        // From the third file on, a finding asks for the release instead.
+        assert_eq!((summary.matches("--client").count(), &*run.err), (usize::from(index < 2), ""));
         assert_eq!(summary.contains("role"), index > 0, "{summary}");
         let verbose = project.run_line(&format!("{flags} -v")).out;
         for (.., earlier) in &steps[..index] {

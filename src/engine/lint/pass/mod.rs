@@ -6,6 +6,7 @@ pub(super) mod finding_settings;
 pub(super) mod findings;
 pub(super) mod fixed_file;
 mod harmful_fixes;
+pub(super) mod other_builds;
 mod partly_checked;
 mod places;
 mod remaining_steps;

@@ -15,12 +15,14 @@ use crate::{
     analysis::rule::ReleaseCertainty,
     base::{
         source::normalize_path,
+        text::and_more,
         version::{Family, Version, VersionSet},
     },
     engine::lint::{Error, Notices},
     model::effective::Era,
     workspace::{
         build_files::{DeclaredRelease, Detected, vendor_release},
+        git::display_path_in,
         project::{Project, ProjectError, SettingSource, Settings, Sourced},
     },
 };
@@ -87,6 +89,27 @@ impl Lookup {
         let file = normalize_path(self.here.join(file));
         let mut detector = self.detector.lock().unwrap_or_else(PoisonError::into_inner);
         detector.detect(file.parent().unwrap_or(&self.here), &project.top)
+    }
+
+    /// Lists the releases of the builds below `root`, as in `3.0.0 (app/pom.xml:7)`.
+    pub(crate) fn describe_builds_below(&self, root: &Path) -> Option<String> {
+        const MAX_LISTED: usize = 4;
+        if self.isolated {
+            return None;
+        }
+        let mut builds = self.detector.lock().unwrap_or_else(PoisonError::into_inner).builds_below(root);
+        // A shortened list must keep the releases that ignore the default.
+        builds.sort_by_key(|(releases, _)| Era::DefaultNotApplied.among(*releases).is_empty());
+
+        let listed = builds.iter().take(MAX_LISTED).map(|(releases, line)| {
+            format!(
+                "{releases} ({}:{})",
+                display_path_in(&*self.file_system, &line.path, &self.here),
+                line.line
+            )
+        });
+        let listed = listed.collect::<Vec<_>>().join(", ");
+        (!builds.is_empty()).then(|| listed + &and_more(builds.len().saturating_sub(MAX_LISTED)))
     }
 
     /// Returns the releases of the Java client that a flag or `ackward.toml` names, if any.
