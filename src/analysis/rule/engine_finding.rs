@@ -21,12 +21,7 @@ pub(crate) fn engine_finding(
 }
 
 /// Like [`engine_finding`], for a rule that need not be native.
-pub(in crate::analysis) fn bare_finding(
-    rule: &Rule,
-    file: FileId,
-    span: Option<Span>,
-    details: &Details,
-) -> Finding {
+pub(crate) fn bare_finding(rule: &Rule, file: FileId, span: Option<Span>, details: &Details) -> Finding {
     let Rendered { message, label, advice, related, fix, .. } = Rendered::of(rule, details, None);
     Finding {
         rule: rule.id,

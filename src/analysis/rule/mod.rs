@@ -60,6 +60,8 @@ pub(crate) use check::check_against_broker;
 pub(crate) use check::{check_each_client, deduplicate, with_profile_suffix};
 pub use comment_check::{CommentCheck, suggest_rule};
 pub use definition::{Rule, RuleSet, rule, rules};
+#[cfg(feature = "system")]
+pub(crate) use engine_finding::bare_finding;
 pub(crate) use engine_finding::engine_finding;
 pub(crate) use evaluation::{ClientKey, Evaluation, Proof};
 pub use facts::{BrokerFacts, Fact};

@@ -31,6 +31,8 @@ pub use error::ProjectError;
 pub(crate) use gate::{config_schema, parse_guarantee};
 pub(crate) use globs::anchor_leading_dot;
 pub use pipeline::Pipeline;
+#[cfg(feature = "system")]
+pub(crate) use release::ReleaseOverride;
 pub use selection::Selection;
 pub use settings::{SettingSource, Settings, Sourced};
 pub(crate) use weakening::GovernedFile;

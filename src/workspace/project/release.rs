@@ -1,12 +1,33 @@
 //! Finds the line of the project's configuration that names the release of a file.
 
-use std::path::Path;
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
 
 use super::{
     config::{Override, Spanned},
     layers::{Layer, Project},
-    settings::{Settings, Sourced},
+    settings::{SettingSource, Settings, Sourced},
 };
+
+/// An `[[override]]` that names a release, identified by its text so that it can be found in another revision.
+#[derive(PartialEq, Eq)]
+pub(crate) struct ReleaseOverride {
+    file: Arc<str>,
+    paths: Vec<String>,
+    client: String,
+}
+
+impl ReleaseOverride {
+    fn of(block: &Override, layer: &Layer) -> Option<Self> {
+        Some(Self {
+            file: Arc::clone(&layer.shown),
+            paths: block.paths.iter().map(|path| path.value.clone()).collect(),
+            client: block.client.as_ref()?.value.clone(),
+        })
+    }
+}
 
 impl Project {
     /// Returns the default settings with the release for the absolute path `file`. That is the `client` of an override or
@@ -25,6 +46,28 @@ impl Project {
             settings.client = Sourced::from_layer(client.value.clone(), client, layer);
         }
         settings
+    }
+
+    /// Returns the override that names the release of the absolute path `file`.
+    pub(crate) fn release_override(&self, file: &Path) -> Option<ReleaseOverride> {
+        let (_, layer) =
+            self.enclosing_layers().find(|(_, layer)| layer.exact_release(file, &self.here).is_some())?;
+        ReleaseOverride::of(layer.release_override(file, &self.here)?.0, layer)
+    }
+
+    /// Returns the place of the override `old`, if this project has it unchanged and it matches none of `files`.
+    pub(crate) fn unchanged_override_missing(
+        &self,
+        old: &ReleaseOverride,
+        files: &[PathBuf],
+    ) -> Option<SettingSource> {
+        let (_, layer) = self.enclosing_layers().find(|(_, layer)| layer.shown == old.file)?;
+        let mut blocks = layer.config.overrides.iter().zip(&layer.overrides);
+        let (block, paths) =
+            blocks.find(|(block, _)| ReleaseOverride::of(&block.value, layer).as_ref() == Some(old))?;
+
+        let is_missed = files.iter().all(|file| paths.matching(file, &self.here).is_none());
+        is_missed.then_some(Sourced::from_layer((), block.value.client.as_ref()?, layer).by)
     }
 }
 

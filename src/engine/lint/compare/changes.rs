@@ -18,6 +18,7 @@ use super::{
     line_users::LineUsers,
     loss_report::LossReport,
     moved_mode::AddedModes,
+    moved_release::MovedRelease,
     observed_peers::defer_to_observed_peers,
     offset_reset::OffsetReset,
     old_files::OldFiles,
@@ -54,6 +55,7 @@ pub(super) struct Changes {
     resets: BTreeSet<OffsetReset>,
     weaker_lines: BTreeSet<WeakerLine>,
     exits: BTreeSet<PipelineExit>,
+    moves: Vec<MovedRelease>,
 }
 
 impl Changes {
@@ -99,6 +101,11 @@ impl Changes {
             resets: binding.iter().filter_map(|pair| OffsetReset::between(*pair, lines)).collect(),
             weaker_lines: weaker_since_all(bases, lines.bases, request, pass),
             exits: exits.unwrap_or_default(),
+            moves: MovedRelease::find_all(
+                bases.iter().map(|base| (base.pairing, &base.pass.request.lookup)),
+                lines,
+                &request.lookup,
+            ),
         }
     }
 
@@ -137,6 +144,9 @@ impl Changes {
         }
         for reset in self.resets {
             reset.report(&mut report);
+        }
+        for moved in self.moves {
+            moved.report(&mut report);
         }
 
         report.notices.extend(describe_exits(self.exits));

@@ -284,12 +284,30 @@ impl<'a> LossReport<'a> {
         run.report.record_facts(finding.file, |facts| {
             facts.advice().set(advice, &mut finding);
             facts.insert_shortfall(&finding, shortfall);
-            if let Some(settings) = &settings {
-                facts.insert_threshold(&finding, settings.threshold(&finding));
-            }
         });
+        self.push(finding, settings);
+    }
 
-        self.settings.extend(settings.map(|settings| ((finding.file, FindingKey::of(&finding)), settings)));
+    /// Adds the finding that a move changed the release of `row`, with the comment that accepts it.
+    pub(super) fn add_move(&mut self, mut finding: Finding, row: &ListedClient) {
+        let settings = self.settings_of(&[row], finding.file);
+        let report = &mut self.pass.run.report;
+        let document = &report.file(finding.file).document;
+        let mut advice = Advice::of_plain(&finding);
+        advice.exception = Some(suppress::describe_comment(document, finding.span, &[finding.rule]));
+        report.record_facts(finding.file, |facts| facts.advice().set(advice, &mut finding));
+        self.push(finding, settings);
+    }
+
+    fn push(&mut self, finding: Finding, settings: Option<FindingSettings>) {
+        if let Some(settings) = settings {
+            let threshold = settings.threshold(&finding);
+            self.pass
+                .run
+                .report
+                .record_facts(finding.file, |facts| facts.insert_threshold(&finding, threshold));
+            self.settings.insert((finding.file, FindingKey::of(&finding)), settings);
+        }
         self.findings.push(finding);
     }
 
@@ -332,7 +350,16 @@ impl<'a> LossReport<'a> {
             for finding in &mut findings {
                 settings(finding).adjust(finding);
             }
-            let (reported, suppressed) = suppress::silence_except(&document, id, findings, &expired.comments);
+            let old_comments =
+                expired_comments(document.source(), suppress::all_comments(&document), old, &removed);
+            let (moves, others): (Vec<_>, Vec<_>) =
+                findings.into_iter().partition(|finding| finding.rule == rule_id::CLIENT_RELEASE_UNKNOWN);
+            let (mut reported, mut suppressed) =
+                suppress::silence_except(&document, id, others, &expired.comments);
+            let (moves, accepted_moves) =
+                suppress::silence_except(&document, id, moves, &old_comments.comments);
+            reported.extend(moves);
+            suppressed.extend(accepted_moves);
             let accepted = newly_accepted((id, &document), &run.report.suppressed, old, &removed);
             run.report.suppressed.extend(suppressed);
 

@@ -72,6 +72,7 @@ mod line_users;
 mod loss_comments;
 mod loss_report;
 mod moved_mode;
+mod moved_release;
 pub(super) mod newly_failing;
 mod observed_peers;
 mod offset_reset;

@@ -1,0 +1,119 @@
+//! Reports a client that gets another release because it moved out of the paths of an `[[override]]`.
+
+use std::path::{Path, PathBuf};
+
+use super::{changed_lines::ChangedLines, client_pairs::Pairing, loss_report::LossReport};
+use crate::{
+    analysis::{
+        finding::Finding,
+        rows::ListedClient,
+        rule::{
+            bare_finding,
+            definition::{Argument, Variant},
+            message::Details,
+            rule,
+        },
+    },
+    base::{
+        rule_id,
+        source::{Source, normalize_path},
+    },
+    engine::lint::request::lookup::Lookup,
+    input::client::EvidenceLevel,
+    kafka::Role,
+    workspace::{git::display_path_in, project::ReleaseOverride},
+};
+
+/// A client that an unchanged override no longer matches.
+pub(super) struct MovedRelease {
+    now: ListedClient,
+    /// The file and line of the override's `client`.
+    place: String,
+    change: String,
+}
+
+impl MovedRelease {
+    /// Returns the clients that moved since each base, which comes with its lookup. A merge does not introduce the
+    /// move of one parent.
+    pub(super) fn find_all<'a>(
+        bases: impl Iterator<Item = (&'a Pairing<'a>, &'a Lookup)>,
+        lines: &ChangedLines<'_>,
+        lookup: &Lookup,
+    ) -> Vec<Self> {
+        let by_base = bases.map(|(pairing, old_lookup)| -> Vec<Self> {
+            let pairs = pairing.binding_pairs().into_iter();
+            pairs.filter_map(|pair| Self::between(pair, [old_lookup, lookup], lines)).collect()
+        });
+        let common = by_base.reduce(|mut ours, theirs| {
+            ours.retain(|moved| theirs.iter().any(|other| other.now.identity == moved.now.identity));
+            ours
+        });
+        common.unwrap_or_default()
+    }
+
+    fn between(
+        [before, now]: [&ListedClient; 2],
+        [old_lookup, lookup]: [&Lookup; 2],
+        lines: &ChangedLines<'_>,
+    ) -> Option<Self> {
+        let was_read = !before.releases.is_empty() && !now.releases.is_empty();
+        if !was_read || before.releases == now.releases || now.evidence == EvidenceLevel::Test {
+            return None;
+        }
+
+        let override_for = |file: &Path| old_lookup.project(file.parent()?).ok()?.release_override(file);
+        let (old_file, old): (_, ReleaseOverride) = own_files(before, lookup)
+            .into_iter()
+            .rev()
+            .find_map(|file| Some((file.clone(), override_for(&file)?)))?;
+
+        let files = own_files(now, lookup);
+        let place = lookup.project(old_file.parent()?).ok()?.unchanged_override_missing(&old, &files)?;
+        if files.iter().any(|file| is_build_edited(file, lines, lookup)) {
+            return None;
+        }
+
+        let [old_releases, releases] = [before, now].map(|row| row.releases.format_with_library());
+        let assumed = if now.is_release_assumed { "the assumed " } else { "" };
+        let change = format!("{assumed}{releases} replaces {old_releases}");
+        Some(Self { now: now.clone(), place: place.to_string(), change })
+    }
+
+    pub(super) fn report(self, report: &mut LossReport<'_>) {
+        let Self { now, place, change } = self;
+        let Some(rule) = rule(rule_id::CLIENT_RELEASE_UNKNOWN) else { return };
+        let Some((file, span)) = report.place_near(&now.path, now.line.unwrap_or(1)) else { return };
+
+        let client = now.role.map_or("client", Role::name).to_owned();
+        let arguments = [(Argument::Client, client), (Argument::Path, place), (Argument::Fault, change)];
+        let details = Details { variant: Some(Variant::Moved), ..Details::new(arguments) };
+        let finding = Finding {
+            roles: vec![now.role.unwrap_or(Role::Shared)],
+            clients: now.releases,
+            ..bare_finding(rule, file, span, &details)
+        };
+        report.add_move(finding, &now);
+    }
+}
+
+/// Returns the absolute paths of the files that can select an override for a client, as its own revision has them.
+fn own_files(row: &ListedClient, lookup: &Lookup) -> Vec<PathBuf> {
+    let names: Vec<&str> = match &row.declared {
+        Some(client) => client.own_files().map(Source::name).collect(),
+        None => vec![row.former_path.as_ref().unwrap_or(&row.path)],
+    };
+    names.into_iter().map(|name| normalize_path(lookup.here.join(name))).collect()
+}
+
+/// Whether the change edits a build file that names the release for `file`.
+fn is_build_edited(file: &Path, lines: &ChangedLines<'_>, lookup: &Lookup) -> bool {
+    let Some(project) = file.parent().and_then(|directory| lookup.project(directory).ok()) else {
+        return false;
+    };
+    let Some(build) = lookup.own_build(file, &project) else { return false };
+    build.evidence.iter().any(|line| {
+        let Ok(bytes) = lookup.file_system.read(&line.path) else { return false };
+        let name = display_path_in(&*lookup.file_system, &line.path, &lookup.here);
+        lines.is_edited(&Source::new(name, bytes))
+    })
+}
