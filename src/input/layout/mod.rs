@@ -58,7 +58,7 @@ pub(crate) use modules::{
 };
 pub(crate) use names::{
     GO_MODULE, GRADLE_SCRIPTS, GRADLE_SETTINGS, MAIN_RESOURCES, MAIN_SOURCES, PLUGIN_SOURCES, POM, PYPROJECT,
-    SBT_BUILD, is_module_file,
+    SBT_BUILD, has_jvm_build_file, is_module_file,
 };
 pub(crate) use pom::{ElementText, Parent, Pom, PomDependency};
 pub(crate) use script::{Comments, Script, ScriptLiteral};

@@ -18,7 +18,7 @@ pub(super) const JVM_MODULE_FILES: [&str; 4] = [POM, GRADLE_SCRIPTS[0], GRADLE_S
 pub(super) const OTHER_MODULE_FILES: [&str; 6] =
     [GO_MODULE, PYPROJECT, SETUP_SCRIPT, "Pipfile", "requirements.txt", "package.json"];
 
-pub(super) fn has_jvm_build_file(entries: &[DirEntry]) -> bool {
+pub(crate) fn has_jvm_build_file(entries: &[DirEntry]) -> bool {
     entries.iter().any(|entry| JVM_MODULE_FILES.contains(&entry.name()))
 }
 

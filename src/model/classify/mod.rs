@@ -158,6 +158,11 @@ pub fn classify(document: &Document) -> Classification {
     inferred_classification(document, &tally, &name, verdict)
 }
 
+/// Counts the keys of librdkafka that neither the Java client nor the old Scala clients have.
+pub(crate) fn count_librdkafka_keys(document: &Document) -> u32 {
+    Tally::of(document).count(mark::KeyMark::Librdkafka)
+}
+
 /// Classifies a file with librdkafka's keys as the configuration of a Java client.
 pub(crate) fn classify_as_java_client(document: &Document) -> Classification {
     let tally = Tally::of(document);

@@ -11,9 +11,12 @@ pub(super) struct Release {
     pub(super) missed: &'static [&'static str],
 }
 
-/// Corrected result: the check for the default of 3.0.0 used to skip Streams.
+/// Corrected result: one key of librdkafka used to take a file from the Java client that `client` names.
+const STRAY_KEY: &str = "3.9.1/librdkafka-name-1/producer.properties librdkafka-name";
+
+/// Corrected results: the check for the default of 3.0.0 also used to skip Streams.
 const STREAMS_DEFAULT: &[&str] =
-    &["3.0.0/streams-class-unusable-4/streams.properties idempotence-default-not-applied"];
+    &["3.0.0/streams-class-unusable-4/streams.properties idempotence-default-not-applied", STRAY_KEY];
 
 /// Every release, the oldest first.
 pub(super) static RELEASES: [Release; 16] = [
@@ -21,6 +24,7 @@ pub(super) static RELEASES: [Release; 16] = [
         commit: "f210034",
         missed: &[
             "1.1.0/bootstrap-servers-missing-0-complete/producer.properties retries-left-at-zero",
+            STRAY_KEY,
             "3.9.1/session-timeout-above-default-maximum-0/consumer.properties idle-connection-below-request-timeout",
         ],
     },
@@ -35,10 +39,10 @@ pub(super) static RELEASES: [Release; 16] = [
     Release { commit: "20151c2", missed: STREAMS_DEFAULT },
     Release { commit: "ade3002", missed: STREAMS_DEFAULT },
     Release { commit: "ab7e85f", missed: STREAMS_DEFAULT },
-    Release { commit: "e1573ed", missed: &[] },
-    Release { commit: "931d6af", missed: &[] },
-    Release { commit: "ba2e02c", missed: &[] },
-    Release { commit: "05197bf", missed: &[] },
+    Release { commit: "e1573ed", missed: &[STRAY_KEY] },
+    Release { commit: "931d6af", missed: &[STRAY_KEY] },
+    Release { commit: "ba2e02c", missed: &[STRAY_KEY] },
+    Release { commit: "05197bf", missed: &[STRAY_KEY] },
 ];
 
 impl Release {

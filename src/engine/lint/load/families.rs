@@ -6,7 +6,11 @@
 use crate::{
     base::version::Family,
     engine::lint::request::release_spec::ReleaseSpec,
-    engine::lint::request::{applied::ReleaseOrigin, lookup::Lookup, task::Task},
+    engine::lint::request::{
+        applied::{FileLibrary, ReleaseOrigin},
+        lookup::Lookup,
+        task::Task,
+    },
     input::assembly::Files,
     input::client::{ClientLibrary, Inference, LayeredClient, ReleaseSource, attach},
     input::document::{DeclaredReleases, Document},
@@ -24,7 +28,7 @@ pub(super) fn assign_families(
 ) -> Option<Document> {
     let applied = &task.applied;
     let spec = &applied.settings.client;
-    let requested = task.requested_releases();
+    let requested = applied.requested_releases();
 
     let detect = |library| {
         if lookup.isolated {
@@ -60,6 +64,10 @@ pub(super) fn assign_families(
             finish(client);
         }
         return Some(attach(document.shared_copy().copy(), clients));
+    }
+
+    if applied.library != FileLibrary::ByContents {
+        return None;
     }
 
     // A project's Java release does not rule out other clients in the project.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::streams_module::may_configure_streams;
+use super::{library_of_file::library_of, streams_module::may_configure_streams};
 use crate::{
     engine::lint::{
         Error, Notices,
@@ -56,6 +56,10 @@ impl ParsedFile<'_> {
             let release =
                 lookup.decide_release(&applied.settings, &applied.project, file, &clues, notices)?;
             Arc::make_mut(&mut applied).set_release(release);
+        }
+        let library = library_of(document, classification, &applied, lookup, files);
+        if library != applied.library {
+            Arc::make_mut(&mut applied).library = library;
         }
         if classification.kind.is_client() && may_configure_streams(document, files) {
             Arc::make_mut(&mut applied).selection.build.uses_streams = true;

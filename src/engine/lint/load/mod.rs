@@ -7,6 +7,7 @@ mod families;
 mod file_settings;
 mod includes;
 pub(super) mod inventory;
+mod library_of_file;
 pub(super) mod links;
 pub(super) mod loaded;
 pub(super) mod loader_index;

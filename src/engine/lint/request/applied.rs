@@ -30,6 +30,7 @@ pub struct FileSettings {
     /// The source of the release selection.
     pub client_from: ReleaseOrigin,
     pub(crate) certainty: ReleaseCertainty,
+    pub(crate) library: FileLibrary,
     /// The explicitly configured role of the file, and where it was set.
     pub role: Option<(Role, String)>,
     /// Whether the file is its client's complete configuration.
@@ -53,6 +54,17 @@ pub(crate) struct DecidedRelease {
     pub(crate) is_newer: bool,
     /// Whether the release is assumed because a build file cannot be parsed.
     pub(crate) is_build_invalid: bool,
+}
+
+/// The client library of a properties file.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum FileLibrary {
+    /// The file's name and keys, and the project's dependencies, decide.
+    ByContents,
+    /// A JVM module holds the file, so a key of librdkafka is a mistake.
+    Java,
+    /// Only `client` says that a key of librdkafka is a mistake.
+    ProbablyJava,
 }
 
 /// The releases that a file is checked against, and how they were chosen.
@@ -160,6 +172,12 @@ impl FileSettings {
         } else {
             own
         }
+    }
+
+    /// Returns the releases of any family that a flag or `ackward.toml` specifies.
+    pub(crate) fn requested_releases(&self) -> VersionSet {
+        let requested = ReleaseSpec::parse(&self.settings.client.value).ok();
+        requested.filter(|clients| !clients.assumed).map_or(VersionSet::NONE, |clients| clients.set)
     }
 
     /// Returns the role that a pipeline gives the file.

@@ -9,7 +9,7 @@ use std::{
 use ignore::gitignore::Gitignore;
 
 use super::{
-    applied::{FileSettings, ReleaseOrigin},
+    applied::{FileLibrary, FileSettings, ReleaseOrigin},
     deciding_files::DecidingFiles,
     files::Input,
     release_clues::ReleaseClues,
@@ -338,6 +338,7 @@ impl Lookup {
             client_because: Arc::default(),
             client_from: ReleaseOrigin::Nobody,
             certainty: ReleaseCertainty::default(),
+            library: FileLibrary::ByContents,
             role,
             complete: settings.complete.value,
             fail_on: settings.fail_on.value.min_severity(),

@@ -2,11 +2,14 @@
 
 use std::{path::Path, sync::Arc};
 
-use super::{applied::FileSettings, files::Input, release_spec::ReleaseSpec};
+use super::{
+    applied::{FileLibrary, FileSettings},
+    files::Input,
+};
 use crate::{
     base::source::{normalize_path, slash_path},
     base::stage::Stage,
-    base::version::{Family, VersionSet},
+    base::version::Family,
     input::document::Document,
     kafka::{KeyId, Role},
     model::classify::{self, Classification, Kind},
@@ -29,17 +32,24 @@ impl Task {
     pub fn classify(&self, document: &Document) -> Classification {
         let classification = self.classify_with_detected_library(document);
         if self.forces_java_client(document, &classification) {
-            return match &self.applied.role {
-                Some((role, reason)) => classify::classify_as(document, *role, reason.clone()),
-                None => classify::classify_as_java_client(document),
-            };
+            return self.classify_as_java_client(document);
         }
         classification
     }
 
+    fn classify_as_java_client(&self, document: &Document) -> Classification {
+        match &self.applied.role {
+            Some((role, reason)) => classify::classify_as(document, *role, reason.clone()),
+            None => classify::classify_as_java_client(document),
+        }
+    }
+
     /// Like [`Self::classify`], but does not treat a file with librdkafka's keys as a Java client just
-    /// because a Java release was requested.
+    /// because a flag names a Java release.
     pub(crate) fn classify_with_detected_library(&self, document: &Document) -> Classification {
+        if self.applied.library != FileLibrary::ByContents {
+            return self.classify_as_java_client(document);
+        }
         let Some((role, reason)) = &self.applied.role else { return classify::classify(document) };
         if !self.input.named {
             let classification = classify::classify(document);
@@ -66,13 +76,14 @@ impl Task {
         }
     }
 
-    /// Whether `--client` forces a file with librdkafka's keys to be checked as a Java client, for which
+    /// Whether the project or `--client` forces a file with librdkafka's keys to be checked as a Java client, for which
     /// those keys are mistakes.
     pub(crate) fn forces_java_client(&self, document: &Document, classification: &Classification) -> bool {
         let settings = &self.applied.settings;
-        is_librdkafka_by_keys_alone(document, classification)
-            && settings.client.by == SettingSource::Flag("--client")
-            && self.requested_releases().families().eq([Family::Java])
+        self.applied.library != FileLibrary::ByContents
+            || (is_librdkafka_by_keys_alone(document, classification)
+                && settings.client.by == SettingSource::Flag("--client")
+                && self.applied.requested_releases().families().eq([Family::Java]))
     }
 
     /// Whether the file belongs to tests.
@@ -87,11 +98,5 @@ impl Task {
         let path = normalize_path(self.input.path(working_dir));
         let below = path.strip_prefix(self.applied.project.root(working_dir));
         below.map_or(Stage::Unnamed, |below| Stage::preferring_production(&slash_path(below)))
-    }
-
-    /// Returns the releases of any family that a flag or `ackward.toml` specifies.
-    pub(crate) fn requested_releases(&self) -> VersionSet {
-        let requested = ReleaseSpec::parse(&self.applied.settings.client.value).ok();
-        requested.filter(|clients| !clients.assumed).map_or(VersionSet::NONE, |clients| clients.set)
     }
 }

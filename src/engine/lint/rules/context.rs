@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, sync::Arc};
 
-use super::guessed_release;
+use super::{guessed_release, uncertain_library::allow_for_librdkafka};
 use crate::{
     analysis::finding::{FileId, Finding, Related},
     analysis::rule::{
@@ -16,8 +16,13 @@ use crate::{
         Error, ReleaseOrigin,
         load::reading::Reading,
         request::{
-            applied::FileSettings, brokers::Brokers, files::Input, lookup::Lookup, patches::PatchDifference,
-            pipelines::Pipelines, task::Task,
+            applied::{FileLibrary, FileSettings},
+            brokers::Brokers,
+            files::Input,
+            lookup::Lookup,
+            patches::PatchDifference,
+            pipelines::Pipelines,
+            task::Task,
         },
     },
     input::document::Document,
@@ -171,6 +176,9 @@ impl Context {
         // Skip this for a release that is newer than all known ones: older releases do not show what it accepts.
         if !is_newer && matches!(origin, ReleaseOrigin::Nobody | ReleaseOrigin::Unclear) {
             guessed_release::downgrade_for_guessed_release(&target, &options, &mut violations);
+        }
+        if task.applied.library == FileLibrary::ProbablyJava {
+            allow_for_librdkafka(&mut violations);
         }
         violations
     }

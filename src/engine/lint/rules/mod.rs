@@ -17,3 +17,4 @@ pub(super) mod only_broker;
 pub(super) mod production_profile;
 pub(super) mod project_text;
 pub(super) mod siblings;
+mod uncertain_library;
