@@ -93,11 +93,11 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
     }
     if detected.is_none() {
         terminal.note(&format!(
-            "the client release is unknown, so the check for 3.0.0 is off; next, set `client` in {FILE_NAME}"
+            "the client release is unknown, so a producer that relies on its default fails the check; next, set `client` in {FILE_NAME}"
         ));
     } else if survey.without_release > 0 {
         terminal.note(&format!(
-            "the release of {} is unknown; set `client` for those paths in an [[override]] of {FILE_NAME}",
+            "the release of {} is unknown; next, set `client` in {FILE_NAME}",
             pluralize(survey.without_release, "file")
         ));
     }

@@ -1,4 +1,4 @@
-//! Decides what `init --client` writes. A `client` overrides the build files, and would hide a later downgrade there.
+//! Decides what `init --client` writes. A `client` that only repeats the build files would become outdated.
 
 use std::path::Path;
 
@@ -11,8 +11,12 @@ use crate::{
 };
 
 /// Returns the part of `spec` that is for libraries whose release no build file names. Fails if it contradicts a build.
+/// All of it is needed if some file has no release.
 pub(super) fn beyond_builds(spec: &str, survey: &Survey) -> Result<Option<String>, CliError> {
     let requested = ReleaseSpec::parse(spec)?.set;
+    if survey.without_release > 0 {
+        return Ok(Some(spec.into()));
+    }
 
     let mut named_by_builds = VersionSet::NONE;
     for (name, build) in &survey.builds {

@@ -64,7 +64,11 @@ impl Survey {
                 continue;
             }
 
-            survey.add_configuration(task.applied.releases_for(&document));
+            let is_in_doubt = |part| !task.applied.certainty.in_doubt_for(part).is_empty();
+            survey.add_configuration(
+                task.applied.releases_for(&document),
+                document.parts_or_self().iter().any(is_in_doubt),
+            );
             for part in document.parts_or_self() {
                 survey.add_build(task.applied.releases_for(part));
             }
@@ -78,10 +82,15 @@ impl Survey {
         }
     }
 
-    fn add_configuration(&mut self, ReleaseSelection { clients, because, from }: ReleaseSelection) {
+    fn add_configuration(
+        &mut self,
+        ReleaseSelection { clients, because, from }: ReleaseSelection,
+        is_in_doubt: bool,
+    ) {
         self.configurations += 1;
         match from {
             ReleaseOrigin::BuildFiles | ReleaseOrigin::File => {
+                self.without_release += usize::from(is_in_doubt);
                 self.of_clients.entry(clients.format_with_library()).or_insert(because);
             }
             ReleaseOrigin::Unclear | ReleaseOrigin::TooOld => {

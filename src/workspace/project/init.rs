@@ -34,12 +34,12 @@ fn release_lines(summary: &RepositorySummary, client: Option<&str>) -> String {
     if let Some(client) = client {
         let value = toml::Value::String(client.into());
         return format!(
-            "# The client release. It overrides build files, so remove it once they name the release.\nclient = {value}"
+            "# The client release. A module whose build uses another one is checked on both.\nclient = {value}"
         );
     }
     if let Some((release, reason)) = &summary.client {
         return format!(
-            "# The build files name the client release, and `client` would override them.\n# Here that is {release} ({}).",
+            "# The build files name the client release. Set `client` for the files that no build holds.\n# Here that is {release} ({}).",
             escaped(reason)
         );
     }
@@ -49,7 +49,7 @@ fn release_lines(summary: &RepositorySummary, client: Option<&str>) -> String {
         None => "No build file names it.".into(),
     };
     format!(
-        "# Name the client release, or the newest is assumed.\n# {problem}\n#client = \"{}\"",
+        "# Name the client release. Until then, a producer that is idempotent only by default fails the check.\n# {problem}\n#client = \"{}\"",
         Version::NEWEST
     )
 }

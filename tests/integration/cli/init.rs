@@ -21,10 +21,9 @@ fn without_build_files_the_short_file_names_the_release() {
 }
 
 #[test]
-fn the_release_of_a_build_is_never_overridden() {
+fn the_release_of_a_build_is_not_repeated_or_contradicted() {
     for files in [
         &[("build.gradle", BUILD)][..],
-        &[("orders/build.gradle", BUILD), ("producer.properties", PRODUCER)],
         &[("orders/build.gradle", BUILD), ("orders/producer.properties", PRODUCER)],
     ] {
         let project = Project::repository(files);
@@ -43,7 +42,7 @@ fn the_release_of_a_build_is_never_overridden() {
 fn files_outside_the_builds_are_counted() {
     let project = Project::repository(&[("orders/build.gradle", BUILD), ("producer.properties", PRODUCER)]);
 
-    let run = project.run_line("init --client 3.9.1");
+    let run = project.run_line("init");
     assert!(run.err.contains("the release of 1 file is unknown"), "{}", run.err);
     assert_eq!(client_line(&project), None);
 }
