@@ -39,6 +39,7 @@ mod packaging;
 mod prefixes;
 mod properties_reader;
 mod quickstart;
+mod release;
 mod rules;
 mod safety;
 mod severity;
