@@ -115,3 +115,46 @@ fn a_cycle_of_links_does_not_make_the_search_of_a_build_endless() {
     }
     assert_eq!(rules(&project, "check"), [BUG]);
 }
+
+const CONFLICT: &str = "idempotence-without-acks-all";
+const FAR: &str = "teams/payments/europe/orders/v2/live";
+
+#[test]
+fn a_connector_gets_the_worker_above_it_at_any_distance() {
+    let worker = "bootstrap.servers=kafka:9092\nkey.converter=a.B\nvalue.converter=a.B\ngroup.id=connect\n\
+                  offset.storage.topic=o\nconfig.storage.topic=c\nstatus.storage.topic=s\n\
+                  connector.client.config.override.policy=None\n";
+    let connector = r#"{"name": "orders", "config": {"connector.class": "a.OrdersSourceConnector", "producer.override.acks": "all"}}"#;
+    let project = Project::repository(&[
+        ("connect-distributed.properties", worker),
+        (&format!("{FAR}/orders.json"), connector),
+    ]);
+    for line in ["check --client 3.9.1", "check --client 3.9.1 connect-distributed.properties"] {
+        assert_eq!(rules(&project, line), ["override-not-allowed"], "{line}");
+    }
+
+    project.write("teams/connect-distributed.properties", worker.replace("=None", "=All"));
+    assert_eq!(rules(&project, "check --client 3.9.1"), [""; 0]);
+}
+
+#[test]
+fn an_inferred_config_repository_has_any_depth() {
+    let project = Project::repository(&[
+        ("application.properties", "spring.kafka.producer.properties.enable.idempotence=true\n"),
+        ("billing.properties", "spring.kafka.producer.acks=all\n"),
+        (&format!("{FAR}/orders.properties"), "spring.kafka.producer.acks=1\n"),
+    ]);
+    assert_eq!(rules(&project, "check --client 3.9.1"), [CONFLICT]);
+}
+
+#[test]
+fn an_environment_file_finds_its_compose_file_at_any_distance() {
+    let path = format!("{FAR}/orders.env");
+    let compose = format!(
+        "services:\n  orders:\n    image: shop/orders\n    env_file: {path}\n    environment:\n      \
+         SPRING_KAFKA_PRODUCER_PROPERTIES_ENABLE_IDEMPOTENCE: 'true'\n"
+    );
+    let project =
+        Project::repository(&[("compose.yaml", &compose), (&path, "SPRING_KAFKA_PRODUCER_ACKS=1\n")]);
+    assert_eq!(rules(&project, &format!("check --client 3.9.1 {path}")), [CONFLICT]);
+}

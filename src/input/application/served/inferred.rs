@@ -18,7 +18,6 @@ use crate::{
     kafka::DeliveryUse,
 };
 
-const MAX_DEPTH: usize = 4;
 /// The endings of the files that make their directory a program, a chart or an overlay.
 const OTHER_USES: [&str; 5] = [".java", ".kt", "Chart.yaml", "kustomization.yaml", "kustomization.yml"];
 /// The usual names of a directory that the server searches for every application.
@@ -144,9 +143,7 @@ fn add_directories(parent: &Path, depth: usize, files: &Files, locations: &mut V
                 ..SearchLocation::default()
             });
         }
-        if depth < MAX_DEPTH {
-            add_directories(&directory, depth + 1, files, locations);
-        }
+        add_directories(&directory, depth + 1, files, locations);
     }
 }
 
@@ -157,6 +154,8 @@ fn bind_locations(repository: &ConfigRepository) -> Vec<SearchLocation> {
         owners.entry(path.parent().unwrap_or(path)).or_default().extend(owner.as_deref());
     }
 
+    // The directory of a profile comes after all others.
+    let deepest = repository.locations.iter().map(|location| location.order).max().unwrap_or_default();
     let mut bound = Vec::new();
     for location in &repository.locations {
         let directory = &*location.directory;
@@ -168,7 +167,7 @@ fn bind_locations(repository: &ConfigRepository) -> Vec<SearchLocation> {
         let parts = relative.iter().filter_map(|part| part.to_str()).filter(|part| *part != "config");
         let (stages, others): (Vec<&str>, Vec<&str>) = parts.partition(|part| names::is_usual_profile(part));
         let profile = stages.last().map(|stage| (*stage).to_owned());
-        let order = location.order + if profile.is_some() { MAX_DEPTH } else { 0 };
+        let order = location.order + if profile.is_some() { deepest } else { 0 };
         let Some(&last) = others.last() else {
             bound.push(SearchLocation { order, profile, ..location.clone() });
             continue;

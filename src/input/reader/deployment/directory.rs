@@ -20,9 +20,6 @@ use crate::{
 };
 pub(super) use crate::{base::source::file_name, input::config_source::is_yaml};
 
-/// The number of directory levels to search, counting upwards from the file's directory.
-const MAX_LEVELS: usize = 5;
-
 /// Conventional names of subdirectories that contain the deployment files for their parent directory.
 pub(super) const DEPLOYMENT_DIRECTORIES: [&str; 12] = [
     "compose",
@@ -165,7 +162,7 @@ pub(super) fn nearby_directories(directory: &Path, files: &Files) -> Arc<NearbyD
         };
 
         let mut groups = Vec::new();
-        for (level, parent) in files.ancestors(directory).take(MAX_LEVELS).enumerate() {
+        for (level, parent) in files.ancestors(directory).enumerate() {
             if level > 1 && !is_inside(parent) {
                 break;
             }

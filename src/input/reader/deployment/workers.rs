@@ -37,10 +37,6 @@ const WORKER_MARKERS: &[&str] = &[
     "/connect",
 ];
 
-/// The number of directory levels to search for a worker. Workers above the grandparent directory are often
-/// unrelated to the connector.
-const MAX_LEVELS: usize = 3;
-
 /// The worker settings that decide whether a connector is accepted.
 const POLICIES: [&str; 2] = ["connector.client.config.override.policy", "exactly.once.source.support"];
 
@@ -129,7 +125,7 @@ impl ConnectMember {
 /// Finds the worker that runs a connector: the newest of the nearest workers. Returns `None` if their
 /// policies differ, because it is unknown which applies.
 fn worker_of(connector: &ConnectMember, directory: &Path, files: &Files) -> Option<FileSpan> {
-    for group in nearby_directories(directory, files).0.iter().take(2 * MAX_LEVELS) {
+    for group in &nearby_directories(directory, files).0 {
         let on_disk: Vec<_> = group.iter().map(|directory| workers_in(directory, files)).collect();
         let rendered = group
             .iter()
@@ -205,9 +201,5 @@ struct ServedDirectories(Vec<PathBuf>);
 fn connector_directories_near(directory: &Path, files: &Files) -> Arc<ServedDirectories> {
     let top =
         if DEPLOYMENT_DIRECTORIES.contains(&file_name(directory)) { parent(directory) } else { directory };
-    files.cached(top, || {
-        let is_near =
-            |below: &Path| !is_hidden(below) && below.ancestors().take(MAX_LEVELS).any(|above| above == top);
-        ServedDirectories(Walk::new(top, files, is_near).collect())
-    })
+    files.cached(top, || ServedDirectories(Walk::new(top, files, |below| !is_hidden(below)).collect()))
 }
