@@ -119,8 +119,7 @@ impl UncomparedRenders {
                 pass.run.report.not_checked.push(NotChecked::new(name, gap));
             }
 
-            let fails_on_gaps =
-                request.lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
+            let fails_on_gaps = request.lookup.fails_on_unchecked(&task.applied.project);
             let needs_finding = hides_edit || (is_unlisted && fails_on_gaps);
             if !needs_finding {
                 notices.warning(&format!("{name}: {reason}"));

@@ -22,8 +22,7 @@ pub(super) fn report(inventory: &Inventory, lookup: &Lookup) -> Result<Option<No
         "the search for files that may override it stopped after {MAX_DIRECTORIES_ELSEWHERE} directories; check the \
          project's whole directory, or make that a git repository"
     );
-    let fails_on_gaps = lookup.gate.fails_on_unchecked || file.task.applied.project.fails_on_unchecked();
-    if fails_on_gaps || has_requirements(inventory, lookup) {
+    if lookup.fails_on_unchecked(&file.task.applied.project) || has_requirements(inventory, lookup) {
         return Err(Error::Read { path: file.name().into(), error: io::Error::other(reason) });
     }
     Ok(Some(NotChecked::new(file.name(), Gap::new("search", "stopped searches", reason))))

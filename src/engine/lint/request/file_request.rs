@@ -152,8 +152,7 @@ impl FileRequest {
             let gate = &self.lookup.gate;
             let project = self.lookup.project_of(input)?;
             let has_gate = gate.required.is_some()
-                || gate.fails_on_unchecked
-                || project.fails_on_unchecked()
+                || self.lookup.fails_on_unchecked(&project)
                 || !project.requirements(Path::new(&input.shown)).is_empty();
             let text = crate::base::source::decode(bytes);
             let mut lines = text.split(['\n', '\r']).map(str::trim);

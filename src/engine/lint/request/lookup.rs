@@ -110,6 +110,11 @@ pub(crate) enum Purpose {
 type LastDirectory<T> = Arc<Mutex<Option<(PathBuf, Arc<T>)>>>;
 
 impl Lookup {
+    /// Whether a gap in `project` fails the run.
+    pub(crate) fn fails_on_unchecked(&self, project: &Project) -> bool {
+        self.gate.fails_on_unchecked || project.fails_on_unchecked()
+    }
+
     /// Creates a lookup for files on disk, loading the `config` file if there is one.
     pub fn new(
         working_dir: &Path,

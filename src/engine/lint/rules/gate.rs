@@ -72,7 +72,7 @@ pub(crate) fn check_requirements_and_gaps(
         evaluation.assumed = assumed_guarantees(&target, &context.options(&file.task), &is_guessed);
     }
 
-    let fails_on_gaps = lookup.gate.fails_on_unchecked || file.task.applied.project.fails_on_unchecked();
+    let fails_on_gaps = lookup.fails_on_unchecked(&file.task.applied.project);
     if !(has_requirements || fails_on_gaps) || is_test(file, context) {
         return Vec::new();
     }
@@ -217,8 +217,8 @@ pub(crate) fn window_gap_violation(
         clients: task.applied.releases_for(document).clients,
         ..engine_finding(FileRule::NotChecked, FileId(client.file), None, &details)
     };
-    let fails_on_gaps = lookup.gate.fails_on_unchecked || task.applied.project.fails_on_unchecked();
-    fails_on_gaps
+    lookup
+        .fails_on_unchecked(&task.applied.project)
         .then_some(Violation { client: client.part, ..Violation::new(finding, EvidenceLevel::Observed) })
 }
 
