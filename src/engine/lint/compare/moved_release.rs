@@ -2,7 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{changed_lines::ChangedLines, client_pairs::Pairing, loss_report::LossReport};
+use super::{
+    changed_lines::ChangedLines, client_pairs::Pairing, loss_report::LossReport,
+    release_changes::describe_replacement,
+};
 use crate::{
     analysis::{
         finding::Finding,
@@ -73,9 +76,7 @@ impl MovedRelease {
             return None;
         }
 
-        let [old_releases, releases] = [before, now].map(|row| row.releases.format_with_library());
-        let assumed = if now.is_release_assumed { "the assumed " } else { "" };
-        let change = format!("{assumed}{releases} replaces {old_releases}");
+        let change = describe_replacement(before, now);
         Some(Self { now: now.clone(), place: place.to_string(), change })
     }
 

@@ -14,14 +14,14 @@ pub(super) fn describe_release_change(before: &ListedClient, now: &ListedClient)
     if before.releases == now.releases || now.releases.is_empty() {
         return None;
     }
-    let assumed = if now.is_release_assumed { "the assumed " } else { "" };
+    Some(format!("{} ({})", describe_replacement(before, now), now.release_reason))
+}
 
-    Some(format!(
-        "{assumed}{} replaces {} ({})",
-        now.releases.format_with_library(),
-        before.releases.format_with_library(),
-        now.release_reason
-    ))
+/// Says which releases replace which, as in `3.9.1 replaces 3.0.0`.
+pub(super) fn describe_replacement(before: &ListedClient, now: &ListedClient) -> String {
+    let assumed = if now.is_release_assumed { "the assumed " } else { "" };
+    let [old, new] = [before, now].map(|row| row.releases.format_with_library());
+    format!("{assumed}{new} replaces {old}")
 }
 
 /// Returns the description of each change of release, by the index of each finding that it may have caused.
