@@ -350,16 +350,18 @@ impl<'a> LossReport<'a> {
             for finding in &mut findings {
                 settings(finding).adjust(finding);
             }
-            let old_comments =
-                expired_comments(document.source(), suppress::all_comments(&document), old, &removed);
             let (moves, others): (Vec<_>, Vec<_>) =
                 findings.into_iter().partition(|finding| finding.rule == rule_id::CLIENT_RELEASE_UNKNOWN);
             let (mut reported, mut suppressed) =
                 suppress::silence_except(&document, id, others, &expired.comments);
-            let (moves, accepted_moves) =
-                suppress::silence_except(&document, id, moves, &old_comments.comments);
-            reported.extend(moves);
-            suppressed.extend(accepted_moves);
+            if !moves.is_empty() {
+                let old_comments =
+                    expired_comments(document.source(), suppress::all_comments(&document), old, &removed);
+                let (moves, accepted_moves) =
+                    suppress::silence_except(&document, id, moves, &old_comments.comments);
+                reported.extend(moves);
+                suppressed.extend(accepted_moves);
+            }
             let accepted = newly_accepted((id, &document), &run.report.suppressed, old, &removed);
             run.report.suppressed.extend(suppressed);
 
