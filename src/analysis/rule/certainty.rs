@@ -13,7 +13,7 @@ use crate::{
 pub(super) const DEFAULT_IDEMPOTENCE_RULES: [&str; 2] =
     [rule_id::IDEMPOTENCE_DEFAULT_NOT_APPLIED, rule_id::CLIENT_RELEASE_UNKNOWN];
 
-/// What is known about the requested releases of the Java client.
+/// The certainty of the requested releases of the Java client: who named them, and which are only assumed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReleaseCertainty {
     /// Whether a flag, an override or a pipeline chose the releases, so that no others count.

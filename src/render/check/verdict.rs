@@ -314,9 +314,8 @@ fn files_without_role(report: &Report) -> impl Iterator<Item = &ReportedFile> + 
 fn unknown_role_note(report: &Report) -> Option<String> {
     let files = files_without_role(report);
     let name = escaped(files.clone().next()?.source().name());
-    let releases = files.clone().flat_map(|file| file.clients.iter());
-    let with_bug: VersionSet =
-        releases.filter(|release| Era::of(*release) == Era::DefaultNotApplied).collect();
+    let releases = files.clone().map(|file| file.clients).fold(VersionSet::NONE, VersionSet::union);
+    let with_bug = Era::DefaultNotApplied.among(releases);
     let risk = if with_bug.is_empty() {
         String::new()
     } else {

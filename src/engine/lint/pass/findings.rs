@@ -154,7 +154,7 @@ fn correct_by_surroundings<'a>(
         project_text::downgrade_if_login_is_supplied(violation, file, cache);
         assumptions.downgrade_if_handled_in_code(violation);
     }
-    violations.retain(|found| !found.violation.is_needless_question());
+    violations.retain(|ClientViolation { violation, .. }| !violation.is_needless_question());
 }
 
 /// Runs the rules that compare the clients of a group.

@@ -267,6 +267,7 @@ impl FileSettings {
         guessed.reduce(|union, next| union.union(&next))
     }
 
+    /// Returns the releases of all clients of a file, each of which may declare its own, and cites those declarations.
     fn java_releases_in(&self, document: &Document) -> ReleaseSelection {
         let fallback = self.default_releases();
         if self.certainty.is_exact || self.client_from == ReleaseOrigin::TooOld {
@@ -284,6 +285,7 @@ impl FileSettings {
             let releases = self.certainty.releases_of(part, self.clients);
             match part.release() {
                 None => uses_fallback = true,
+                // A declaration that adds no Java release to `client` is not worth citing.
                 Some(_) if !named.is_empty() && (part.family() != Family::Java || releases == named) => {
                     clients = clients.union(named);
                 }

@@ -201,7 +201,9 @@ impl Lookup {
             return release;
         }
 
-        if let Some(implied) = clues.implied.filter(|_| release.spec.set.contains(Version::NEWEST)) {
+        if let Some(implied) = clues.implied
+            && release.spec.set.contains(Version::NEWEST)
+        {
             let because = "a guess from the name of Flink's connector class".into();
             let spec = ReleaseSpec::of(VersionSet::one(implied), because);
             release = DecidedRelease {

@@ -1,10 +1,10 @@
-//! What the contents of a file show about the release of its clients.
+//! The clues in the contents of a file about the release of its clients.
 
 use std::path::PathBuf;
 
 use crate::base::version::Version;
 
-/// The facts that only a parsed file gives. By default there are none.
+/// The clues about a release that only a parsed file gives. By default there are none.
 #[derive(Default, PartialEq, Eq)]
 pub(crate) struct ReleaseClues {
     /// Whether the file is for workers, connectors or containerised brokers. Of the build files, only a Dockerfile counts.
