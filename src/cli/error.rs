@@ -5,7 +5,7 @@ use std::{io, path::PathBuf};
 use crate::{
     base::source::{escaped, slash_path},
     engine::lint::{self, describe_io_error, did_you_mean},
-    engine::sizing,
+    engine::window::SizingError,
 };
 
 /// An error that aborts a command. It is printed as one line, and the exit status is 2.
@@ -48,7 +48,7 @@ pub enum CliError {
     },
     /// The transaction timeout could not be calculated.
     #[error(transparent)]
-    Sizing(#[from] sizing::SizingError),
+    Sizing(#[from] SizingError),
     /// The request is not possible for this input: a check depends on a value that could not be read, or the
     /// arguments conflict.
     #[error("{}", escaped(.0))]

@@ -17,7 +17,7 @@ use crate::{
     },
     engine::{
         lint::{Audit, GateOptions, Notices, Purpose, Scope},
-        sizing::client_windows,
+        window::command::client_windows,
     },
     input::client::EvidenceLevel,
     kafka::DeliveryGuarantee,

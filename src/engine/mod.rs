@@ -2,5 +2,5 @@
 
 pub mod lint;
 pub mod simulate;
-pub(crate) mod sizing;
 pub mod upgrade;
+pub(crate) mod window;

@@ -9,7 +9,7 @@ use crate::{
     cli::CliError,
     engine::{
         lint::NoNotices,
-        sizing::{Query, SeparateConsumer, Sizing},
+        window::command::{Query, SeparateConsumer, Sizing},
     },
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, sources::Origin},

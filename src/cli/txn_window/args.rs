@@ -14,7 +14,7 @@ use crate::{
         check::BrokerArgs,
         reading::{ProjectArgs, ReleaseArgs},
     },
-    engine::sizing::PlanOptions,
+    engine::window::command::PlanOptions,
     txn_window::{
         driver::Driver,
         headroom::{Headroom, parse_headroom},

@@ -11,7 +11,7 @@ use crate::{
     cli::CliError,
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, Preview, Query, WindowStatus},
+        window::command::{CheckedWindow, Preview, Query, WindowStatus},
     },
     render::{
         join_and,

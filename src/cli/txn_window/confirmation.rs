@@ -11,7 +11,7 @@ use crate::{
     analysis::finding::Severity,
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
-    engine::{lint::Notices, sizing::Risk},
+    engine::{lint::Notices, window::command::Risk},
     render::txn_window::{
         plan::{self, PlanView, SettingChange},
         text,

@@ -9,7 +9,7 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{NoNotices, Notices},
-        sizing::{CheckedWindow, Query, SizedClient, Sizing, Survey, WindowStatus},
+        window::command::{CheckedWindow, Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
     txn_window::driver::Driver,

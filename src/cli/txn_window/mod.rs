@@ -33,7 +33,7 @@ use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     engine::{
         lint::Notices,
-        sizing::{CheckedWindow, EditPlan, Query, SizedClient, Sizing, Survey, WindowStatus},
+        window::command::{CheckedWindow, EditPlan, Query, SizedClient, Sizing, Survey, WindowStatus},
     },
     render::txn_window::{exactly_once, overview},
 };

@@ -14,7 +14,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::NoNotices,
-        sizing::{Query, SizedClient, Sizing, Survey},
+        window::command::{Query, SizedClient, Sizing, Survey},
     },
     kafka::Role,
 };

@@ -16,7 +16,7 @@ use crate::{
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Error, Notices, files, replace},
-        sizing::{CheckedWindow, EditPlan, Overview, Risk, SizedClient, Sizing},
+        window::command::{CheckedWindow, EditPlan, Overview, Risk, SizedClient, Sizing},
     },
     input::reader,
     render::{

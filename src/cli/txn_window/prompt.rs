@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     cli::{CliError, Terminal},
-    engine::sizing::Query,
+    engine::window::command::Query,
     render::txn_window::{messages, text},
     txn_window::{
         advice::Solution,

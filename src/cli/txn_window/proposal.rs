@@ -9,7 +9,7 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{files, replace},
-        sizing::{
+        window::command::{
             CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, SaveOutcome,
             Sizing, raised_limits,
         },

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::args::WindowFormat;
-use crate::engine::sizing::{Query, WindowStatus};
+use crate::engine::window::command::{Query, WindowStatus};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reports {

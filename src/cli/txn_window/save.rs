@@ -10,7 +10,7 @@ use crate::{
     cli::{CliError, Terminal},
     engine::{
         lint::Notices,
-        sizing::{
+        window::command::{
             CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, SizedClient, Sizing, takes_precedence,
         },
     },

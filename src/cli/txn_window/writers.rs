@@ -7,7 +7,7 @@ use super::{
 use crate::{
     analysis::rows::ListedClient,
     cli::{CliError, Status, Terminal},
-    engine::sizing::{Overview, SizedClient, Sizing},
+    engine::window::command::{Overview, SizedClient, Sizing},
     render::txn_window::overview,
 };
 

@@ -1,7 +1,8 @@
 //! The lint engine, which turns files and settings into a report. It prints nothing: messages that are not
 //! part of the report go to [`Notices`].
 //!
-//! Each directory is one step of a run, and imports only those to its left. Windows use rules, but a pass checks the windows first.
+//! Each directory is one step of a run, and imports only those to its left. The step `window` is in `engine/window`.
+//! It uses rules, but a pass checks the windows first.
 //!
 //! ```text
 //! request ──► load ──► rules ──► window ──► boundary ──► pass ──► edit ──► compare
@@ -19,19 +20,18 @@ mod compare;
 mod driver;
 mod edit;
 mod error;
-mod load;
+pub(super) mod load;
 mod notices;
 mod parallel;
 mod pass;
 mod queries;
-mod request;
-mod rules;
+pub(super) mod request;
+pub(super) mod rules;
 #[cfg(feature = "lsp")]
 mod single_file;
 #[cfg(test)]
 #[cfg(feature = "system")]
 mod tests;
-pub(crate) mod window;
 
 #[cfg(feature = "system")]
 pub(crate) use boundary::ReadersAtRisk;

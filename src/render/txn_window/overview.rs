@@ -12,7 +12,7 @@ use super::{
 };
 use crate::{
     analysis::rows::ListedClient,
-    engine::sizing::{Acceptance, Overview},
+    engine::window::command::{Acceptance, Overview},
     render::{TextStyle, check::escape_markdown, escaped, join_and},
     txn_window::{driver::Driver, inputs::InputName, millis::Millis, sources::Sources},
 };

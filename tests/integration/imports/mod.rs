@@ -66,7 +66,7 @@ const ORDER: &[&str] = &[
     "workspace/project",
     "workspace/rendering",
     "engine/lint",
-    "engine/sizing",
+    "engine/window",
     "engine/upgrade",
     "engine/simulate",
     "render",
@@ -94,7 +94,11 @@ fn steps_of_a_run_import_only_earlier_steps() {
     const STEPS: [&str; 9] =
         ["request", "load", "rules", "window", "boundary", "pass", "edit", "compare", "queries"];
     let rank = |file: &str| {
-        let (step, _) = file.strip_prefix("engine/lint/")?.split_once('/')?;
+        let (step, _) = if is_window_step(file) {
+            ("window", file)
+        } else {
+            file.strip_prefix("engine/lint/")?.split_once('/')?
+        };
         Some(STEPS.iter().position(|known| *known == step).expect("every directory is a step"))
     };
     let mut edges = ImportGraph::shared().edges.iter();
@@ -142,8 +146,16 @@ pub(crate) fn source_files() -> &'static BTreeSet<String> {
 /// Returns the name in [`ORDER`] of the module that contains `file`: `kafka`, or `input/yaml` inside a
 /// directory that only groups modules.
 fn module_of(file: &str) -> &str {
+    if is_window_step(file) {
+        return "engine/lint";
+    }
     let top = file.split('/').next().unwrap();
     let is_group = ORDER.iter().any(|module| module.split_once('/').is_some_and(|(group, _)| group == top));
     let end = file.match_indices('/').nth(usize::from(is_group)).map_or(file.len(), |(at, _)| at);
     file[..end].trim_end_matches(".rs")
+}
+
+/// Whether a file of `engine/window` is a step of a check. Only its directory `command` may run a whole check.
+fn is_window_step(file: &str) -> bool {
+    file.starts_with("engine/window/") && !file.starts_with("engine/window/command/")
 }

@@ -8,8 +8,8 @@ use crate::{
         rule::{ClientKey, rule},
     },
     base::rule_id,
-    engine::lint::{
-        load::{
+    engine::{
+        lint::load::{
             inventory::Inventory,
             loaded::{ClientId, LoadedFile},
         },

@@ -4,7 +4,7 @@ use super::loss_report::LossReport;
 use crate::{
     analysis::rows::ListedClient,
     base::source::Span,
-    engine::lint::window::{ClientFit, Fit, WindowFits},
+    engine::window::{ClientFit, Fit, WindowFits},
     input::client::{EvidenceLevel, Override},
     kafka::{DeliveryGuarantee, Role, key},
 };

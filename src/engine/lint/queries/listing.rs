@@ -6,11 +6,13 @@ use crate::engine::lint::Scope;
 use crate::{
     analysis::report::NotChecked,
     base::{sort::sorted_unique, vfs::Disk},
-    engine::lint::{
-        Brokers, Context, Error, Lookup, NoNotices, Notices,
-        load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
-        request::{file_request::FileRequest, files},
-        rules::{deployed::DeployedClients, siblings::load_siblings},
+    engine::{
+        lint::{
+            Brokers, Context, Error, Lookup, NoNotices, Notices,
+            load::{inventory::Inventory, reading::report_unreadable, skipped::report_limits},
+            request::{file_request::FileRequest, files},
+            rules::{deployed::DeployedClients, siblings::load_siblings},
+        },
         window::{LocatedPipeline, SavedWindows},
     },
     kafka::Role,

@@ -4,15 +4,15 @@ pub(super) mod applied;
 pub(super) mod brokers;
 mod deciding_files;
 pub(super) mod documents;
-pub(super) mod file_request;
+pub(in crate::engine) mod file_request;
 pub mod files;
 pub(crate) mod ignore_rules;
 pub(crate) mod logs;
-pub(super) mod lookup;
+pub(in crate::engine) mod lookup;
 #[cfg(feature = "system")]
 mod non_java_releases;
 pub(super) mod patches;
-pub(super) mod pipelines;
+pub(in crate::engine) mod pipelines;
 mod project_info;
 mod release;
 pub(super) mod release_clues;

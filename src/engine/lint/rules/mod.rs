@@ -1,9 +1,9 @@
 //! Step 4: checks clients and groups of clients against the rules and the requirements.
 
 pub(super) mod assumptions;
-pub(super) mod code_signs;
+pub(in crate::engine) mod code_signs;
 pub(super) mod context;
-pub(super) mod deployed;
+pub(in crate::engine) mod deployed;
 pub(super) mod deployed_protocol;
 pub(super) mod empty_selections;
 pub(super) mod failed_start;
@@ -12,8 +12,8 @@ pub(super) mod groups;
 mod guessed_release;
 mod members;
 mod nested_settings;
-pub(super) mod offset_pairs;
-pub(super) mod only_broker;
+pub(in crate::engine) mod offset_pairs;
+pub(in crate::engine) mod only_broker;
 pub(super) mod production_profile;
 pub(super) mod project_text;
 pub(super) mod siblings;

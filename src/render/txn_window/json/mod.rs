@@ -66,11 +66,11 @@ pub(crate) fn write_for_files(solutions: &[Solution], out: &mut dyn Write) -> io
 /// Writes the overviews of transactional clients as JSON.
 #[cfg(feature = "system")]
 pub(crate) fn write_overviews(
-    overviews: &[crate::engine::sizing::Overview],
+    overviews: &[crate::engine::window::command::Overview],
     undecided: Vec<String>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    use crate::engine::sizing::{Acceptance, Overview};
+    use crate::engine::window::command::{Acceptance, Overview};
 
     let client = |overview: &Overview| shape::TxnClientJson {
         path: overview.client.path.clone(),

@@ -8,8 +8,8 @@ use std::{
 use super::options::Sizing;
 use crate::{
     base::vfs::Disk,
-    engine::lint::{
-        Listing, NoNotices, files, is_ignored_by_git, load_clients,
+    engine::{
+        lint::{Listing, NoNotices, files, is_ignored_by_git, load_clients},
         window::{
             LocatedPipeline, Participant, Query, SizingError, covered_clients, has_referrers, stable_id,
         },

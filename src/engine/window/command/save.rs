@@ -12,7 +12,7 @@ use crate::{
     analysis::fix::lock_directories,
     base::sort::unique_in_order,
     base::source::{Source, normalize_path, relative_path, slash_path},
-    engine::lint::window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
+    engine::window::{LocatedPipeline, Participant, Query, SizingError, takes_precedence},
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, sources::Origin},
     workspace::{

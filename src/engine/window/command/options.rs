@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use crate::{
     base::source::Source,
-    engine::lint::{
-        Lookup, Overrides, Scope,
+    engine::{
+        lint::{Lookup, Overrides, Scope},
         window::{Sizer, SizingError},
     },
     workspace::{git::display_path, project::pipeline::Pipeline},

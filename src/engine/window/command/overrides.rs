@@ -7,8 +7,8 @@ use std::{collections::HashMap, path::PathBuf};
 use super::options::Sizing;
 use crate::{
     base::{sort::sorted_unique, source::normalize_path},
-    engine::lint::{
-        Listing,
+    engine::{
+        lint::Listing,
         window::{Participant, ParticipantKey, Query, SizingError, participants},
     },
     input::client::Override,

@@ -7,8 +7,8 @@ use crate::{
     analysis::rows::ListedClient,
     base::source::normalize_path,
     base::version::{Version, VersionSet},
-    engine::lint::{
-        Brokers, Listing, Notices, Scope, note_releases,
+    engine::{
+        lint::{Brokers, Listing, Notices, Scope, note_releases},
         window::{LocatedPipeline, Query, Selected, Selection, SizedClient, SizingError, select},
     },
     txn_window::inputs::InputName,

@@ -5,8 +5,8 @@ use std::path::Path;
 use super::options::Sizing;
 use crate::{
     base::vfs::Disk,
-    engine::lint::{
-        is_ignored_by_git,
+    engine::{
+        lint::is_ignored_by_git,
         window::{Participant, Query, takes_precedence},
     },
     kafka::Role,

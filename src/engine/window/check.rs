@@ -61,7 +61,7 @@ pub(crate) struct WindowResults {
 
 impl SavedWindows {
     /// Returns the saved windows that a check reports.
-    pub(in crate::engine::lint) fn to_check(request: &FileRequest) -> Self {
+    pub(in crate::engine) fn to_check(request: &FileRequest) -> Self {
         if request.lookup.gate.purpose == Purpose::Standings {
             return Self::default();
         }
@@ -78,7 +78,7 @@ impl SavedWindows {
     }
 
     /// Checks the saved windows, and then the other timeouts against the project's broker.
-    pub(in crate::engine::lint) fn check(
+    pub(in crate::engine) fn check(
         &self,
         inventory: &Inventory,
         request: &FileRequest,

@@ -1,8 +1,8 @@
 //! Finds the pipelines of `ackward.toml` that have transaction inputs, one for each writer.
 
 use super::options::Sizing;
-use crate::engine::lint::{
-    Lookup,
+use crate::engine::{
+    lint::Lookup,
     window::{LocatedPipeline, SizingError},
 };
 

@@ -3,8 +3,8 @@
 use super::options::Sizing;
 use crate::{
     analysis::rows::ListedClient,
-    engine::lint::{
-        Brokers, NoNotices, Scope,
+    engine::{
+        lint::{Brokers, NoNotices, Scope},
         window::{Overview, SizingError},
     },
 };

@@ -5,9 +5,8 @@ use std::{path::Path, sync::Arc};
 use super::options::Sizing;
 use crate::{
     base::{source::normalize_path, version::VersionSet},
-    engine::lint::{
-        Listing, NoNotices, Notices, ReleaseSpec,
-        files::InputSource,
+    engine::{
+        lint::{Listing, NoNotices, Notices, ReleaseSpec, files::InputSource},
         window::{
             self, LocatedPipeline, Participant, Query, Sizer, SizingError, TransactionUse, is_merely_a_layer,
         },

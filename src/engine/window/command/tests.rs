@@ -1,8 +1,8 @@
 use super::Sizing;
 use crate::analysis::finding::Severity;
 use crate::base::version::Version;
-use crate::engine::lint::{
-    NoNotices,
+use crate::engine::{
+    lint::NoNotices,
     window::{answer_for, brokers},
 };
 use crate::txn_window::answer::Answer;

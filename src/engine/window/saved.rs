@@ -33,7 +33,7 @@ pub(super) struct SavedWindow {
 impl SavedWindows {
     /// Returns the saved windows of a request's projects, and the window of the `selected` pipeline even if it has no
     /// saved inputs.
-    pub(in crate::engine::lint) fn of(request: &FileRequest, selected: Option<&str>) -> Self {
+    pub(in crate::engine) fn of(request: &FileRequest, selected: Option<&str>) -> Self {
         let lookup = &request.lookup;
         let is_wanted = |located: &LocatedPipeline| {
             located.pipeline.transaction.is_some() || selected == Some(&located.name)
@@ -53,7 +53,7 @@ impl SavedWindows {
     }
 
     /// Returns the windows of pipelines that the user asked for, with or without saved inputs.
-    pub(in crate::engine::lint) fn requested(pipelines: &[LocatedPipeline], lookup: &Lookup) -> Self {
+    pub(in crate::engine) fn requested(pipelines: &[LocatedPipeline], lookup: &Lookup) -> Self {
         Self(pipelines.iter().filter_map(|located| SavedWindow::new(located.clone(), true, lookup)).collect())
     }
 
@@ -71,12 +71,12 @@ impl SavedWindows {
         self
     }
 
-    pub(in crate::engine::lint) fn writers(&self) -> impl Iterator<Item = &PathBuf> {
+    pub(in crate::engine) fn writers(&self) -> impl Iterator<Item = &PathBuf> {
         self.0.iter().map(|window| &window.writer)
     }
 
     /// Returns the absolute paths of the files that the windows take clients and brokers from.
-    pub(in crate::engine::lint) fn files(&self) -> Vec<PathBuf> {
+    pub(in crate::engine) fn files(&self) -> Vec<PathBuf> {
         let files = self.0.iter().flat_map(|SavedWindow { located, .. }| {
             located.pipeline.files().map(|(_, path)| located.absolute(path))
         });

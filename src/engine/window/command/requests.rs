@@ -5,8 +5,8 @@ use std::{path::PathBuf, sync::Arc};
 use super::{named_files::first_client, options::Sizing};
 use crate::{
     base::{source::normalize_path, text::join_and},
-    engine::lint::{
-        Listing, NoNotices, Notices, note_releases,
+    engine::{
+        lint::{Listing, NoNotices, Notices, note_releases},
         window::{
             LocatedPipeline, Query, Selected, SelectedWindow, Selection, SizedClient, Sizer, SizingError,
             select, writers_left_out,

@@ -34,12 +34,12 @@ mod windows;
 mod tests;
 
 #[cfg(any(feature = "system", feature = "web"))]
-pub(crate) use super::lint::window::Query;
-pub(crate) use super::lint::window::SizingError;
+pub(crate) use super::Query;
+pub(crate) use super::SizingError;
 pub(crate) use options::Sizing;
 #[cfg(feature = "system")]
 pub(crate) use {
-    super::lint::window::{
+    super::{
         Acceptance, CheckedWindow, EditPlan, EditedFiles, Overview, Risk, SizedClient, WindowStatus,
         limit_edits::{LimitEdit, LimitPlan, raised_limits},
         separate_consumers::SeparateConsumer,

@@ -6,8 +6,8 @@ use super::{options::Sizing, preview::Preview};
 use crate::{
     analysis::finding::Severity,
     base::sort::sorted_unique,
-    engine::lint::{
-        Listing, NoNotices,
+    engine::{
+        lint::{Listing, NoNotices},
         window::{
             CheckedWindow, EditPlan, Participant, Planner, Query, Selection, SizedClient, SizingError,
             limit_edits::{self, LimitPlan},

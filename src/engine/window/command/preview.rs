@@ -9,8 +9,8 @@ use crate::{
         report::{Report, SecretsCache},
     },
     base::{rule_id, sort::sorted_unique, source::Source},
-    engine::lint::{
-        check_with_overlay, new_findings,
+    engine::{
+        lint::{check_with_overlay, new_findings},
         window::{Query, SizingError},
     },
     txn_window::note::Note,

@@ -6,8 +6,8 @@ use super::{config_file::EditedConfig, options::Sizing};
 use crate::{
     analysis::fix::lock_directories,
     base::source::{normalize_path, relative_path},
-    engine::lint::{
-        MissingFile, Notices,
+    engine::{
+        lint::{MissingFile, Notices},
         window::{LocatedPipeline, SizingError},
     },
     kafka::Role,
