@@ -8,7 +8,7 @@ use strum::VariantArray as _;
 use super::output::capture;
 use crate::{
     base::version::Version,
-    engine::window::command::Query,
+    engine::window::Query,
     render::txn_window::{json, markdown::markdown, page::WindowView},
     txn_window::{
         advice,

@@ -161,16 +161,13 @@ impl<'a> Answers<'a> {
     /// Reads the files as they are now. Returns the client's query, and then those of the only code that loads its file, or of
     /// its own branches with an uncertain timeout.
     pub(super) fn read_files(&self) -> Result<Vec<Query>, CliError> {
-        let profiles = &self.args.files.profile;
-        let mut queries: Vec<Query> = Vec::new();
-        if let Some(listed) = self.listed {
-            let survey = self.sizing.survey(profiles, &mut NoNotices)?;
-            let mut clients: Vec<_> = survey.clients.into_iter().chain(survey.possible).collect();
-            clients.sort_by_key(|client| client.listed.keys != listed.keys);
-            queries.extend(clients.into_iter().filter_map(|mut client| client.queries.pop()));
-        } else if self.query.owner().is_some() {
-            queries.extend(self.sizing.queries(profiles, &mut NoNotices)?.iter_mut().filter_map(Vec::pop));
+        if self.query.owner().is_none() {
+            return Ok(Vec::new());
         }
+        let mut cases = self.sizing.cases(self.args.case_options(), &mut NoNotices)?.windows;
+        let keys = self.listed.map(|listed| &listed.keys);
+        cases.sort_by_key(|case| case.found.as_ref().map(|listed| &listed.keys) != keys);
+        let mut queries: Vec<_> = cases.into_iter().filter_map(|mut case| case.queries.pop()).collect();
 
         // One client may have several saved windows, and several branches.
         let name_of = |query: &Query| query.pipeline.as_ref().map(|located| located.name.clone());

@@ -1,6 +1,9 @@
 //! The arguments of `ackward txn-window`.
 
-use std::path::PathBuf;
+use std::{
+    io::{self, IsTerminal},
+    path::PathBuf,
+};
 
 use clap::{
     ValueEnum, ValueHint,
@@ -14,7 +17,7 @@ use crate::{
         check::BrokerArgs,
         reading::{ProjectArgs, ReleaseArgs},
     },
-    engine::window::command::PlanOptions,
+    engine::window::command::{CaseOptions, PlanOptions},
     txn_window::{
         driver::Driver,
         headroom::{Headroom, parse_headroom},
@@ -263,6 +266,25 @@ impl From<&InputArgs> for Transaction {
 }
 
 impl WindowArgs {
+    pub(super) fn case_options(&self) -> CaseOptions<'_> {
+        CaseOptions {
+            profiles: &self.files.profile,
+            is_gate: self.check,
+            varies_inputs: !self.vary.is_empty(),
+            may_ask: self.offers_dialogue(),
+        }
+    }
+
+    /// Whether the user can be prompted: the session is on a terminal and `--check` is off.
+    pub(super) fn is_interactive(&self) -> bool {
+        !self.check && io::stdin().is_terminal() && io::stderr().is_terminal()
+    }
+
+    /// Whether to offer the dialogue, which requires that no other output was requested.
+    pub(super) fn offers_dialogue(&self) -> bool {
+        self.is_interactive() && self.prints_text() && !self.diff && self.vary.is_empty()
+    }
+
     pub(super) fn plan_options(&self) -> PlanOptions<'_> {
         PlanOptions {
             profiles: &self.files.profile,

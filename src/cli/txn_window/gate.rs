@@ -1,6 +1,6 @@
 //! Reports what `--check` could not check, and decides whether that fails the run.
 
-use std::{collections::HashSet, path::Path};
+use std::path::Path;
 
 use super::args::WindowArgs;
 use crate::{
@@ -8,59 +8,61 @@ use crate::{
     base::text::shell_word,
     cli::{CliError, Status, Terminal},
     engine::{
-        lint::{NoNotices, Notices},
-        window::command::{CheckedWindow, Query, SizedClient, Sizing, Survey, WindowStatus},
+        lint::Notices,
+        window::command::{Cases, CheckedWindow, Query, Sizing, Target, WindowCase, WindowStatus},
     },
     render::{escaped, join_and, pluralize, txn_window::overview},
     txn_window::driver::Driver,
 };
 
-pub(super) const NO_CLIENT: &str = "the window was not checked: no transactional client was found";
+const NO_CLIENT: &str = "the window was not checked: no transactional client was found";
 
-/// The discovered clients whose transaction timeout could not be checked.
-pub(super) struct Unchecked<'a> {
-    /// The transactional clients with missing inputs for the timeout calculation.
-    pub(super) incomplete: &'a [&'a SizedClient],
-    /// The clients that may be transactional.
-    pub(super) undecided: &'a [ListedClient],
-    pub(super) has_clients: bool,
+/// Warns of the windows that `--check` could not check. Returns the exit status, if that decides it.
+pub(super) fn report_unchecked(
+    args: &WindowArgs,
+    sizing: &Sizing,
+    cases: &Cases,
+    incomplete: &[&WindowCase],
+    terminal: &mut Terminal,
+) -> Result<Option<Status>, CliError> {
+    terminal.flush()?;
+
+    let mut unchecked: Vec<_> = cases.unsaved.iter().chain(&cases.undecided).collect();
+    for case in incomplete {
+        let Some(listed) = &case.found else { continue };
+        warn_of_missing_inputs(listed, case.newest(), terminal);
+        unchecked.push(listed);
+    }
+    let mut paths: Vec<&Path> = unchecked.iter().map(|client| client.path.as_ref()).collect();
+    if cases.has_unreadable_files {
+        paths.push(".".as_ref());
+    }
+
+    // A gate on paths without a transactional client must not pass.
+    if lacks_client(args, cases) {
+        terminal.warning(NO_CLIENT);
+        if cases.target == Target::Files || sizing.has_measured_inputs()? {
+            return Ok(Some(Status::Findings));
+        }
+        paths.extend(sizing.paths.iter().map(Path::new));
+    }
+    Ok(fails_on_unchecked(args, sizing, &paths)?.then_some(Status::Failed))
 }
 
-impl Unchecked<'_> {
-    /// Warns about the unchecked clients and returns the final status. `status` is the result for the checked
-    /// clients.
-    pub(super) fn report(
-        &self,
-        status: Status,
-        args: &WindowArgs,
-        sizing: &Sizing,
-        terminal: &mut Terminal,
-    ) -> Result<Status, CliError> {
-        terminal.flush()?;
-
-        let mut paths: Vec<&Path> = self.undecided.iter().map(|client| client.path.as_ref()).collect();
-        for client in self.incomplete {
-            warn_of_missing_inputs(client, terminal);
-            paths.push(client.listed.path.as_ref());
-        }
-
-        if !self.has_clients {
-            terminal.warning(NO_CLIENT);
-            if sizing.has_measured_inputs()? {
-                return Ok(Status::Findings);
-            }
-            paths.extend(sizing.paths.iter().map(Path::new));
-        }
-        Ok(if fails_on_unchecked(args, sizing, &paths)? { Status::Failed } else { status })
+fn lacks_client(args: &WindowArgs, cases: &Cases) -> bool {
+    let mut queries = cases.windows.iter().flat_map(|case| &case.queries);
+    match cases.target {
+        Target::Flags | Target::Pipelines => false,
+        Target::Files => args.inputs.timeout.is_none() && !queries.any(Query::may_have_transactions),
+        Target::Search | Target::Readers => cases.windows.is_empty(),
     }
 }
 
-fn warn_of_missing_inputs(client: &SizedClient, terminal: &mut Terminal) {
-    let query = client.newest();
+fn warn_of_missing_inputs(client: &ListedClient, query: &Query, terminal: &mut Terminal) {
     let flags: Vec<String> =
         query.missing_inputs().iter().map(|input| Driver::flag_for(query.request.driver, *input)).collect();
 
-    let title = overview::title(&client.listed);
+    let title = overview::title(client);
     terminal.warning(&format!("{}: the window was not checked; give {}", escaped(&title), join_and(&flags)));
 }
 
@@ -74,29 +76,10 @@ fn fails_on_unchecked(args: &WindowArgs, sizing: &Sizing, paths: &[&Path]) -> Re
     Ok(false)
 }
 
-/// Completes a `--check` without paths, which starts from the pipelines of the nearest `ackward.toml`. Adds the saved
-/// windows of the project's other files to `pipelines`, and warns of each transactional client without one.
-/// Returns whether such a client fails the run.
-pub(super) fn cover_project(
-    args: &WindowArgs,
-    sizing: &Sizing,
-    pipelines: &mut Vec<Vec<Query>>,
-    terminal: &mut Terminal,
-) -> Result<bool, CliError> {
-    let here = || sizing.may_search_working_dir().then(|| ".".into());
-    let Some(directory) = sizing.project_directory()?.or_else(here) else { return Ok(false) };
-    let Survey { clients, failures, undecided, is_complete, .. } =
-        sizing.with_paths(vec![directory]).survey(&args.files.profile, &mut NoNotices)?;
-    if let Some((_, error)) = failures.into_iter().next() {
-        return Err(error.into());
-    }
-
-    let (saved, unsaved): (Vec<_>, Vec<_>) =
-        clients.into_iter().partition(|client| client.newest().pipeline.is_some());
-    add_saved_windows(pipelines, saved);
-
-    note_undecided(args, &undecided, terminal);
-    for SizedClient { listed, .. } in &unsaved {
+/// Names the clients that have, or may have, transactions but get no window in this run.
+pub(super) fn note_clients_without_window(args: &WindowArgs, cases: &Cases, terminal: &mut Terminal) {
+    note_undecided(args, &cases.undecided, terminal);
+    for listed in &cases.unsaved {
         terminal.warning(&format!(
             "{}: the window was not checked, because no inputs are saved; see `ackward txn-window {}`",
             overview::title(listed),
@@ -104,37 +87,15 @@ pub(super) fn cover_project(
         ));
     }
 
-    let mut unchecked: Vec<&Path> = unsaved
-        .iter()
-        .map(|client| &client.listed)
-        .chain(&undecided)
-        .map(|client| client.path.as_ref())
-        .collect();
-    if !is_complete {
+    // A search has reported each such file.
+    if cases.has_unreadable_files && !cases.target.is_search() {
         terminal.warning(
             "some files could not be read, and may have transactional clients; `ackward check` names them",
         );
-        unchecked.push(".".as_ref());
     }
-    fails_on_unchecked(args, sizing, &unchecked)
 }
 
-/// Adds the `saved` windows of each `ackward.toml` that `pipelines` has none of.
-fn add_saved_windows(pipelines: &mut Vec<Vec<Query>>, saved: Vec<SizedClient>) {
-    let config_of = |query: &Query| query.pipeline.as_ref()?.config_file();
-    let covered_configs: HashSet<_> = pipelines.iter().flatten().filter_map(config_of).collect();
-    // Without a pipeline, the list holds only a window without inputs, which would be an error.
-    if covered_configs.is_empty() && !saved.is_empty() {
-        pipelines.clear();
-    }
-
-    let others = saved
-        .into_iter()
-        .filter(|client| config_of(client.newest()).is_none_or(|path| !covered_configs.contains(&path)));
-    pipelines.extend(others.map(|client| client.queries));
-}
-
-pub(super) fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut Terminal) {
+fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut Terminal) {
     if undecided.is_empty() {
         return;
     }

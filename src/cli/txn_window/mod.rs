@@ -7,7 +7,6 @@ mod closing;
 mod confirmation;
 mod gate;
 mod hints;
-mod mode;
 mod output;
 mod price;
 mod prompt;
@@ -24,7 +23,6 @@ use std::collections::HashMap;
 use answers::Answers;
 use args::WindowFormat;
 pub(super) use args::{InputArgs, WindowArgs};
-use mode::{discover_clients, is_interactive, search_working_dir, should_offer_prompt};
 use reports::Reports;
 use solve::{apply_vary_and_save, require_solved, solve_without_interval, with_shared_timeouts};
 use terminal_input::Prompter;
@@ -33,7 +31,7 @@ use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     engine::{
         lint::Notices,
-        window::command::{CheckedWindow, EditPlan, Query, SizedClient, Sizing, Survey, WindowStatus},
+        window::command::{CaseOptions, Cases, CheckedWindow, EditPlan, Sizing, WindowCase, WindowStatus},
     },
     render::txn_window::{exactly_once, overview},
 };
@@ -54,7 +52,7 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
         save::prepare(args, &mut sizing)?;
     }
 
-    match size_request(args, &sizing, terminal) {
+    match size_request(args, sizing, terminal) {
         // The usual message says that nothing was written.
         Err(CliError::Cancelled) if has_repaired => {
             terminal.note("cancelled; only the pipeline's paths were repaired");
@@ -64,55 +62,24 @@ pub(super) fn run(args: &WindowArgs, terminal: &mut Terminal) -> Result<Status, 
     }
 }
 
-/// Chooses the source of the windows: the paths, the project, or the flags.
-fn size_request(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
-    if !sizing.paths.is_empty() {
-        return size_paths(args, sizing, terminal);
-    }
-    if sizing.is_empty() {
-        return size_project(args, sizing, terminal);
+fn size_request(args: &WindowArgs, mut sizing: Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
+    if let Some(flag) = args.files.role_flag()
+        && sizing.names_directory()
+    {
+        return Err(CliError::Unread(format!("--{flag} cannot be combined with a directory")));
     }
 
-    let requested = sizing.queries(&args.files.profile, terminal)?;
-    solve_all(args, sizing, requested, Reports::Each, terminal)
-}
-
-/// Sizes the clients that a search of the paths finds, or else the named files.
-fn size_paths(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
-    if let Some((survey, reports)) = discover_clients(args, sizing, terminal)? {
-        return solve_discovered_clients(args, sizing, survey, reports, terminal);
+    let mut cases = sizing.cases(args.case_options(), terminal)?;
+    if cases.target.is_search() && sizing.paths.is_empty() {
+        sizing.paths.push(".".into());
+    }
+    for case in &mut cases.windows {
+        prepare_queries(args, case);
     }
 
-    let requested = sizing.queries(&args.files.profile, terminal)?;
-    // A gate on paths without a transactional client must not pass.
-    let lacks_client = args.check
-        && args.inputs.timeout.is_none()
-        && !requested.iter().flatten().any(Query::may_have_transactions);
-
-    let status = solve_all(args, sizing, requested, Reports::Each, terminal)?;
-    if lacks_client {
-        terminal.flush()?;
-        terminal.warning(gate::NO_CLIENT);
-        return Ok(Status::Findings);
-    }
-    Ok(status)
-}
-
-/// Sizes the pipelines of `ackward.toml`, for a run without files or input values. If there is none, an interactive run
-/// searches the working directory.
-fn size_project(args: &WindowArgs, sizing: &Sizing, terminal: &mut Terminal) -> Result<Status, CliError> {
-    let mut requested = sizing.queries(&args.files.profile, terminal)?;
-    if let Some((project, survey)) = search_working_dir(args, sizing, &requested, terminal)? {
-        return solve_discovered_clients(args, &project, survey, Reports::Each, terminal);
-    }
-
-    let mut fails_unchecked = false;
-    if args.check && sizing.pipeline.is_none() {
-        fails_unchecked = gate::cover_project(args, sizing, &mut requested, terminal)?;
-    }
-
-    let status = solve_all(args, sizing, requested, Reports::Each, terminal)?;
-    Ok(if fails_unchecked { Status::Failed } else { status })
+    let has_unreadable_files = cases.target.is_search() && cases.has_unreadable_files;
+    let status = size_cases(args, &sizing, cases, terminal)?;
+    Ok(if has_unreadable_files { Status::Failed } else { status })
 }
 
 fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
@@ -139,73 +106,67 @@ fn build_sizing(args: &WindowArgs) -> Result<Sizing, CliError> {
     })
 }
 
-/// Computes the valid timeout range for each client that has all required inputs, and prints a settings
-/// overview for the rest.
-fn solve_discovered_clients(
+/// Solves the windows that have all inputs. A client that a search found may lack some, and then gets an overview.
+fn size_cases(
     args: &WindowArgs,
     sizing: &Sizing,
-    survey: Survey,
-    reports: Reports,
+    mut cases: Cases,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let Survey { mut clients, failures, undecided, is_complete, .. } = survey;
+    let mut errors: Vec<CliError> = cases.failures.drain(..).map(Into::into).collect();
+    let Cases { target, windows, undecided, .. } = &cases;
+    let reports = Reports::of(*target, args);
 
-    let mut errors: Vec<CliError> = failures.into_iter().map(|(_, error)| error.into()).collect();
     // One client that cannot be sized does not keep the others from being saved or fixed.
-    let is_solved = |client: &SizedClient| client.judge().error().is_none();
-    let edits_others = (args.save || args.fix) && clients.iter().any(is_solved);
+    let is_solved = |case: &WindowCase| case.judge().error().is_none();
+    let edits_others = target.is_search() && (args.save || args.fix) && windows.iter().any(is_solved);
     if !errors.is_empty() && !edits_others {
         return Err(errors.remove(0));
     }
-    gate::note_undecided(args, &undecided, terminal);
-    title_queries(&mut clients);
+    gate::note_clients_without_window(args, &cases, terminal);
 
-    let has_inputs = |client: &&SizedClient| {
+    let is_to_solve = |case: &&WindowCase| {
         if edits_others {
-            is_solved(client)
-        } else {
-            client.newest().missing_inputs().is_empty() || !args.vary.is_empty()
+            return is_solved(case);
         }
+        case.found.is_none() || case.newest().missing_inputs().is_empty() || !args.vary.is_empty()
     };
-    let (complete, incomplete): (Vec<_>, Vec<_>) = clients.iter().partition(has_inputs);
+    let (complete, incomplete): (Vec<_>, Vec<_>) = windows.iter().partition(is_to_solve);
     if should_prompt_for_client(args, reports, &complete, &incomplete) {
-        let status = writers::prompt_for_client(args, sizing, &clients, &undecided, terminal)?;
-        return Ok(if is_complete { status } else { Status::Failed });
+        return writers::prompt_for_client(args, sizing, windows, undecided, terminal);
     }
-    if args.save {
-        save::require_one_client(args, sizing, &clients)?;
+    if args.save && target.is_search() {
+        save::require_one_client(args, sizing, windows)?;
     }
 
-    // A search lists the clients that lack inputs, while a run without a path or with `--pipeline` exits with 2 for them.
-    let status = if !clients.is_empty() && (args.needs_window() || incomplete.is_empty()) {
-        let queries = if complete.is_empty() { &incomplete } else { &complete };
-        let queries = queries.iter().map(|client| client.queries.clone()).collect();
-        let status = solve_all(args, sizing, queries, reports, terminal)?;
+    let found_nothing = target.is_search() && windows.is_empty();
+    let status = if !found_nothing && (args.needs_window() || incomplete.is_empty()) {
+        let to_solve = if complete.is_empty() { &incomplete } else { &complete };
+        let status = solve_all(args, sizing, to_solve, reports, terminal)?;
         // Print the complete clients' results first, then fail for each client that could not be sized.
-        errors.extend(incomplete.iter().filter_map(|client| require_solved(client.judge()).err()));
+        errors.extend(incomplete.iter().filter_map(|case| require_solved(case.judge()).err()));
         require_no_errors(errors, terminal)?;
         status
     } else {
-        output::list_clients(args, &clients, &undecided, reports, terminal)?;
-        let windows: Vec<_> = clients.iter().map(SizedClient::judge).collect();
-        gate::exit_status(args, sizing, &windows, terminal)?
+        output::list_clients(args, windows, undecided, reports, terminal)?;
+        let checked: Vec<_> = windows.iter().map(WindowCase::judge).collect();
+        gate::exit_status(args, sizing, &checked, terminal)?
     };
-    if clients.is_empty() && sizing.has_measured_inputs()? {
+    if found_nothing && sizing.has_measured_inputs()? {
         terminal.note("to size a timeout from the flags alone, leave out the path");
     }
 
-    let unchecked =
-        gate::Unchecked { incomplete: &incomplete, undecided: &undecided, has_clients: !clients.is_empty() };
-    let status = if args.check { unchecked.report(status, args, sizing, terminal)? } else { status };
-    Ok(if is_complete { status } else { Status::Failed })
+    if !args.check {
+        return Ok(status);
+    }
+    Ok(gate::report_unchecked(args, sizing, &cases, &incomplete, terminal)?.unwrap_or(status))
 }
 
-/// Gives each query the title of its client, followed by the name of its pipeline if it has one.
-///
-/// JSON reports this title in the `pipeline` field, and JSON fields keep their meaning between versions.
-fn title_queries(clients: &mut [SizedClient]) {
-    for SizedClient { listed, queries, .. } in clients {
-        for query in queries {
+/// Applies `--vary` and `--save` to the queries. A client that a search found gets its title, and that of its pipeline.
+fn prepare_queries(args: &WindowArgs, WindowCase { found, queries }: &mut WindowCase) {
+    for query in queries {
+        apply_vary_and_save(args, query);
+        if let Some(listed) = found {
             let name = query.pipeline.as_ref().map(|located| format!(", pipeline {}", located.name));
             query.request.pipeline = Some(overview::title(listed) + &name.unwrap_or_default());
         }
@@ -216,20 +177,20 @@ fn title_queries(clients: &mut [SizedClient]) {
 fn should_prompt_for_client(
     args: &WindowArgs,
     reports: Reports,
-    complete: &[&SizedClient],
-    incomplete: &[&SizedClient],
+    complete: &[&WindowCase],
+    incomplete: &[&WindowCase],
 ) -> bool {
     if incomplete.is_empty() {
         return false;
     }
     // `--fix` edits the clients that have their inputs without asking about the others.
-    if should_offer_prompt(args) && (!args.fix || complete.is_empty()) {
+    if args.offers_dialogue() && (!args.fix || complete.is_empty()) {
         return true;
     }
 
     // An edit or a chart needs a window, and there is no other result to fall back on.
     let has_one_result = complete.len() + incomplete.len() == 1 || reports == Reports::WorstFirst;
-    has_one_result && is_interactive(args) && (args.edits_timeout() || args.format == WindowFormat::Svg)
+    has_one_result && args.is_interactive() && (args.edits_timeout() || args.format == WindowFormat::Svg)
 }
 
 /// Fails with the last of the `errors`, after printing the earlier ones.
@@ -241,24 +202,19 @@ fn require_no_errors(mut errors: Vec<CliError>, terminal: &mut Terminal) -> Resu
     Err(last)
 }
 
-/// Solves the `requested` windows, prints them, and makes the edits that the flags ask for. Each window has one query
-/// per release.
+/// Solves the windows, prints them, and makes the edits that the flags ask for.
 fn solve_all(
     args: &WindowArgs,
     sizing: &Sizing,
-    mut requested: Vec<Vec<Query>>,
+    cases: &[&WindowCase],
     reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    requested.retain(|queries| !queries.is_empty());
-    for query in requested.iter_mut().flatten() {
-        apply_vary_and_save(args, query);
-    }
-    let checked: Vec<_> = requested.iter().map(|queries| CheckedWindow::judge(queries)).collect();
+    let checked: Vec<_> = cases.iter().map(|case| case.judge()).collect();
 
     if let [only] = &checked[..]
         && matches!(only.status, WindowStatus::Incomplete(..))
-        && is_interactive(args)
+        && args.is_interactive()
     {
         return prompt_for_inputs(args, sizing, only, terminal);
     }
@@ -352,7 +308,8 @@ pub(super) fn explain_exactly_once(inputs: &InputArgs, terminal: &mut Terminal) 
     let flags = WindowArgs { inputs: inputs.clone(), ..WindowArgs::default() }.to_pipeline();
     let sizing = Sizing { here: reading::current_dir(), flags, ..Sizing::default() };
 
-    let queries = sizing.queries(&[], terminal)?.into_iter().filter_map(|mut queries| queries.pop());
+    let cases = sizing.cases(CaseOptions::default(), terminal)?;
+    let queries = cases.windows.iter().map(WindowCase::newest);
     for (index, query) in queries.enumerate() {
         if sizing.is_empty() && query.request.pipeline.is_none() {
             exactly_once::exactly_once(None, style, terminal.out())?;
@@ -361,7 +318,7 @@ pub(super) fn explain_exactly_once(inputs: &InputArgs, terminal: &mut Terminal) 
         if index > 0 {
             writeln!(terminal.out())?;
         }
-        let window = require_solved(CheckedWindow::judge(std::slice::from_ref(&query)))?;
+        let window = require_solved(CheckedWindow::judge(std::slice::from_ref(query)))?;
         exactly_once::exactly_once(Some(window.solutions[0].answer()), style, terminal.out())?;
     }
     Ok(Status::Clean)

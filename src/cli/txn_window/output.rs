@@ -16,7 +16,7 @@ use crate::{
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Error, Notices, files, replace},
-        window::command::{CheckedWindow, EditPlan, Overview, Risk, SizedClient, Sizing},
+        window::command::{CheckedWindow, EditPlan, Overview, Risk, Sizing, WindowCase},
     },
     input::reader,
     render::{
@@ -108,17 +108,19 @@ fn print_notes(solutions: &[Solution], terminal: &mut Terminal) {
 /// Prints each client's window or overview.
 pub(super) fn list_clients(
     args: &WindowArgs,
-    clients: &[SizedClient],
+    cases: &[WindowCase],
     undecided: &[ListedClient],
     reports: Reports,
     terminal: &mut Terminal,
 ) -> Result<(), CliError> {
     let mut overviews = Vec::new();
-    for client in clients {
-        overviews.push(Overview::of(client).map_err(|error| query_error(client.newest(), error))?);
+    for case in cases {
+        let Some(listed) = &case.found else { continue };
+        let query = case.newest();
+        overviews
+            .push((query, Overview::of(listed, &case.queries).map_err(|error| query_error(query, error))?));
     }
 
-    let overviews = clients.iter().map(SizedClient::newest).zip(overviews).collect();
     let overviews = without_repeats(overviews, |overview| &overview.status);
     let ordered = reports.order(overviews, |overview| &overview.status);
     let reported = reports.limit(&ordered, args.format);

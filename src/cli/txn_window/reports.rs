@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use super::args::WindowFormat;
-use crate::engine::window::command::{Query, WindowStatus};
+use super::args::{WindowArgs, WindowFormat};
+use crate::engine::window::command::{Query, Target, WindowStatus};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reports {
@@ -13,6 +13,11 @@ pub(super) enum Reports {
 }
 
 impl Reports {
+    pub(super) fn of(target: Target, args: &WindowArgs) -> Self {
+        let has_one_result = matches!(args.format, WindowFormat::Json | WindowFormat::Svg) && !args.fix;
+        if target == Target::Readers && has_one_result { Self::WorstFirst } else { Self::Each }
+    }
+
     pub(super) fn order<T>(self, mut results: Vec<T>, status: impl Fn(&T) -> &WindowStatus) -> Vec<T> {
         if self == Self::WorstFirst {
             results.sort_by_key(|result| std::cmp::Reverse(concern(status(result))));

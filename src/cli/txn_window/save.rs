@@ -11,7 +11,7 @@ use crate::{
     engine::{
         lint::Notices,
         window::command::{
-            CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, SizedClient, Sizing, takes_precedence,
+            CheckedWindow, Failure, Query, SaveOutcome, SavedPipeline, Sizing, WindowCase, takes_precedence,
         },
     },
     kafka::key,
@@ -43,14 +43,15 @@ pub(super) fn prepare(args: &WindowArgs, sizing: &mut Sizing) -> Result<(), CliE
 pub(super) fn require_one_client(
     args: &WindowArgs,
     sizing: &Sizing,
-    clients: &[SizedClient],
+    cases: &[WindowCase],
 ) -> Result<(), CliError> {
+    let clients: Vec<_> = cases.iter().filter_map(|case| case.found.as_ref()).collect();
     if clients.is_empty() {
         return Err(CliError::Unread(NO_CLIENT.into()));
     }
-    let ids = sorted_unique(clients.iter().map(|client| client.listed.id()));
+    let ids = sorted_unique(clients.iter().map(|client| client.id()));
     if ids.len() > 1 && args.files.paths.is_empty() && sizing.pipeline.is_none() {
-        let paths = sorted_unique(clients.iter().map(|client| &client.listed.path));
+        let paths = sorted_unique(clients.iter().map(|client| &client.path));
         return Err(CliError::Unread(format!(
             "--save found several transactional clients, in {}; name a file, a directory or a --pipeline",
             join_and(&paths)

@@ -7,22 +7,41 @@ use super::{
 use crate::{
     analysis::rows::ListedClient,
     cli::{CliError, Status, Terminal},
-    engine::window::command::{Overview, SizedClient, Sizing},
+    engine::window::command::{Overview, Query, Sizing, WindowCase},
     render::txn_window::overview,
 };
 
 const HELP: &str =
     "Each of these clients writes in transactions. Type the number of one; the others stay as they are.";
 
+/// A window whose client a search found.
+#[derive(Clone, Copy)]
+struct Writer<'a> {
+    listed: &'a ListedClient,
+    case: &'a WindowCase,
+}
+
+impl Writer<'_> {
+    fn newest(&self) -> &Query {
+        self.case.newest()
+    }
+
+    fn overview(&self) -> Option<Overview> {
+        Overview::of(self.listed, &self.case.queries).ok()
+    }
+}
+
 /// Runs the dialogue for one client, which the user chooses if there are several writers.
 pub(super) fn prompt_for_client(
     args: &WindowArgs,
     sizing: &Sizing,
-    clients: &[SizedClient],
+    cases: &[WindowCase],
     undecided: &[ListedClient],
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     let mut prompter = Prompter::new(terminal)?;
+    let clients: &Vec<_> =
+        &cases.iter().filter_map(|case| Some(Writer { listed: case.found.as_ref()?, case })).collect();
     let mut writers: Vec<_> =
         clients.iter().filter(|client| !repeats_base_settings(client, clients)).collect();
     writers.retain(|client| !is_uncertain_branch(client, clients));
@@ -38,9 +57,9 @@ pub(super) fn prompt_for_client(
         _ => {}
     }
 
-    let titles = writers.iter().map(|client| overview::title(&client.listed));
+    let titles = writers.iter().map(|client| overview::title(client.listed));
     let items: Vec<_> = titles.chain(["none".into()]).collect();
-    list_clients(args, clients, undecided, Reports::Each, prompter.terminal)?;
+    list_clients(args, cases, undecided, Reports::Each, prompter.terminal)?;
     loop {
         let index = prompter.choose("size which client's timeout?", &items, HELP)?;
         let Some(chosen) = index.and_then(|index| writers.get(index)) else { return Ok(Status::Clean) };
@@ -54,13 +73,13 @@ pub(super) fn prompt_for_client(
 fn start_answers<'a>(
     args: &'a WindowArgs,
     sizing: &Sizing,
-    chosen: &'a SizedClient,
-    clients: &[SizedClient],
+    chosen: &Writer<'a>,
+    clients: &[Writer<'_>],
 ) -> Answers<'a> {
-    let shares_file = |other: &SizedClient| {
+    let shares_file = |other: &Writer<'_>| {
         other.listed.id() != chosen.listed.id() && other.newest().reads(&chosen.listed.path)
     };
-    let mut answers = Answers::new(args, sizing, chosen.newest().clone(), Some(&chosen.listed));
+    let mut answers = Answers::new(args, sizing, chosen.newest().clone(), Some(chosen.listed));
     let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));
     answers.driver_in_code = loaders.find_map(|loader| loader.newest().request.driver);
     answers.query.is_one_of_several = clients.iter().any(shares_file);
@@ -68,22 +87,22 @@ fn start_answers<'a>(
 }
 
 /// Whether a client's profile has the window of its base settings. A timeout that is written there reaches it too.
-fn repeats_base_settings(client: &SizedClient, clients: &[SizedClient]) -> bool {
+fn repeats_base_settings(client: &Writer<'_>, clients: &[Writer<'_>]) -> bool {
     if client.listed.profile.is_empty() {
         return false;
     }
-    let Ok(of_profile) = Overview::of(client) else { return false };
+    let Some(of_profile) = client.overview() else { return false };
 
     let bases = clients
         .iter()
         .filter(|other| other.listed.profile.is_empty() && other.listed.id() == client.listed.id());
-    bases.filter_map(|base| Overview::of(base).ok()).any(|base| overview::are_merged(&base, &of_profile))
+    bases.filter_map(Writer::overview).any(|base| overview::are_merged(&base, &of_profile))
 }
 
 /// Whether a client is a branch of code with an unknown timeout, while another branch has one that can be sized.
-fn is_uncertain_branch(client: &SizedClient, clients: &[SizedClient]) -> bool {
+fn is_uncertain_branch(client: &Writer<'_>, clients: &[Writer<'_>]) -> bool {
     let query = client.newest();
-    let mut branches = clients.iter().map(SizedClient::newest).filter(|other| other.has_same_writer(query));
+    let mut branches = clients.iter().map(Writer::newest).filter(|other| other.has_same_writer(query));
 
     query.has_uncertain_timeout() && branches.any(|other| !other.has_uncertain_timeout())
 }

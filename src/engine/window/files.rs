@@ -76,10 +76,11 @@ impl Sizer<'_> {
                 return Ok(());
             }
 
-            // Reuse what the run has loaded of a consumer or a broker.
+            // Reuse what the run has loaded.
             let configurations: &[Configuration] = match (loaded, role) {
                 (Some(loaded), Some(Role::Consumer | Role::Broker)) => loaded.configurations(&absolute),
-                _ => &[],
+                (Some(loaded), _) => loaded.named_configurations(&absolute),
+                (None, _) => &[],
             };
             self.select_from_file(role, path, configurations, participants, notices)?;
 
@@ -127,11 +128,19 @@ impl Sizer<'_> {
     ) -> Result<(), SizingError> {
         let input = self.input(path);
         let file = Arc::new(reader::read(self.read(&input)?));
-        let candidates = if configurations.is_empty() {
+        let mut candidates: Vec<_> = if configurations.is_empty() {
             Participant::load(&input, file.source(), &self.lookup, notices)?
         } else {
             configurations.iter().flat_map(|config| Participant::all_of(config, &input)).collect()
         };
+
+        // A worker affects its connectors, but each connector has a separate window. A Compose file that runs the
+        // application may also have a broker, which this file does not configure.
+        candidates.retain(|candidate| {
+            !matches!(candidate.role, Role::Connector | Role::Broker)
+                || candidate.document.source().name() == input.shown
+                || role == Some(Role::Broker)
+        });
 
         let is_pipeline_producer = role == Some(Role::Producer) && self.flags.producer.is_none();
         let is_framework = is_pipeline_producer && has_only_framework_producers(&candidates);

@@ -8,6 +8,7 @@ mod broker_maximum;
 pub(crate) mod brokers;
 mod check;
 mod code_edits;
+#[cfg(feature = "system")]
 pub(crate) mod command;
 mod consumer;
 mod covered_clients;

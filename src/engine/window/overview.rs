@@ -4,7 +4,7 @@ use std::slice;
 
 use super::{
     proved::TimeoutBounds,
-    select::SizedClient,
+    query::Query,
     verdict::{CheckedWindow, WindowStatus},
 };
 use crate::{
@@ -59,9 +59,9 @@ pub(crate) enum Acceptance {
 
 impl Overview {
     /// Summarises a client on the newest release that `--check` rejects, or else on its newest one.
-    pub(crate) fn of(client: &SizedClient) -> Result<Self, SolveError> {
+    pub(crate) fn of(client: &ListedClient, queries: &[Query]) -> Result<Self, SolveError> {
         let mut windows = Vec::new();
-        for query in &client.queries {
+        for query in queries {
             let window = CheckedWindow::judge(slice::from_ref(query));
             if let Some(error) = window.error()
                 && query.missing_inputs().is_empty()
@@ -73,7 +73,7 @@ impl Overview {
 
         let newest_failing = windows.iter().rposition(|window| window.status.fails());
         let window = windows.swap_remove(newest_failing.unwrap_or(windows.len() - 1));
-        Ok(Self::of_release(client.listed.clone(), window))
+        Ok(Self::of_release(client.clone(), window))
     }
 
     fn of_release(client: ListedClient, mut window: CheckedWindow<'_>) -> Self {

@@ -131,14 +131,7 @@ impl Participant {
 
         let mut participants = Vec::new();
         for (task, file) in files {
-            let is_same_file = file.source().name() == source.name();
             for (client, classification) in classify(&file).zip_parts(&file) {
-                // A worker affects its connectors, but each connector has a separate window. A Compose file that runs
-                // the application may also have a broker, which this file does not configure.
-                if !is_same_file && matches!(classification.kind.role(), Some(Role::Connector | Role::Broker))
-                {
-                    continue;
-                }
                 let roles = classification.roles().into_iter();
                 participants.extend(roles.map(|role| Self::new(role, &task, input, client.shared_copy())));
             }

@@ -54,17 +54,17 @@ impl Listing {
         Ok(Self { producers, saved, is_complete: inventory.errors.is_empty() })
     }
 
-    /// Lists the producers of these files, or returns `None` if their projects have neither a saved window nor the
-    /// `selected` pipeline.
-    pub(crate) fn with_windows(
+    /// Lists the producers of these files, with the saved windows of their projects and the `selected` pipeline.
+    pub(crate) fn of_files(
         paths: &[PathBuf],
         selected: Option<&str>,
         lookup: &Lookup,
         notices: &mut dyn Notices,
-    ) -> Result<Option<Self>, Error> {
+    ) -> Result<Self, Error> {
         let request = request_for(paths, lookup);
-        let saved = SavedWindows::of(&request, selected);
-        (!saved.is_empty()).then(|| Self::load(&request, saved, &Brokers::default(), notices)).transpose()
+        let saved =
+            if paths.is_empty() { SavedWindows::default() } else { SavedWindows::of(&request, selected) };
+        Self::load(&request, saved, &Brokers::default(), notices)
     }
 
     /// Lists the producers of a scope with the overrides of their timeouts, whether or not a window is saved.
@@ -72,12 +72,6 @@ impl Listing {
     pub(crate) fn with_overrides(scope: &Scope) -> Result<Self, Error> {
         let mut request = FileRequest::new(Arc::new(Disk), scope, &mut NoNotices)?;
         request.lookup.gate.checks_timeout = true;
-        Self::load(&request, SavedWindows::default(), &Brokers::default(), &mut NoNotices)
-    }
-
-    /// Lists the producers of one file.
-    pub(crate) fn of_file(path: PathBuf, lookup: &Lookup) -> Result<Self, Error> {
-        let request = request_for(&[path], lookup);
         Self::load(&request, SavedWindows::default(), &Brokers::default(), &mut NoNotices)
     }
 

@@ -111,6 +111,8 @@ pub(crate) struct DeployedClients {
     by_member: HashMap<PathBuf, Vec<usize>>,
     /// The configurations that take settings from each file of a pipeline, starting with those listed under it.
     configurations: HashMap<PathBuf, Vec<Configuration>>,
+    /// The same for each file that the user named.
+    named_configurations: HashMap<PathBuf, Vec<Configuration>>,
     /// The declared files that no client of the run loads, such as those of an unselected environment.
     unused_layers: HashSet<PathBuf>,
 }
@@ -156,6 +158,11 @@ impl DeployedClients {
         let configurations = members
             .iter()
             .map(|path| (PathBuf::clone(path), configurations_of(path, &clients, inventory)))
+            .collect();
+        let named_configurations = named
+            .iter()
+            .map(|id| cache.path(files[id.file].document.source()))
+            .map(|path| (path.clone(), own_configurations(&path, &clients, inventory)))
             .collect();
 
         let mut producers = Vec::new();
@@ -224,7 +231,7 @@ impl DeployedClients {
         let by_file = index_by_file(&producers);
         let by_member = index_by_member(&producers, &standing_for);
         let unused_layers = find_unused_layers(inventory);
-        Self { all: producers, by_file, by_member, configurations, unused_layers }
+        Self { all: producers, by_file, by_member, configurations, named_configurations, unused_layers }
     }
 
     /// Whether `--profile` left out every declared client that loads the file at an absolute path.
@@ -241,6 +248,11 @@ impl DeployedClients {
     /// Empty if the run has not loaded it.
     pub(crate) fn configurations(&self, path: &Path) -> &[Configuration] {
         self.configurations.get(path).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the configurations that a named file contributes to. Empty if the run has not loaded it.
+    pub(crate) fn named_configurations(&self, path: &Path) -> &[Configuration] {
+        self.named_configurations.get(path).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the clients that a pipeline's file stands for, whether or not they read it.
@@ -317,14 +329,21 @@ fn index_by_member(
     by_member
 }
 
-fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
+/// Returns the configurations that a file contributes to, starting with those listed under it.
+fn own_configurations(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
     let Some(file) = index.file(path) else { return Vec::new() };
     let name = |id: &ClientId| inventory.files[id.file].name();
     let mut clients = sorted_unique(index.contributed_by(path));
     clients.sort_by_key(|id| (name(id) != file.name(), name(id)));
+    clients.into_iter().map(|id| Configuration::of(id, inventory)).collect()
+}
 
+fn configurations_of(path: &Path, index: &ClientIndex<'_>, inventory: &Inventory) -> Vec<Configuration> {
+    if index.file(path).is_none() {
+        return Vec::new();
+    }
     let configuration = |id| Configuration::of(id, inventory);
-    let mut configurations: Vec<_> = clients.into_iter().map(configuration).collect();
+    let mut configurations = own_configurations(path, index, inventory);
 
     // An application file or a listener's source file also stands for consumers that take no setting from it.
     let is_consumer = |client: &Configuration| client.roles.contains(&Role::Consumer);

@@ -91,9 +91,7 @@ impl Sizing {
         let without_flags = Self { flags, given: None, ..self.with_paths(Vec::new()) };
 
         let mut sizer = without_flags.sizer(&[])?;
-        let Some(listing) = Listing::with_windows(&paths, None, &sizer.lookup, &mut NoNotices)? else {
-            return Ok(Vec::new());
-        };
+        let listing = Listing::of_files(&paths, None, &sizer.lookup, &mut NoNotices)?;
         let selected = select(&Selection::default(), &listing.saved, &listing.producers, &mut sizer)?;
         Ok(selected.windows.into_iter().flat_map(|window| window.clients.unwrap_or_default()).collect())
     }

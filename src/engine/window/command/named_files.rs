@@ -2,7 +2,7 @@
 
 use std::{path::Path, sync::Arc};
 
-use super::options::Sizing;
+use super::{cases::WindowCase, options::Sizing};
 use crate::{
     base::{source::normalize_path, version::VersionSet},
     engine::{
@@ -19,30 +19,34 @@ impl Sizing {
     pub(super) fn size_named_files(
         &self,
         located: &Arc<LocatedPipeline>,
+        listing: &Listing,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let participants = sizer.load_participants(located, &self.paths, None, None, notices)?;
+    ) -> Result<Vec<WindowCase>, SizingError> {
+        let participants =
+            sizer.load_participants(located, &self.paths, None, Some(&listing.producers), notices)?;
         if let Some(writer) = participants.iter().find(|participant| participant.is_declared_writer()) {
-            let windows = self.size_readers(located, Path::new(&writer.input.shown), sizer)?;
+            let windows = self.size_readers(located, listing, Path::new(&writer.input.shown), sizer)?;
             if !windows.is_empty() {
                 return Ok(windows);
             }
         }
 
         let Some(writer) = participants.iter().find(|participant| participant.needs_loaders_sized()) else {
-            return self.size_participants(located, participants, sizer, notices);
+            return self.size_participants(located, listing, participants, sizer, notices);
         };
-        let loaders = self.size_readers(located, Path::new(&writer.input.shown), sizer)?;
+        let loaders = self.size_readers(located, listing, Path::new(&writer.input.shown), sizer)?;
 
         // The user asked about the file, so a further loader with an uncertain timeout is a warning and not a failure.
         let is_picked = |query: &Query| query.writer().is_some_and(|loader| loader.is_same_branch(writer));
-        let (mut windows, uncertain): (Vec<_>, Vec<_>) = loaders.into_iter().partition(|queries| {
-            queries.iter().all(|query| !query.has_uncertain_timeout() || is_picked(query))
+        let (mut windows, uncertain): (Vec<_>, Vec<_>) = loaders.into_iter().partition(|case| {
+            case.queries.iter().all(|query| !query.has_uncertain_timeout() || is_picked(query))
         });
 
         // The dialogue asks for the inputs of only one writer.
-        if windows.len() > 1 && windows.iter().flatten().any(|query| !query.missing_inputs().is_empty()) {
+        if windows.len() > 1
+            && windows.iter().flat_map(|case| &case.queries).any(|query| !query.missing_inputs().is_empty())
+        {
             let file = &writer.input.shown;
             notices.note(&format!(
                 "{file}: using one of its {} writers; name another by its class",
@@ -51,11 +55,11 @@ impl Sizing {
             windows.clear();
         }
         if windows.is_empty() {
-            windows = self.size_participants(located, participants, sizer, notices)?;
+            windows = self.size_participants(located, listing, participants, sizer, notices)?;
         }
 
-        let place = uncertain.iter().flatten().find_map(Query::place_of_timeout_in_code);
-        for query in windows.iter_mut().flatten() {
+        let place = uncertain.iter().flat_map(|case| &case.queries).find_map(Query::place_of_timeout_in_code);
+        for query in windows.iter_mut().flat_map(|case| &mut case.queries) {
             query.unsized_code_place.clone_from(&place);
         }
         Ok(windows)
@@ -65,10 +69,11 @@ impl Sizing {
     fn size_participants(
         &self,
         located: &Arc<LocatedPipeline>,
+        listing: &Listing,
         mut participants: Vec<Participant>,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
+    ) -> Result<Vec<WindowCase>, SizingError> {
         let releases = match first_client(&participants) {
             Some(client) => client.applied.clients,
             None => self.requested_or_newest_releases(located, notices)?,
@@ -77,11 +82,15 @@ impl Sizing {
             participant.role == Role::Producer && matches!(participant.input.place, InputSource::Disk(_))
         };
         let Some(producer) = participants.iter().find(is_producer_on_disk).cloned() else {
-            return Ok(vec![sizer.queries_by_release(located, participants, releases, None)?]);
+            return Ok(vec![WindowCase::described(sizer.queries_by_release(
+                located,
+                participants,
+                releases,
+                None,
+            )?)]);
         };
 
         // The listed client supplies the broker and the consumer that were not named.
-        let listing = Listing::of_file(producer.input.shown.clone().into(), &sizer.lookup)?;
         let client = listing
             .producers
             .all
@@ -92,17 +101,17 @@ impl Sizing {
         if self.flags.consumer.is_none() && located.pipeline.consumer.is_none() && client.is_some() {
             participants.retain(|other| other.role != Role::Consumer || other.input != producer.input);
         }
-        Ok(vec![sizer.queries_by_release(located, participants, releases, client)?])
+        Ok(vec![WindowCase::described(sizer.queries_by_release(located, participants, releases, client)?)])
     }
 
     /// Sizes each client that loads `file`. If none is known to be transactional, code may add the id to any.
     fn size_readers(
         &self,
         located: &Arc<LocatedPipeline>,
+        listing: &Listing,
         file: &Path,
         sizer: &mut Sizer<'_>,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let listing = Listing::of_file(file.into(), &sizer.lookup)?;
+    ) -> Result<Vec<WindowCase>, SizingError> {
         let path = normalize_path(self.here.join(file));
         let clients = listing.producers.reading(&path).filter(|client| {
             client.listed.unread.is_none() && !is_merely_a_layer(client, &listing.producers)
@@ -113,8 +122,13 @@ impl Sizing {
 
         let mut windows = Vec::new();
         for &client in &clients {
-            let participants =
-                sizer.load_participants(located, &self.paths, Some(client), None, &mut NoNotices)?;
+            let participants = sizer.load_participants(
+                located,
+                &self.paths,
+                Some(client),
+                Some(&listing.producers),
+                &mut NoNotices,
+            )?;
             let mut queries =
                 sizer.queries_by_release(located, participants, client.listed.releases, Some(client))?;
 
@@ -125,7 +139,7 @@ impl Sizing {
                         in_code.clone().or_else(|| client.listed.title_with_environments());
                 }
             }
-            windows.push(queries);
+            windows.push(WindowCase::described(queries));
         }
         Ok(windows)
     }

@@ -13,7 +13,7 @@ use crate::{
 
 /// The files and values that a transaction window is computed from.
 ///
-/// These are the arguments of `ackward txn-window`. `queries` merges them into one query for each pipeline and
+/// These are the arguments of `ackward txn-window`. `cases` merges them into one query for each pipeline and
 /// release. Flags override `ackward.toml` and the client files.
 #[derive(Debug, Default)]
 pub(crate) struct Sizing {
@@ -41,7 +41,6 @@ impl Sizing {
     }
 
     /// Returns the same options for other paths.
-    #[cfg(feature = "system")]
     pub(crate) fn with_paths(&self, paths: Vec<PathBuf>) -> Self {
         let Self { here, given, flags, pipeline, config, isolated, .. } = self;
         Self {

@@ -8,7 +8,6 @@ use crate::engine::{
 
 impl Sizing {
     /// Whether the project has the pipeline that `--pipeline` names.
-    #[cfg(feature = "system")]
     pub(crate) fn has_selected_pipeline(&self) -> Result<bool, SizingError> {
         let project = self.sizer(&[])?.lookup.project(&self.here)?;
         let mut pipelines = project.layers.iter().flat_map(|layer| &layer.config.pipelines);

@@ -1,10 +1,10 @@
-//! Builds the requests for each pipeline and release.
+//! Builds the windows that the command line or a pipeline describes.
 
 use std::{path::PathBuf, sync::Arc};
 
-use super::{named_files::first_client, options::Sizing};
+use super::{cases::WindowCase, named_files::first_client, options::Sizing};
 use crate::{
-    base::{source::normalize_path, text::join_and},
+    base::text::join_and,
     engine::{
         lint::{Listing, NoNotices, Notices, note_releases},
         window::{
@@ -16,21 +16,28 @@ use crate::{
 };
 
 impl Sizing {
-    /// Builds the queries for each pipeline and release: the requests plus the constraints from their files.
-    pub(crate) fn queries(
+    /// Builds the windows of the flags, the named files or the pipelines. `listing` has the clients of the named files.
+    pub(super) fn described_windows(
         &self,
+        listing: &Listing,
         profiles: &[String],
+        sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let mut sizer = self.sizer(profiles)?;
+    ) -> Result<Vec<WindowCase>, SizingError> {
         if self.has_only_values() {
-            return Ok(vec![self.size_flags(&mut sizer, notices)?]);
+            return Ok(vec![WindowCase::described(self.size_flags(sizer, notices)?)]);
         }
 
-        let windows = self.size_files_and_pipelines(profiles, &mut sizer, notices)?;
-        let clients = windows.iter().filter_map(|queries| first_client(&queries.first()?.participants));
+        let windows = self.size_files_and_pipelines(listing, profiles, sizer, notices)?;
+        let clients = windows.iter().filter_map(|case| first_client(&case.queries.first()?.participants));
         note_releases(clients.map(|client| client.applied.default_releases()), notices);
         Ok(windows)
+    }
+
+    /// Returns the paths of the command line that may have a writer.
+    pub(super) fn writer_paths(&self) -> Vec<PathBuf> {
+        let flagged = self.flags.writers().map(|(_, path)| path.to_owned());
+        self.paths.iter().cloned().chain(flagged).collect()
     }
 
     /// Whether the flags give input values, and name neither a file nor a pipeline. `--config` requests the pipelines of
@@ -54,53 +61,44 @@ impl Sizing {
     /// Sizes the saved windows of the named files, or else the pipelines, or else the named files without a pipeline.
     fn size_files_and_pipelines(
         &self,
+        listing: &Listing,
         profiles: &[String],
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let saved = self.windows_of_named_files(sizer, notices)?;
+    ) -> Result<Vec<WindowCase>, SizingError> {
+        let saved = self.windows_of_named_files(listing, sizer, notices)?;
         if !saved.is_empty() {
             return Ok(saved);
         }
 
         let pipelines = self.pipelines(&sizer.lookup)?;
         if !pipelines.is_empty() {
-            return self.size_pipelines(&pipelines, profiles, sizer, notices);
+            return self.size_pipelines(&pipelines, listing, profiles, sizer, notices);
         }
 
         let without_pipeline = Arc::new(LocatedPipeline::empty(&self.here));
-        self.size_named_files(&without_pipeline, sizer, notices)
+        self.size_named_files(&without_pipeline, listing, sizer, notices)
     }
 
     /// Sizes the clients of the files on the command line that a saved window or the selected pipeline covers.
     fn windows_of_named_files(
         &self,
+        listing: &Listing,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
-        let flagged = self.flags.writers().map(|(_, path)| path.to_owned());
-        let named: Vec<PathBuf> = self.paths.iter().cloned().chain(flagged).collect();
-        if named.is_empty() {
-            return Ok(Vec::new());
-        }
-
-        let Some(listing) = Listing::with_windows(&named, self.pipeline.as_deref(), &sizer.lookup, notices)?
-        else {
-            return Ok(Vec::new());
-        };
-
-        let absolute: Vec<PathBuf> = named.iter().map(|path| normalize_path(self.here.join(path))).collect();
+    ) -> Result<Vec<WindowCase>, SizingError> {
+        let absolute: Vec<PathBuf> = self.writer_paths().iter().map(|path| self.absolute(path)).collect();
         let selection = Selection {
             paths: &self.paths,
             writers_files: &absolute,
             pipeline: self.pipeline.as_deref(),
             ..Selection::default()
         };
-        self.size_windows(&selection, &listing, sizer, notices)
+        self.size_windows(&selection, listing, sizer, notices)
     }
 
     /// Whether the command line names a client that can write, and not only a consumer or a broker.
-    fn names_writer(&self, sizer: &Sizer<'_>) -> Result<bool, SizingError> {
+    fn names_writer(&self, listing: &Listing, sizer: &Sizer<'_>) -> Result<bool, SizingError> {
         if self.flags.writers().next().is_some() {
             return Ok(true);
         }
@@ -109,7 +107,13 @@ impl Sizing {
         }
 
         let without_pipeline = LocatedPipeline::empty(&self.here);
-        let named = sizer.load_participants(&without_pipeline, &self.paths, None, None, &mut NoNotices)?;
+        let named = sizer.load_participants(
+            &without_pipeline,
+            &self.paths,
+            None,
+            Some(&listing.producers),
+            &mut NoNotices,
+        )?;
         Ok(named.iter().any(|participant| !matches!(participant.role, Role::Consumer | Role::Broker)))
     }
 
@@ -117,12 +121,13 @@ impl Sizing {
     fn size_pipelines(
         &self,
         pipelines: &[LocatedPipeline],
+        of_named_files: &Listing,
         profiles: &[String],
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
+    ) -> Result<Vec<WindowCase>, SizingError> {
         let has_writer = |located: &LocatedPipeline| located.writer().is_some();
-        let sizes_members = pipelines.iter().any(has_writer) && !self.names_writer(sizer)?;
+        let sizes_members = pipelines.iter().any(has_writer) && !self.names_writer(of_named_files, sizer)?;
 
         let mut windows = Vec::new();
         if sizes_members {
@@ -136,11 +141,16 @@ impl Sizing {
         for parts in pipelines.chunk_by(LocatedPipeline::is_same_as) {
             let is_sized = sizes_members && has_writer(&parts[0]);
             if !is_sized {
-                windows.extend(self.size_named_files(&Arc::new(parts[0].clone()), sizer, notices)?);
+                windows.extend(self.size_named_files(
+                    &Arc::new(parts[0].clone()),
+                    of_named_files,
+                    sizer,
+                    notices,
+                )?);
             }
         }
 
-        windows.sort_by_cached_key(|queries| Some(queries.first()?.pipeline.as_ref()?.name.clone()));
+        windows.sort_by_cached_key(|case| Some(case.queries.first()?.pipeline.as_ref()?.name.clone()));
         Ok(windows)
     }
 
@@ -151,7 +161,7 @@ impl Sizing {
         listing: &Listing,
         sizer: &mut Sizer<'_>,
         notices: &mut dyn Notices,
-    ) -> Result<Vec<Vec<Query>>, SizingError> {
+    ) -> Result<Vec<WindowCase>, SizingError> {
         let Selected { windows, .. } = select(selection, &listing.saved, &listing.producers, sizer)?;
         let pipelines: Vec<_> = windows.iter().map(|window| &*window.located).collect();
         for parts in pipelines.chunk_by(|a, b| a.is_same_as(b)) {
@@ -179,7 +189,7 @@ impl Sizing {
                         query.request.pipeline = Some(format!("{} ({title})", located.name));
                     }
                 }
-                by_client.push(queries);
+                by_client.push(WindowCase::described(queries));
             }
         }
         Ok(by_client)

@@ -8,14 +8,14 @@ use crate::{
     base::source::normalize_path,
     base::version::{Version, VersionSet},
     engine::{
-        lint::{Brokers, Listing, Notices, Scope, note_releases},
-        window::{LocatedPipeline, Query, Selected, Selection, SizedClient, SizingError, select},
+        lint::{Brokers, Listing, Notices, note_releases},
+        window::{LocatedPipeline, Query, Selected, Selection, SizedClient, Sizer, SizingError, select},
     },
     txn_window::inputs::InputName,
 };
 
 /// The transactional clients found under the requested paths.
-pub(crate) struct Survey {
+pub(super) struct Survey {
     /// The transactional clients, once for each of their saved windows. A client without one has a query only for
     /// its newest release.
     pub(crate) clients: Vec<SizedClient>,
@@ -27,6 +27,13 @@ pub(crate) struct Survey {
     pub(crate) possible: Vec<SizedClient>,
     /// Whether every file could be read.
     pub(crate) is_complete: bool,
+}
+
+impl Survey {
+    pub(super) fn note_releases(&self, notices: &mut dyn Notices) {
+        let applied = self.clients.iter().map(|client| &client.newest().participants[0].applied);
+        note_releases(applied.map(|applied| applied.default_releases()), notices);
+    }
 }
 
 impl Sizing {
@@ -47,7 +54,7 @@ impl Sizing {
         Ok(queries.iter().flat_map(Query::missing_inputs).all(|input| input == InputName::CommitInterval))
     }
 
-    pub(crate) fn survey(
+    pub(super) fn survey(
         &self,
         profiles: &[String],
         notices: &mut dyn Notices,
@@ -60,26 +67,23 @@ impl Sizing {
             settings: flags.broker_set.iter().map(|(key, value)| (key.clone(), value.0.clone())).collect(),
             version: flags.broker_version.clone(),
         };
-        self.survey_scope(&scope, &brokers, profiles, notices)
+        self.survey_listing(&Listing::of_scope(&scope, &brokers, notices)?, &mut self.sizer(profiles)?)
     }
 
-    pub(super) fn survey_scope(
+    pub(super) fn survey_listing(
         &self,
-        scope: &Scope,
-        brokers: &Brokers,
-        profiles: &[String],
-        notices: &mut dyn Notices,
+        listing: &Listing,
+        sizer: &mut Sizer<'_>,
     ) -> Result<Survey, SizingError> {
-        let Listing { producers, saved, is_complete } = Listing::of_scope(scope, brokers, notices)?;
+        let Listing { ref producers, ref saved, is_complete } = *listing;
         let selection =
             Selection { pipeline: self.pipeline.as_deref(), includes_unsaved: true, ..Selection::default() };
-        let Selected { windows, unsaved, undecided, possible } =
-            select(&selection, &saved, &producers, &mut self.sizer(profiles)?)?;
+        let Selected { windows, unsaved, undecided, possible } = select(&selection, saved, producers, sizer)?;
 
         let mut survey =
             Survey { clients: Vec::new(), failures: Vec::new(), undecided, possible, is_complete };
         for window in windows {
-            let readers = window.readers(&producers).map(|client| client.listed.clone());
+            let readers = window.readers(producers).map(|client| client.listed.clone());
             match window.clients {
                 Ok(clients) => survey.clients.extend(clients),
                 Err(error) => survey.failures.push((readers.collect(), error)),
@@ -88,8 +92,6 @@ impl Sizing {
         survey.clients.extend(unsaved);
 
         survey.clients.sort_by(|a, b| (&a.listed.path, a.listed.part).cmp(&(&b.listed.path, b.listed.part)));
-        let applied = survey.clients.iter().map(|client| &client.newest().participants[0].applied);
-        note_releases(applied.map(|applied| applied.default_releases()), notices);
         Ok(survey)
     }
 }

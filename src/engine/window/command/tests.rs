@@ -1,4 +1,4 @@
-use super::Sizing;
+use super::{CaseOptions, Sizing};
 use crate::analysis::finding::Severity;
 use crate::base::version::Version;
 use crate::engine::{
@@ -32,7 +32,7 @@ fn build_request(client: &str, files: &[(&str, &str)], driver: Option<Driver>) -
         *slot = Some(path);
     }
     let sizing = Sizing { here: project.path().to_owned(), flags, isolated: true, ..Sizing::default() };
-    sizing.queries(&[], &mut NoNotices).unwrap().remove(0).remove(0).request
+    sizing.cases(CaseOptions::default(), &mut NoNotices).unwrap().windows.remove(0).queries.remove(0).request
 }
 
 fn input_millis(request: &Request, input: InputName) -> Option<i64> {

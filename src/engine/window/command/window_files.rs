@@ -130,10 +130,7 @@ impl<'a> WindowFiles<'a> {
 
     /// Returns the paths of the command line that may have a writer.
     fn requested(&self) -> impl Iterator<Item = PathBuf> {
-        let Sizing { paths, flags, .. } = self.sizing;
-        let flagged = flags.writers().map(|(_, path)| path);
-
-        paths.iter().map(PathBuf::as_path).chain(flagged).map(|path| self.sizing.absolute(path))
+        self.sizing.writer_paths().into_iter().map(|path| self.sizing.absolute(path))
     }
 
     /// Whether listing `file` under the writer's role would change the results of `check`. The role can change which

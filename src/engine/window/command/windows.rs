@@ -4,7 +4,7 @@ use super::options::Sizing;
 use crate::{
     analysis::rows::ListedClient,
     engine::{
-        lint::{Brokers, NoNotices, Scope},
+        lint::{Brokers, Listing, NoNotices, Scope},
         window::{Overview, SizingError},
     },
 };
@@ -23,10 +23,11 @@ pub(crate) fn client_windows(scope: &Scope, profiles: &[String]) -> Result<Vec<C
         isolated: scope.isolated,
         ..Sizing::default()
     };
-    let survey = sizing.survey_scope(scope, &Brokers::default(), profiles, &mut NoNotices)?;
+    let listing = Listing::of_scope(scope, &Brokers::default(), &mut NoNotices)?;
+    let survey = sizing.survey_listing(&listing, &mut sizing.sizer(profiles)?)?;
     let sized = survey.clients.iter().map(|client| ClientWindow {
         client: client.listed.clone(),
-        overview: Overview::of(client).map_err(|error| error.to_string()),
+        overview: Overview::of(&client.listed, &client.queries).map_err(|error| error.to_string()),
     });
     let failed = survey.failures.iter().flat_map(|(clients, error)| {
         clients.iter().map(|client| ClientWindow { client: client.clone(), overview: Err(error.to_string()) })
