@@ -15,6 +15,10 @@ pub(crate) fn is_merely_a_layer(file: &DeployedClient, producers: &DeployedClien
     let writers = loading_writers(file, producers);
     let has_plain_user =
         writers.iter().any(|writer| main_participant(writer).timeout_source() == TimeoutSource::Files);
+    // If every loader replaces the timeout, only the file's own window checks the value that a further reader gets.
+    if file.has_unseen_reader && !has_plain_user {
+        return false;
+    }
 
     !writers.is_empty() && !writers.iter().any(|writer| may_use_timeout_of_file(writer, file, has_plain_user))
 }

@@ -46,7 +46,7 @@ mod view;
 
 pub(crate) use self::clients::{
     ApplicationsWithCode, CompletingCode, SourceCode, clients_in_environments, framework_clients,
-    is_property_source, mentions_kafka,
+    is_property_source, may_have_unseen_reader, mentions_kafka,
 };
 pub(crate) use self::literals::{Fragment, Literals};
 pub(crate) use self::{

@@ -22,6 +22,18 @@ pub(crate) fn sends_in_transactions(producer: &Document, files: &Files) -> bool 
     construction.is_some_and(|client| has_outside_comments(&client.file, &["initTransactions"]))
 }
 
+/// Whether a producer that is not seen to load a plain file may get the timeout from it.
+#[cfg(feature = "tree-sitter")]
+pub(super) fn may_pass_timeout_unseen(file: &Document, files: &Files) -> bool {
+    let key = crate::kafka::key::TRANSACTION_TIMEOUT_MS.name();
+    crate::input::code::may_have_unseen_reader(file.source(), key, files)
+}
+
+#[cfg(not(feature = "tree-sitter"))]
+pub(super) fn may_pass_timeout_unseen(_: &Document, _: &Files) -> bool {
+    false
+}
+
 /// Whether a client is seen to start as an application or a workload. A library module or a plain file is not.
 pub(crate) fn starts_by_itself(client: &Document, files: &Files) -> bool {
     const ENTRY_POINTS: [(&str, &str); 2] =

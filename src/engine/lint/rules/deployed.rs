@@ -8,7 +8,7 @@ use std::{
 };
 
 use super::{
-    code_signs::sends_in_transactions,
+    code_signs::{may_pass_timeout_unseen, sends_in_transactions},
     gate::list_every_client,
     groups::ClientGroup,
     offset_pairs::{Pairing, ServiceClients},
@@ -50,6 +50,8 @@ pub(crate) struct DeployedClient {
     pub(crate) config: (Arc<Task>, Arc<Document>),
     /// The clients in code that load the client's plain file.
     pub(crate) loaders: Vec<Configuration>,
+    /// Whether that file may also reach a producer that is not among its loaders.
+    pub(crate) has_unseen_reader: bool,
     /// For a client in code, the clients of the plain files that it loads.
     pub(crate) loaded_files: Vec<ClientId>,
     /// The Connect worker, if the client belongs to a connector.
@@ -207,6 +209,8 @@ impl DeployedClients {
                     roles: file.client(id).classification.roles(),
                     config: with_task(id),
                     loaders: loaders.of(id).map(|loader| Configuration::of(loader, inventory)).collect(),
+                    has_unseen_reader: loaders.of(id).next().is_some()
+                        && may_pass_timeout_unseen(document(id), cache),
                     loaded_files: Vec::new(),
                     worker: worker.map(with_task),
                     brokers,

@@ -23,6 +23,7 @@ use crate::{
         without_comments,
     },
     input::layout::{is_source_tree, is_test_code},
+    kafka::Role,
 };
 
 /// The defaults that the main checks warn of. Code that writes one confirms the finding.
@@ -49,6 +50,32 @@ pub(crate) struct CodeWrite {
     pub(crate) source: Source,
     /// Whether it only repeats the weak default.
     pub(crate) is_weak: bool,
+}
+
+/// Whether a producer may get `key` from `file`, although it is not seen to load that file. Either a producer of the
+/// module loads something unknown, or code names the file without passing it to a known client.
+pub(crate) fn may_have_unseen_reader(file: &Source, key: &str, files: &Files) -> bool {
+    let Some(root) = files.path(file).parent().and_then(|directory| module_root(directory, files)) else {
+        return false;
+    };
+    let code = module_clients(&root, files);
+    let clients = code.assembly.clients.iter().filter(|client| client.is_in_main_code());
+    let (loaders, others): (Vec<_>, Vec<_>) = clients.partition(|client| client.loads(file.name()));
+    if others
+        .iter()
+        .any(|client| matches!(client.role, Some(Role::Producer | Role::Streams)) && client.may_load(key))
+    {
+        return true;
+    }
+
+    let followed = loaders.iter().flat_map(|client| client.depends_on.iter().chain([&client.file]));
+    let followed: HashSet<&str> = followed.map(Source::name).collect();
+    let module = files.cached(&root, || ModuleSources(Module::read(&root, files).sources));
+    let mut unfollowed =
+        module.0.iter().filter(|code| !code.is_test && !followed.contains(code.source.name()));
+    // The name has to end a string and follow a directory, so that a message or a longer name does not count.
+    let paths = ['"', '/', ':'].map(|before| format!("{before}{}\"", file.file_name()));
+    unfollowed.any(|code| has_outside_comments(&code.source, &paths.each_ref().map(String::as_str)))
 }
 
 impl CompletingCode {

@@ -48,7 +48,7 @@ mod wiring;
 
 pub(crate) use self::{
     assembler::SourceCode,
-    completion::CompletingCode,
+    completion::{CompletingCode, may_have_unseen_reader},
     environments::{clients_in_environments, mentions_kafka},
     spring::{ApplicationsWithCode, framework_clients, is_property_source},
 };
