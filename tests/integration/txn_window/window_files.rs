@@ -36,7 +36,7 @@ fn save(project: &Project, target: &str) -> Vec<String> {
 
 #[test]
 fn a_named_file_gets_one_window_for_all_writers_that_load_it() {
-    for (target, expected) in [(SHARED, &[SHARED][..]), (TILL, &[TILL]), (".", &[AUDIT, TILL])] {
+    for (target, expected) in [(SHARED, &[SHARED][..]), (TILL, &[TILL]), (".", &[SHARED])] {
         let project = module(LINES, &[("Till", &writer("till")), ("Audit", &writer("audit"))]);
         assert_eq!(save(&project, target), expected);
     }

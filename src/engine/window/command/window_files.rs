@@ -84,13 +84,11 @@ impl<'a> WindowFiles<'a> {
         let mut before_own = Vec::new();
         let mut after_own = Vec::new();
         for file in loaded.filter(|file| self.covering_only_sized.contains(file)) {
-            // A file that avoids an `id` is better, because renaming a method or a variable changes the id.
-            let is_wanted =
-                self.requested().any(|path| path == file) || self.with_referrers.contains(&own_file);
-            if is_wanted && !self.role_would_change(writer, &file)? {
-                before_own.push(file);
-            } else {
+            // A file outlives the classes that load it, and their ids.
+            if self.role_would_change(writer, &file)? {
                 after_own.push(file);
+            } else {
+                before_own.push(file);
             }
         }
         Ok([before_own, vec![own_file], after_own].concat())
