@@ -171,6 +171,8 @@ enum Placement {
 pub(super) enum EditRefusal {
     /// These pipelines use the line, and no advised value suits them all.
     Conflict(Vec<String>),
+    /// The line also sets the timeout of these clients, which the user did not size.
+    Shortens(String),
     Obstacle(Obstacle),
     Other(String),
 }
@@ -185,6 +187,7 @@ impl EditRefusal {
                     join_and(names)
                 )
             }
+            Self::Shortens(names) => format!("the edit would also shorten the timeout of {names}"),
             Self::Obstacle(obstacle) => obstacle.reason().into(),
             Self::Other(reason) => reason.clone(),
         }
@@ -526,9 +529,7 @@ impl<'a> Planner<'a> {
             without_window.into_iter().filter(|client| !is_covered(&client.before)).collect();
         let shortened: Vec<_> = others.iter().copied().filter(|client| is_lowered(&client.before)).collect();
         if !shortened.is_empty() {
-            let reason =
-                format!("the edit would also shorten the timeout of {}", describe_clients(&shortened));
-            return Placement::Refused(EditRefusal::Other(reason));
+            return Placement::Refused(EditRefusal::Shortens(describe_clients(&shortened)));
         }
 
         if !others.is_empty() {
@@ -575,7 +576,7 @@ pub(super) fn risks_of(window: &CheckedWindow<'_>, outcome: &FoundEdit) -> Vec<R
         FoundEdit::Planned(edit) => edit.risks.clone(),
         // `--unsafe-fixes` would not make these edits either.
         FoundEdit::Refused(EditRefusal::Conflict(_) | EditRefusal::Obstacle(_)) => Vec::new(),
-        FoundEdit::NotNeeded | FoundEdit::Refused(EditRefusal::Other(_)) => {
+        FoundEdit::NotNeeded | FoundEdit::Refused(EditRefusal::Shortens(_) | EditRefusal::Other(_)) => {
             window.new_timeout().map(|timeout| Risk::of(window, timeout)).unwrap_or_default()
         }
     }

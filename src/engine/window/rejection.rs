@@ -95,6 +95,12 @@ impl SavedClient<'_> {
                     conflict.reason()
                 )
             }
+            Some(FoundEdit::Refused(EditRefusal::Shortens(others))) if answer.mends.is_empty() => {
+                let line = advised.unwrap_or_default().format_assignment(answer.timeout_key);
+                format!(
+                    "give only this client {line}, because its present line also sets the timeout of {others}"
+                )
+            }
             _ => describe_remedy(solution, advised, &self.located.name),
         };
 
