@@ -62,6 +62,8 @@ pub(crate) struct Solution {
     pub(crate) requested: Answer,
     /// The answer after raising inputs to the lower bounds found in files, if any input was below its bound.
     pub(crate) raised: Option<Answer>,
+    /// The name of the pipeline that supplies inputs. The answers have a title, which may also name the client.
+    pub(crate) pipeline: Option<String>,
     pub(crate) advice: Advice,
     /// Whether the current timeout violates a requirement of the project.
     pub(crate) breaks_requirement: bool,
@@ -80,6 +82,7 @@ impl Solution {
     pub(crate) fn new(requested: Answer, raised: Option<Answer>) -> Self {
         Self {
             advice: Advice::of(raised.as_ref().unwrap_or(&requested)),
+            pipeline: requested.pipeline.clone(),
             requested,
             raised,
             breaks_requirement: false,

@@ -237,7 +237,8 @@ impl Query {
         let mut requested = self.request.clone();
         requested.notes.clone_from(&raised.as_ref().unwrap_or(&self.request).notes);
         let answer = |request| answer_for(request, self.owner());
-        Ok(Solution::new(answer(requested)?, raised.map(answer).transpose()?))
+        let solution = Solution::new(answer(requested)?, raised.map(answer).transpose()?);
+        Ok(Solution { pipeline: self.pipeline.as_ref().map(|located| located.name.clone()), ..solution })
     }
 
     /// Solves the window, and adapts the advice to the project and to the clients.

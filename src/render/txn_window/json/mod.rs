@@ -150,7 +150,8 @@ impl TxnWindowJson {
 
         Self {
             version: 1,
-            pipeline: answer.pipeline.clone(),
+            pipeline: solution.pipeline.clone(),
+            title: answer.pipeline.clone(),
             driver: answer.driver,
             clients: answer.clients.iter().map(|client| client.to_string()).collect(),
             inputs: InputsJson {

@@ -151,6 +151,8 @@ pub(super) struct TxnWindowJson {
     pub version: u8,
     /// The name of the pipeline.
     pub pipeline: Option<String>,
+    /// The heading of the text report, which tells the clients of a run apart. Its wording may change.
+    pub title: Option<String>,
     /// The type of application that runs the producer.
     #[serde(rename = "preset")]
     pub driver: Option<Driver>,
