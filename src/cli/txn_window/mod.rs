@@ -129,7 +129,10 @@ fn size_cases(
         if edits_others {
             return is_solved(case);
         }
-        case.found.is_none() || case.newest().missing_inputs().is_empty() || !args.vary.is_empty()
+        let query = case.newest();
+        // A saved window asks for proof, so a gate does not pass over its missing inputs.
+        let must_be_complete = case.found.is_none() || (args.check && query.pipeline.is_some());
+        must_be_complete || query.missing_inputs().is_empty() || !args.vary.is_empty()
     };
     let (complete, incomplete): (Vec<_>, Vec<_>) = windows.iter().partition(is_to_solve);
     if should_prompt_for_client(args, reports, &complete, &incomplete) {
