@@ -271,6 +271,7 @@ impl WindowArgs {
             profiles: &self.files.profile,
             is_gate: self.check,
             varies_inputs: !self.vary.is_empty(),
+            is_interactive: self.is_interactive(),
             may_ask: self.offers_dialogue(),
         }
     }

@@ -53,7 +53,7 @@ pub(super) fn report(
         && windows.iter().all(|(_, window)| !window.status.fails());
     let mut lines: Vec<_> = limits.filter_map(LineToPaste::for_limit).collect();
 
-    let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows, answers)?];
+    let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows)];
     let shown = proposal.lines_to_paste();
     if !lines.is_empty() && lines.iter().all(|line| shown.contains(line)) {
         let step = if is_enough {
@@ -93,7 +93,7 @@ fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -
     let windows = [("", CheckedWindow::judge(std::slice::from_ref(&answers.query)))];
     let mut sentences = vec!["Nothing was written.".to_owned()];
     if !windows[0].1.status.fails() {
-        sentences.push(verdict(&windows, answers)?);
+        sentences.push(verdict(&windows));
     } else if !solution.answer().needs_other_inputs()
         && let Some(pause) = shortened_pause(&windows)
     {
@@ -161,42 +161,38 @@ fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<
     Ok(covered)
 }
 
-fn verdict(windows: &[(&str, CheckedWindow<'_>)], answers: &Answers<'_>) -> Result<String, CliError> {
+fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
     if let Some((place, window)) = windows.iter().find(|(_, window)| window.status.fails()) {
         let step = window.next_step().map(|step| format!("; {step}")).unwrap_or_default();
-        return Ok(format!("The window does not fit yet{place}{step}."));
+        return format!("The window does not fit yet{place}{step}.");
     }
 
     let pause = shortened_pause(windows);
-    if let Some(doubt) = describe_doubt(windows, answers)? {
+    if let Some(doubt) = describe_doubt(windows) {
         let pause = pause.map(|pause| format!(" Also, {pause}.")).unwrap_or_default();
-        return Ok(format!("{doubt}{pause}"));
+        return format!("{doubt}{pause}");
     }
 
-    Ok(match pause {
+    match pause {
         Some(pause) => format!("The timeout fits, but the client gives up sooner: {pause}."),
         None if windows.is_empty() => "The window was not checked again.".into(),
         None => "The window fits.".into(),
-    })
+    }
 }
 
 /// Says why a client may run with other values than those that fit.
-fn describe_doubt(
-    windows: &[(&str, CheckedWindow<'_>)],
-    answers: &Answers<'_>,
-) -> Result<Option<String>, CliError> {
+fn describe_doubt(windows: &[(&str, CheckedWindow<'_>)]) -> Option<String> {
     for (place, window) in windows {
         let doubt = match &window.status {
             WindowStatus::Fits | WindowStatus::Rejected => continue,
             WindowStatus::Uncertain(note) => note.line(),
             WindowStatus::Incomplete(error, _) | WindowStatus::Invalid(error) => error.to_string(),
         };
-        return Ok(Some(format!("The window is not confirmed{place}: {doubt}.")));
+        return Some(format!("The window is not confirmed{place}: {doubt}."));
     }
 
-    let sized: Vec<_> = windows.iter().filter_map(|(_, window)| window.deciding()).collect();
-    let doubt = answers.sizing.describe_timeout_override(&sized)?;
-    Ok(doubt.map(|doubt| format!("The window is not confirmed: {doubt}.")))
+    let doubt = windows.iter().find_map(|(_, window)| window.describe_unsized_code());
+    doubt.map(|doubt| format!("The window is not confirmed: {doubt}."))
 }
 
 /// Says how long a pause the clients survive, if that is less than the user asked for.

@@ -114,15 +114,11 @@ fn note_undecided(args: &WindowArgs, undecided: &[ListedClient], terminal: &mut 
 /// Returns the exit status for the windows. Only `--check` fails on a verdict.
 pub(super) fn exit_status(
     args: &WindowArgs,
-    sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
     if !args.check {
         return Ok(Status::Clean);
-    }
-    if windows.iter().any(|window| window.status.fails()) {
-        return Ok(Status::Findings);
     }
 
     for window in windows {
@@ -130,25 +126,14 @@ pub(super) fn exit_status(
             return Err(CliError::Unread(note.line()));
         }
     }
+    if windows.iter().any(|window| window.status.fails()) {
+        return Ok(Status::Findings);
+    }
 
-    warn_of_override(sizing, windows, terminal)?;
+    // This fails nothing, because production may not take that branch.
+    if let Some(doubt) = windows.iter().find_map(CheckedWindow::describe_unsized_code) {
+        terminal.flush()?;
+        terminal.warning(&escaped(&format!("the window is not confirmed: {doubt}")));
+    }
     Ok(Status::Clean)
-}
-
-/// Names a line outside the sized files that may replace a timeout. It fails nothing, because production may not use it.
-fn warn_of_override(
-    sizing: &Sizing,
-    windows: &[CheckedWindow<'_>],
-    terminal: &mut Terminal,
-) -> Result<(), CliError> {
-    let sized: Vec<_> = windows.iter().filter_map(CheckedWindow::deciding).collect();
-    let warning = match sizing.describe_timeout_override(&sized) {
-        Ok(None) => return Ok(()),
-        Ok(Some(doubt)) => format!("the window is not confirmed: {doubt}"),
-        Err(error) => format!("overrides of the timeout were not checked: {error}"),
-    };
-
-    terminal.flush()?;
-    terminal.warning(&escaped(&warning));
-    Ok(())
 }

@@ -153,7 +153,7 @@ fn size_cases(
     } else {
         output::list_clients(args, windows, undecided, reports, terminal)?;
         let checked: Vec<_> = windows.iter().map(WindowCase::judge).collect();
-        gate::exit_status(args, sizing, &checked, terminal)?
+        gate::exit_status(args, &checked, terminal)?
     };
     if found_nothing && sizing.has_measured_inputs()? {
         terminal.note("to size a timeout from the flags alone, leave out the path");
@@ -258,7 +258,7 @@ fn solve_all(
     if args.edits_files() {
         return finish_edits(args, sizing, &windows, &distinct, plan.as_ref(), terminal);
     }
-    gate::exit_status(args, sizing, &windows, terminal)
+    gate::exit_status(args, &windows, terminal)
 }
 
 /// Prints the partial answer of an incomplete window, if it has one, and starts the dialogue.

@@ -235,12 +235,13 @@ fn step_for_unreported_limit(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> 
 }
 
 /// Returns the reason why a client may run with other values than those that were sized.
-fn describe_doubt(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> Option<String> {
-    if let Some((_, note)) = sized.iter().find_map(|(_, solution)| solution.answer().unread.first()) {
+fn describe_doubt(windows: &[&CheckedWindow<'_>]) -> Option<String> {
+    let mut solutions = windows.iter().filter_map(|window| window.deciding());
+    if let Some((_, note)) = solutions.find_map(|(_, solution)| solution.answer().unread.first()) {
         return Some(note.line());
     }
 
-    sizing.describe_timeout_override(sized).unwrap_or_else(|error| Some(error.to_string()))
+    windows.iter().find_map(|window| window.describe_unsized_code())
 }
 
 /// Ends the output with whether a plain run now passes, or else with what to change.
@@ -250,7 +251,7 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
 
     let mut text = match sizing.first_failure(poll_interval) {
-        Ok(None) => describe_passing_run(sizing, sized),
+        Ok(None) => describe_passing_run(sizing, sized, describe_doubt(windows)),
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; still to do: {step}"),
         Ok(Some(Failure { step, others })) => {
             format!(
@@ -270,10 +271,10 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
 }
 
 /// Says that a plain run passes, or why the window is not confirmed, and which limits are left to raise.
-fn describe_passing_run(sizing: &Sizing, sized: &[(&Query, &Solution)]) -> String {
+fn describe_passing_run(sizing: &Sizing, sized: &[(&Query, &Solution)], doubt: Option<String>) -> String {
     let steps: Vec<_> =
         step_for_pause(sized).into_iter().chain(step_for_unreported_limit(sizing, sized)).collect();
-    let verdict = match describe_doubt(sizing, sized) {
+    let verdict = match doubt {
         Some(doubt) => format!("the window is not confirmed: {doubt}"),
         None => "`ackward` now passes".into(),
     };

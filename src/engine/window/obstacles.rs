@@ -14,15 +14,9 @@ pub(super) enum Obstacle {
 }
 
 impl Obstacle {
-    /// `found_elsewhere` is an override of the owner in a file that its run did not load.
-    pub(super) fn of(
-        query: &Query,
-        solution: &Solution,
-        found_elsewhere: Option<&Override>,
-        sizer: &Sizer<'_>,
-    ) -> Option<Self> {
+    pub(super) fn of(query: &Query, solution: &Solution, sizer: &Sizer<'_>) -> Option<Self> {
         let owner = query.owner()?;
-        if let Some(line) = owner.timeout_override().or(found_elsewhere) {
+        if let Some(line) = owner.timeout_override().or(query.override_elsewhere.as_ref()) {
             let place = format!("{}:{}", line.at.source.name(), line.at.line());
             return Some(Self::Replaced(format!(
                 "{place} may override it, so change or remove that line too if production uses it"

@@ -28,7 +28,7 @@ use crate::{
         fix::{apply_edits, spans_conflict},
     },
     base::{sort::sorted_unique, source::Source, text::join_and},
-    input::{client::Override, document::Change},
+    input::document::Change,
     txn_window::millis::Millis,
 };
 
@@ -224,8 +224,6 @@ pub(crate) struct Planner<'a> {
     windows: HashMap<ParticipantKey, Vec<&'a CheckedWindow<'a>>>,
     /// The clients whose timeout this run is asked to change.
     to_change: HashSet<ParticipantKey>,
-    /// The overrides of the timeout in files that the run did not load.
-    overrides: HashMap<ParticipantKey, Override>,
     round: Round<'a>,
     plan: EditPlan,
     /// The safe or accepted edit that reaches each client. One line often serves many profiles or environments.
@@ -255,15 +253,10 @@ impl<'a> Planner<'a> {
             sizer,
             windows,
             to_change,
-            overrides: HashMap::new(),
             round: Round::new(sizer, failing, &EditedFiles::new()),
             plan: EditPlan::default(),
             served: RefCell::default(),
         }
-    }
-
-    pub(crate) fn with_overrides(self, overrides: HashMap<ParticipantKey, Override>) -> Self {
-        Self { overrides, ..self }
     }
 
     /// Returns the key that orders windows for their edits. Those without a new timeout come first, so no edit serves them.
@@ -399,7 +392,7 @@ impl<'a> Planner<'a> {
             let reason = "there is no client file to write the timeout to";
             return Ok(FoundEdit::Refused(EditRefusal::Other(reason.into())));
         };
-        if let Some(obstacle) = Obstacle::of(query, solution, self.overrides.get(&owner.key()), self.sizer) {
+        if let Some(obstacle) = Obstacle::of(query, solution, self.sizer) {
             return Ok(FoundEdit::Refused(EditRefusal::Obstacle(obstacle)));
         }
 

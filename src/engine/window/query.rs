@@ -24,7 +24,10 @@ use crate::txn_window::{
 use crate::{
     analysis::rule::BrokerFacts,
     base::{text::join_and, version::Version},
-    input::{client::EvidenceLevel, document::Host},
+    input::{
+        client::{EvidenceLevel, Override},
+        document::Host,
+    },
     kafka::Role,
 };
 
@@ -50,6 +53,8 @@ pub(crate) struct Query {
     pub(super) is_referrer: bool,
     /// The place of code that may replace the writer's timeout, and that the run does not size.
     pub(crate) unsized_code_place: Option<String>,
+    /// A line that may replace the timeout, in a file that the run did not load.
+    pub(super) override_elsewhere: Option<Override>,
     /// The timeout that an edit writes instead of the advised one, because it suits all windows of its line.
     pub(crate) shared_timeout: Option<Millis>,
     /// The evidence that the writer gets the settings of its files.
@@ -75,6 +80,7 @@ impl From<Request> for Query {
             is_one_of_several: false,
             is_referrer: false,
             unsized_code_place: None,
+            override_elsewhere: None,
             shared_timeout: None,
             evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),

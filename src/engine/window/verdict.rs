@@ -89,6 +89,13 @@ impl<'a> CheckedWindow<'a> {
         }
     }
 
+    /// Names the code that may replace the timeout under a condition, so that the window is not said to fit.
+    pub(crate) fn describe_unsized_code(&self) -> Option<String> {
+        // A given timeout confirms the value.
+        let (query, _) = self.deciding().filter(|(_, solution)| !solution.has_given_timeout())?;
+        Some(format!("{} may override the timeout", query.unsized_code_place.as_ref()?))
+    }
+
     /// Returns the change after which a rejected window fits.
     pub(crate) fn next_step(&self) -> Option<String> {
         let (query, solution) = self.deciding()?;

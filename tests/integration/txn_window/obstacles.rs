@@ -245,7 +245,7 @@ fn the_dialogue_does_not_confirm_a_timeout_below_an_override() {
 }
 
 #[test]
-fn check_warns_of_an_override_unless_the_timeout_is_given() {
+fn check_fails_for_an_override_unless_the_timeout_is_given() {
     for target in [APPLICATION, ".", &format!("{APPLICATION} --format json")] {
         for (name, flags, warns) in [
             ("TRANSACTION_TIMEOUT_MS", "", true),
@@ -255,7 +255,7 @@ fn check_warns_of_an_override_unless_the_timeout_is_given() {
             let project = service(450_000, &script_that_sets(name));
 
             let run = run_in(&project, &format!("{target} {FITTING} --check{flags}"));
-            run.assert_status(0);
+            run.assert_status(if warns { 2 } else { 0 });
             assert_eq!(
                 all_text(&run).contains("run.sh:2 may override the timeout"),
                 warns,
@@ -266,12 +266,12 @@ fn check_warns_of_an_override_unless_the_timeout_is_given() {
 }
 
 #[test]
-fn an_invalid_project_elsewhere_only_warns_that_overrides_were_not_checked() {
+fn an_invalid_project_elsewhere_leaves_the_timeout_unconfirmed() {
     let project = service(450_000, "");
     project.write("other/ackward.toml", "unknown-key = 1\n");
     project.write("other/producer.properties", "acks=all\n");
 
     let run = run_in(&project, &format!("{APPLICATION} {FITTING} --check"));
-    run.assert_status(0);
+    run.assert_status(2);
     assert!(all_text(&run).contains("overrides of the timeout were not checked"), "{}", run.err);
 }

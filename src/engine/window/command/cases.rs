@@ -63,12 +63,15 @@ impl Target {
 }
 
 #[derive(Clone, Copy, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent flags")]
 pub(crate) struct CaseOptions<'a> {
     pub(crate) profiles: &'a [String],
     /// Whether the run is a gate, which must know of every client that it does not check.
     pub(crate) is_gate: bool,
     pub(crate) varies_inputs: bool,
-    /// Whether the dialogue can ask for the inputs of a client in the working directory.
+    /// Whether the dialogue may supply missing inputs.
+    pub(crate) is_interactive: bool,
+    /// Whether it may also choose a client in the working directory.
     pub(crate) may_ask: bool,
 }
 
@@ -124,6 +127,20 @@ impl Cases {
 
 impl Sizing {
     pub(crate) fn cases(
+        &self,
+        options: CaseOptions<'_>,
+        notices: &mut dyn Notices,
+    ) -> Result<Cases, SizingError> {
+        let mut cases = self.select_cases(options, notices)?;
+
+        // The search takes as long as a check of the project, so an overview does without it.
+        let is_judged =
+            |case: &&mut WindowCase| options.is_interactive || case.newest().missing_inputs().is_empty();
+        self.add_overrides(cases.windows.iter_mut().filter(is_judged).collect(), options.profiles);
+        Ok(cases)
+    }
+
+    fn select_cases(
         &self,
         options: CaseOptions<'_>,
         notices: &mut dyn Notices,

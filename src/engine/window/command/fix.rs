@@ -55,8 +55,7 @@ impl Sizing {
 
         let sizer = self.sizer(profiles)?;
         let planner = Planner::new(&sizer, &Vec::from_iter(to_fix), &saved);
-        let overrides = self.timeout_overrides(&queries, profiles)?;
-        let mut plan = planner.with_overrides(overrides).plan(to_fix, accepts_risk)?;
+        let mut plan = planner.plan(to_fix, accepts_risk)?;
         self.drop_edits_that_cause_errors(&mut plan, &queries)?;
         Ok(plan)
     }

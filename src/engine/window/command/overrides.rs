@@ -4,7 +4,7 @@
 
 use std::{collections::HashMap, path::PathBuf};
 
-use super::options::Sizing;
+use super::{cases::WindowCase, options::Sizing};
 use crate::{
     base::{sort::sorted_unique, source::normalize_path},
     engine::{
@@ -12,13 +12,38 @@ use crate::{
         window::{Participant, ParticipantKey, Query, SizingError, participants},
     },
     input::client::Override,
-    txn_window::advice::Solution,
+    txn_window::{inputs::InputName, note::Note},
     workspace::git::display_path,
 };
 
 impl Sizing {
+    /// Makes the timeout of each window uncertain if a line of the project may replace it.
+    pub(super) fn add_overrides(&self, cases: Vec<&mut WindowCase>, profiles: &[String]) {
+        let newest: Vec<_> = cases.iter().map(|case| case.newest()).collect();
+        let overrides = self.timeout_overrides(&newest, profiles);
+
+        for query in cases.into_iter().flat_map(|case| &mut case.queries) {
+            let Some(owner) = query.owner().filter(|owner| !owner.has_plain_files()) else { continue };
+            let doubt = match &overrides {
+                Ok(overrides) => {
+                    let Some(line) = overrides.get(&owner.key()) else { continue };
+                    query.override_elsewhere = Some(line.clone());
+                    format!("{}:{} may override the timeout", line.at.source.name(), line.at.line())
+                }
+                Err(error) => format!("overrides of the timeout were not checked: {error}"),
+            };
+
+            if !query.has_uncertain_timeout() {
+                let note =
+                    Note::warning(format!("{doubt}; confirm it with --timeout")).about(InputName::Timeout);
+                query.request.unread.push((InputName::Timeout, note.clone()));
+                query.request.notes.push(note);
+            }
+        }
+    }
+
     /// Returns an override for each writer of the `queries` that has one.
-    pub(super) fn timeout_overrides(
+    fn timeout_overrides(
         &self,
         queries: &[&Query],
         profiles: &[String],
@@ -45,21 +70,6 @@ impl Sizing {
             }
         }
         Ok(overrides)
-    }
-
-    /// Names a line that may replace the timeout of one of these windows, so that it is not said to fit.
-    pub(crate) fn describe_timeout_override(
-        &self,
-        sized: &[(&Query, &Solution)],
-    ) -> Result<Option<String>, SizingError> {
-        // A given timeout confirms the value below an override.
-        let unconfirmed = sized.iter().filter(|(_, solution)| !solution.has_given_timeout());
-        let queries: Vec<_> = unconfirmed.map(|(query, _)| *query).collect();
-
-        let overrides = self.timeout_overrides(&queries, &[])?;
-        let places = overrides.values().map(|line| format!("{}:{}", line.at.source.name(), line.at.line()));
-        let in_code = queries.iter().filter_map(|query| query.unsized_code_place.clone());
-        Ok(places.chain(in_code).min().map(|place| format!("{place} may override the timeout")))
     }
 
     /// Returns a client's repository, or else the directory of its `ackward.toml`, or else the working directory.
