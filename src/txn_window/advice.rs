@@ -67,6 +67,8 @@ pub(crate) struct Solution {
     pub(crate) advice: Advice,
     /// Whether the current timeout violates a requirement of the project.
     pub(crate) breaks_requirement: bool,
+    /// The saved numbers that may mean seconds or milliseconds. With any, no figure can be trusted.
+    pub(crate) missing_units: Option<String>,
     /// The reason why the client's files or the project allow no advice.
     pub(crate) obstacle: Option<String>,
     /// The lowest and the highest timeout around the advice that the project and the client allow.
@@ -86,6 +88,7 @@ impl Solution {
             requested,
             raised,
             breaks_requirement: false,
+            missing_units: None,
             obstacle: None,
             allowed: [Millis::ZERO, KEY_LIMIT],
             pause_limits: None,
@@ -173,7 +176,7 @@ impl Solution {
 
     /// Whether `--check` passes.
     pub(crate) fn passes(&self) -> bool {
-        self.answer().passes() && !self.breaks_requirement
+        self.answer().passes() && !self.breaks_requirement && self.missing_units.is_none()
     }
 
     /// Returns the answer that the advice and `--check` are based on.

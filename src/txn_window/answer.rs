@@ -11,7 +11,7 @@ use super::{
     remedy::{Remedy, remedies},
     request::{Request, Sample},
     sources::{Candidate, Origin},
-    vary::{Range, Variation},
+    vary::Variation,
     warnings::input_warnings_for,
     window::{Verdict, Window},
 };
@@ -114,7 +114,6 @@ impl Answer {
         });
 
         // Add the warnings about the inputs, and put the most severe notes first.
-        notes.extend(vary.iter().filter_map(Range::missing_unit_warning).map(Note::warning));
         notes.extend(sources.conflicts_for(driver));
         notes.extend(input_warnings_for(driver, &inputs, sample.as_ref()));
         notes.sort_by_key(|note| std::cmp::Reverse(note.severity));

@@ -4,7 +4,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 use strum::EnumMessage as _;
 
-use super::{headroom::Headroom, millis::Millis};
+use super::{
+    headroom::Headroom,
+    millis::{Millis, ParsedDuration},
+};
 
 /// The maximum value of an `INT` setting in milliseconds (24.8 days). This limits `transaction.timeout.ms`,
 /// `transaction.max.timeout.ms` and the sweep interval.
@@ -108,6 +111,19 @@ pub(crate) use times;
 impl InputName {
     /// The required inputs, whose sum is the floor of the window.
     pub const FLOOR: [Self; 3] = [Self::CommitInterval, Self::CommitLatency, Self::Restart];
+
+    /// Fails if a number without a unit may mean seconds. Users copy the other inputs from settings in milliseconds, so
+    /// only a smaller number is doubtful for them.
+    pub(crate) fn require_unit(self, duration: ParsedDuration) -> Result<ParsedDuration, String> {
+        let is_measured = Self::FLOOR.contains(&self) || self == Self::Visibility;
+        let largest = if is_measured { 9_999 } else { 999 };
+
+        let number = duration.millis.get();
+        if duration.bare && (1..=largest).contains(&number) {
+            return Err(format!("add a unit: {number}s or {number}ms"));
+        }
+        Ok(duration)
+    }
 
     /// Whether `value` lets fewer timeouts pass than `other`, as a value of this input.
     pub(crate) fn is_stricter(self, value: Millis, other: Millis) -> bool {

@@ -139,23 +139,9 @@ pub struct ParsedDuration {
     pub bare: bool,
 }
 
-/// The words that mark a warning about a number without a unit.
-pub(super) const WITHOUT_UNIT: &str = "without a unit";
-
 /// The warning about a series of measurements without a unit.
 pub(super) const SERIES_WITHOUT_UNIT: &str =
     "the values have no unit and are read as milliseconds; specify it with --latency-unit";
-
-impl ParsedDuration {
-    /// Returns a warning if seconds were probably intended: the number has no unit and is less than a second.
-    #[must_use]
-    pub fn missing_unit_warning(self, input: &str) -> Option<String> {
-        let millis = self.millis.get();
-        (self.bare && (1..SECOND).contains(&millis)).then(|| {
-            format!("{input} is {millis} {WITHOUT_UNIT}, read as {millis} ms: use {millis}s for seconds")
-        })
-    }
-}
 
 /// An error from parsing a duration.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

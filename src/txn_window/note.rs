@@ -1,9 +1,6 @@
 //! Notes that accompany the solver's result: findings in the input files, and warnings about input values.
 
-use super::{
-    inputs::InputName,
-    millis::{SERIES_WITHOUT_UNIT, WITHOUT_UNIT},
-};
+use super::{inputs::InputName, millis::SERIES_WITHOUT_UNIT};
 use crate::{analysis::finding::Severity, base::rule_id};
 
 /// A diagnostic message that accompanies the solver's result.
@@ -64,10 +61,9 @@ impl Note {
     }
 
     /// Whether the note warns that a unit was assumed, so that the result may be wrong by a factor of 1,000.
-    /// A `Note` cannot gain a field, so the warnings are known by their constants.
+    /// A `Note` cannot gain a field, so the warning is known by its constant.
     pub(crate) fn is_unit_warning(&self) -> bool {
-        self.rule.is_none()
-            && [WITHOUT_UNIT, SERIES_WITHOUT_UNIT].iter().any(|text| self.message.contains(text))
+        self.rule.is_none() && self.message.contains(SERIES_WITHOUT_UNIT)
     }
 
     /// Returns the help to show next to the advice. The rules about the broker's maximum suggest a timeout without
@@ -118,7 +114,7 @@ mod tests {
 
     #[test]
     fn a_finding_that_mentions_a_missing_unit_is_not_a_unit_warning() {
-        let note = Note::warning("timeout is 30 without a unit");
+        let note = Note::warning(SERIES_WITHOUT_UNIT);
 
         assert!(note.is_unit_warning());
         assert!(!as_finding(note).is_unit_warning());

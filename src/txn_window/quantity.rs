@@ -27,23 +27,15 @@ impl Quantity {
         }
     }
 
-    /// Parses and validates a value for `input`. Also returns a warning if seconds were probably intended.
-    pub fn read(input: InputName, text: &str) -> Result<(Self, Option<String>), String> {
-        Self::read_as(input, input.name(), text)
-    }
-
-    /// Like [`Self::read`], for an input that the user gave under this `name`.
-    pub(crate) fn read_as(
-        input: InputName,
-        name: &str,
-        text: &str,
-    ) -> Result<(Self, Option<String>), String> {
+    /// Parses and validates a value for `input`. A number without a unit is an error if it may mean seconds.
+    pub fn read(input: InputName, text: &str) -> Result<Self, String> {
         if input == InputName::Headroom {
             let factor = parse_headroom(text).map_err(|error| error.to_string())?;
-            return Ok((Self::Factor(factor), None));
+            return Ok(Self::Factor(factor));
         }
 
         let parsed = parse_duration(text).map_err(|error| error.to_string())?;
+        input.require_unit(parsed)?;
         let is_broker_setting = matches!(input, InputName::Sweep | InputName::BrokerMax);
         match parsed.millis {
             millis if millis < Millis::ZERO && input != InputName::Timeout => {
@@ -55,7 +47,7 @@ impl Quantity {
             millis if is_broker_setting && millis > KEY_LIMIT => {
                 Err(format!("brokers accept at most {}", KEY_LIMIT.get()))
             }
-            millis => Ok((Self::Time(millis), parsed.missing_unit_warning(name))),
+            millis => Ok(Self::Time(millis)),
         }
     }
 
@@ -104,7 +96,7 @@ mod tests {
     #[test]
     fn values_are_validated_for_their_input() {
         let read = Quantity::read;
-        assert_eq!(read(InputName::Restart, "2m"), Ok((Quantity::Time(Millis::seconds(120)), None)));
+        assert_eq!(read(InputName::Restart, "2m"), Ok(Quantity::Time(Millis::seconds(120))));
         for (input, text) in [
             (InputName::Restart, ""),
             (InputName::Restart, "-1s"),
@@ -117,6 +109,26 @@ mod tests {
         }
         assert!(read(InputName::Restart, "0").is_ok());
         assert!(read(InputName::Timeout, "-1s").is_ok(), "to be judged");
-        assert!(read(InputName::Restart, "30").unwrap().1.is_some(), "30 ms is doubted");
+    }
+
+    #[test]
+    fn a_number_that_may_mean_seconds_needs_a_unit() {
+        for (input, largest) in [
+            (InputName::CommitInterval, 9_999),
+            (InputName::CommitLatency, 9_999),
+            (InputName::Restart, 9_999),
+            (InputName::Visibility, 9_999),
+            (InputName::Sweep, 999),
+            (InputName::BrokerMax, 999),
+            (InputName::Timeout, 999),
+            (InputName::MaxPollInterval, 999),
+        ] {
+            let texts = ["1".into(), largest.to_string(), format!("{largest}ms"), (largest + 1).to_string()];
+            assert_eq!(
+                texts.map(|text| Quantity::read(input, &text).is_ok()),
+                [false, false, true, true],
+                "{input}"
+            );
+        }
     }
 }

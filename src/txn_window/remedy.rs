@@ -159,11 +159,11 @@ mod tests {
                 for flag in words.chunks(2) {
                     let input = *InputName::VARIANTS.iter().find(|input| flag[0] == Driver::flag_for(None, **input)).unwrap();
                     match (input, Quantity::read(input, flag[1]).unwrap()) {
-                        (InputName::CommitInterval, (Quantity::Time(to), None)) => pasted.commit_interval = to,
-                        (InputName::Restart, (Quantity::Time(to), None)) => pasted.restart = to,
-                        (InputName::Visibility, (Quantity::Time(to), None)) => pasted.visibility = Some(to),
-                        (InputName::BrokerMax, (Quantity::Time(to), None)) => pasted.broker_max = to,
-                        (_, (Quantity::Factor(to), None)) => pasted.headroom = to,
+                        (InputName::CommitInterval, Quantity::Time(to)) => pasted.commit_interval = to,
+                        (InputName::Restart, Quantity::Time(to)) => pasted.restart = to,
+                        (InputName::Visibility, Quantity::Time(to)) => pasted.visibility = Some(to),
+                        (InputName::BrokerMax, Quantity::Time(to)) => pasted.broker_max = to,
+                        (_, Quantity::Factor(to)) => pasted.headroom = to,
                         other => prop_assert!(false, "{text}: {other:?}"),
                     }
                 }

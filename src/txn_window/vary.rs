@@ -24,7 +24,6 @@ pub struct Range {
     input: InputName,
     /// The values in ascending order. There is at least one.
     values: Vec<i64>,
-    unit_warning: Option<String>,
 }
 
 impl Range {
@@ -32,12 +31,6 @@ impl Range {
     #[must_use]
     pub fn start(&self) -> (InputName, Quantity) {
         (self.input, Quantity::of(self.input, self.values[0]))
-    }
-
-    /// Returns a warning if seconds were probably intended: a number has no unit and is less than a second.
-    #[must_use]
-    pub fn missing_unit_warning(&self) -> Option<String> {
-        self.unit_warning.as_ref().map(|warning| format!("--vary {warning}"))
     }
 }
 
@@ -64,20 +57,19 @@ pub fn parse_range(text: &str) -> Result<Range, RangeError> {
     })?;
 
     // A list gives the values directly.
-    let read = |text| Quantity::read_as(input, typed_name, text).map_err(RangeError);
+    let read = |text| Quantity::read(input, text).map_err(RangeError);
     if values.contains(',') && !values.contains("..") {
         let items = values.split(',').map(read).collect::<Result<Vec<_>, _>>()?;
-        let values = sorted_unique(items.iter().map(|(value, _)| value.raw()));
-        return Ok(Range { input, values, unit_warning: items.into_iter().find_map(|(_, warning)| warning) });
+        let values = sorted_unique(items.iter().map(|value| value.raw()));
+        return Ok(Range { input, values });
     }
 
     // A range gives the bounds and the step.
     let (first, rest) = values.split_once("..").ok_or_else(syntax_error)?;
     let (last, by) = rest.split_once('/').ok_or_else(syntax_error)?;
-    let (from, first_warning) = read(first)?;
-    let (to, last_warning) = read(last)?;
-    let (step, step_warning) =
-        if input == InputName::Headroom { (parse_factor_step(by)?, None) } else { read(by)? };
+    let from = read(first)?;
+    let to = read(last)?;
+    let step = if input == InputName::Headroom { parse_factor_step(by)? } else { read(by)? };
 
     // Validate the range, and expand it.
     let from = from.raw();
@@ -93,7 +85,7 @@ pub fn parse_range(text: &str) -> Result<Range, RangeError> {
         return Err(RangeError(format!("more than {MAX_ROWS} rows: use a larger step")));
     }
     let values = (0..=(to - from) / step).map(|index| from + index * step).collect();
-    Ok(Range { input, values, unit_warning: first_warning.or(last_warning).or(step_warning) })
+    Ok(Range { input, values })
 }
 
 /// Whether an input cannot be varied with `--vary`.

@@ -15,7 +15,6 @@ use crate::{
         answer::SolveError,
         driver::Driver,
         inputs::InputName,
-        note::Note,
         quantity::Quantity,
         request::Request,
         sources::{Origin, Sources},
@@ -42,7 +41,6 @@ struct FormField {
     default: Option<String>,
     /// The field's effective value, in milliseconds for a duration or in billionths for a factor.
     value: Option<i64>,
-    warning: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -96,12 +94,9 @@ fn parse_form(form: &FormValues) -> (Request, FormValues) {
     }
 
     for &input in InputName::VARIANTS {
-        match text(input.name())
-            .map(|text| Quantity::read_as(input, Driver::name_for(request.driver, input), text))
-        {
-            Some(Ok((value, warning))) => {
+        match text(input.name()).map(|text| Quantity::read(input, text)) {
+            Some(Ok(value)) => {
                 request.sources.offer(input, value, Origin::Flag(input.name().to_owned()));
-                request.notes.extend(warning.map(|warning| Note::warning(warning).about(input)));
             }
             Some(Err(message)) => {
                 errors.insert(input.name().to_owned(), message);
@@ -126,7 +121,6 @@ fn form_field(input: InputName, request: &Request) -> FormField {
         help: meaning.unwrap_or(input.help_text()),
         default: default.map(Quantity::as_flag),
         value: request.sources.get(input).map(|candidate| candidate.value).or(default).map(Quantity::raw),
-        warning: request.notes.iter().find(|note| note.about == Some(input)).map(Note::line),
     }
 }
 

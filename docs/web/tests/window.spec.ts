@@ -6,7 +6,7 @@ const EXAMPLE = "commit-interval=30s&commit-latency=12s&restart=180s&visibility=
 for (const query of [
   EXAMPLE,
   `${EXAMPLE}&for=flink&headroom=2.5&sweep=1m`,
-  "for=streams&commit-latency=2s&restart=5",
+  "for=streams&commit-latency=2s&restart=5s",
   "for=loop&commit-interval=7m30s&commit-latency=1s&restart=1h&visibility=5s&timeout=60000",
 ]) {
   test(`equals the command for ${query}`, async ({ app }) => {

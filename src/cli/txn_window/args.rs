@@ -111,30 +111,30 @@ pub struct InputArgs {
     pub driver: Option<Driver>,
 
     /// Time between commits (loop: processing time; Flink: checkpoint interval)
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::CommitInterval), allow_hyphen_values = true)]
     #[arg(visible_aliases = ["processing-time", "checkpoint-interval"])]
     pub commit_interval: Option<ParsedDuration>,
 
     /// Slowest commit, p99.9 (Flink: longest checkpoint)
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::CommitLatency), allow_hyphen_values = true)]
     #[arg(visible_alias = "longest-checkpoint")]
     pub commit_latency: Option<ParsedDuration>,
 
     /// Longest pause that an open transaction must survive; with Flink, the longest restart
-    #[arg(long = "pause", value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long = "pause", value_name = "DURATION", value_parser = duration_of(InputName::Restart), allow_hyphen_values = true)]
     #[arg(visible_alias = "restart")]
     pub restart: Option<ParsedDuration>,
 
     /// Longest acceptable delay before consumers see a committed record
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::Visibility), allow_hyphen_values = true)]
     pub visibility: Option<ParsedDuration>,
 
     /// How often the broker checks for timed-out transactions [default: 10s, or the broker release's]
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::Sweep), allow_hyphen_values = true)]
     pub sweep: Option<ParsedDuration>,
 
     /// The broker's transaction.max.timeout.ms [default: 900s]
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::BrokerMax), allow_hyphen_values = true)]
     pub broker_max: Option<ParsedDuration>,
 
     /// Safety factor applied to the worst case [default: 2]
@@ -142,11 +142,11 @@ pub struct InputArgs {
     pub headroom: Option<Headroom>,
 
     /// A transaction.timeout.ms to check
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::Timeout), allow_hyphen_values = true)]
     pub timeout: Option<ParsedDuration>,
 
     /// max.poll.interval.ms of the loop's consumer [default: 300s, with --for loop or spring]
-    #[arg(long, value_name = "DURATION", value_parser = parse_duration, allow_hyphen_values = true, hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::MaxPollInterval), allow_hyphen_values = true, hide_short_help = true)]
     pub max_poll_interval: Option<ParsedDuration>,
 }
 
@@ -358,6 +358,11 @@ pub enum WindowFormat {
     Markdown,
     /// An SVG chart for light and dark themes
     Svg,
+}
+
+/// Returns a parser for the duration of an input.
+fn duration_of(input: InputName) -> impl Fn(&str) -> Result<ParsedDuration, String> + Clone {
+    move |text| input.require_unit(parse_duration(text).map_err(|error| error.to_string())?)
 }
 
 /// Returns a parser that selects an enum variant by name, and shows each variant's message in the help.

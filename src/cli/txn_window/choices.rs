@@ -136,7 +136,7 @@ fn try_remedy(remedy: Remedy, query: &Query, answer: &Answer) -> Result<Trial, C
         ),
         Remedy::Headroom(most) => {
             let factor = most.format_truncated(3);
-            let (value, _) = Quantity::read(InputName::Headroom, &factor).map_err(CliError::Prompt)?;
+            let value = Quantity::read(InputName::Headroom, &factor).map_err(CliError::Prompt)?;
             (
                 InputName::Headroom,
                 value,

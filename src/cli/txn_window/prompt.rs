@@ -236,7 +236,7 @@ fn is_copied_from_setting(input: InputName, driver: Option<Driver>, typed: &str)
     is_setting && typed.parse::<u64>().is_ok_and(|number| number >= 1000)
 }
 
-/// Parses an answer; `None` if it is unknown, or optional and "none". Unlike flags, durations require a unit.
+/// Parses an answer; `None` if it is unknown, or optional and "none". Every duration requires a unit.
 fn parse_reply(input: InputName, typed: &str) -> Result<Option<Quantity>, String> {
     let lacks_unit = parse_duration(typed).is_ok_and(|duration| duration.bare && duration.millis.get() > 0);
     if lacks_unit && input != InputName::Headroom {
@@ -244,7 +244,7 @@ fn parse_reply(input: InputName, typed: &str) -> Result<Option<Quantity>, String
     }
     let left_out = typed.trim().eq_ignore_ascii_case("none") && is_optional(input);
     let is_unknown = ["unknown", "don't know"].iter().any(|word| typed.trim().eq_ignore_ascii_case(word));
-    if left_out || is_unknown { Ok(None) } else { Quantity::read(input, typed).map(|(value, _)| Some(value)) }
+    if left_out || is_unknown { Ok(None) } else { Quantity::read(input, typed).map(Some) }
 }
 
 /// An item in the "what next?" menu.

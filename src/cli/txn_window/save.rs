@@ -111,6 +111,11 @@ pub(super) fn write(
     windows: &[CheckedWindow<'_>],
 ) -> Result<(Vec<SavedPipeline>, Vec<String>), CliError> {
     let clients: Vec<_> = windows.iter().map(CheckedWindow::newest).collect();
+    if let Some(numbers) = clients.iter().find_map(|query| query.missing_units()) {
+        return Err(CliError::Unread(format!(
+            "nothing was saved: first add a unit to {numbers} in [pipeline.transaction]"
+        )));
+    }
     match sizing.save(&clients, args.files.pipeline.as_deref(), !args.files.profile.is_empty())? {
         SaveOutcome::Done { result, warnings } => Ok((result, warnings)),
         SaveOutcome::Refused(reason) => Err(CliError::Unread(describe_refusal(&reason))),

@@ -21,6 +21,13 @@ impl Misfit {
 
     /// Returns the reasons, the most direct first. There is at least one unless the solution passes.
     pub(super) fn all(solution: &Solution) -> Vec<Self> {
+        if let Some(numbers) = &solution.missing_units {
+            return vec![Self {
+                name: "missing-unit",
+                description: format!("the unit of {numbers} is missing"),
+            }];
+        }
+
         let answer = solution.answer();
         let window = &answer.window;
         let mut misfits = Vec::new();
@@ -87,7 +94,12 @@ pub(super) fn describe_timeout(answer: &Answer) -> String {
     }
 }
 
-pub(super) fn describe_window(answer: &Answer) -> String {
+pub(super) fn describe_window(solution: &Solution) -> String {
+    if solution.missing_units.is_some() {
+        return "which is unknown".into();
+    }
+
+    let answer = solution.answer();
     if answer.window.verdict == Verdict::NoLegalValue {
         return "which is empty".into();
     }
@@ -106,7 +118,9 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
     let answer = solution.answer();
     let name = shell_word(pipeline);
 
-    if let Some(remedy) = answer.mends.first() {
+    if let Some(remedy) = answer.mends.first()
+        && solution.missing_units.is_none()
+    {
         return format!(
             "{}, because {}; then run `ackward txn-window --pipeline {name} {} --save --fix`",
             remedy.change(&answer.inputs, answer.driver),

@@ -250,6 +250,14 @@ impl Query {
     /// Solves the window, and adapts the advice to the project and to the clients.
     pub(crate) fn solve(&self) -> Result<Solution, SolveError> {
         let mut solution = self.solve_window()?;
+        if let Some(numbers) = self.missing_units() {
+            solution.withhold_advice(&format!(
+                "add a unit to {numbers} in [pipeline.transaction], such as \"30s\""
+            ));
+            solution.missing_units = Some(numbers);
+            return Ok(solution);
+        }
+
         if let Some(owner) = self.owner() {
             // The second step searches within the range that the first one allows.
             requirements::constrain_advice(&mut solution, owner);
@@ -265,6 +273,19 @@ impl Query {
         self.add_pause_limits(&mut solution);
         self.add_notes_on_advice(&mut solution);
         Ok(solution)
+    }
+
+    /// Names the saved numbers that lack a unit, unless the user has replaced them.
+    pub(crate) fn missing_units(&self) -> Option<String> {
+        let saved = self.pipeline.as_ref()?.pipeline.transaction.as_ref()?;
+        let mut numbers = Vec::new();
+        for (input, number) in saved.missing_units() {
+            let origin = self.request.sources.get(input).map(|winner| &winner.origin);
+            if !matches!(origin, None | Some(Origin::Flag(_) | Origin::Prompt)) {
+                numbers.push(number);
+            }
+        }
+        (!numbers.is_empty()).then(|| join_and(&numbers))
     }
 
     fn add_pause_limits(&self, solution: &mut Solution) {

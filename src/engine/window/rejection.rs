@@ -69,7 +69,9 @@ impl SavedClient<'_> {
             result.only_cause = first_error(solution.answer(), inventory);
         }
 
-        self.add_caveats(&mut result.violation, solution.answer(), outcome.as_ref());
+        if solution.missing_units.is_none() {
+            self.add_caveats(&mut result.violation, solution.answer(), outcome.as_ref());
+        }
         Some(result)
     }
 
@@ -107,7 +109,7 @@ impl SavedClient<'_> {
         let fault = Misfit::all(solution).into_iter().next().map(|misfit| misfit.description);
         let mut details = self.details(fault.unwrap_or_default(), remedy);
         details.arguments.push((Argument::Value, describe_timeout(answer)));
-        details.arguments.push((Argument::Accepted, describe_window(answer)));
+        details.arguments.push((Argument::Accepted, describe_window(solution)));
         if let Some(edit) = edit {
             let file = inventory.index_of(&edit.source);
             details.edits.extend(file.map(|file| Edit::of(FileId(file), edit.change.clone())));

@@ -99,7 +99,9 @@ impl<'a> CheckedWindow<'a> {
     /// Returns the change after which a rejected window fits.
     pub(crate) fn next_step(&self) -> Option<String> {
         let (query, solution) = self.deciding()?;
-        if let Some(change) = solution.answer().input_to_change() {
+        if let Some(change) = solution.answer().input_to_change()
+            && solution.missing_units.is_none()
+        {
             return Some(change);
         }
 

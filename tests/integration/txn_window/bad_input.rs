@@ -52,21 +52,6 @@ fn missing_flags_are_an_error_without_a_terminal() {
 }
 
 #[test]
-fn a_small_number_without_a_unit_gets_a_warning() {
-    let run = run("--commit-interval 30 --commit-latency 12s --restart 180s");
-    run.assert_status(0);
-    assert!(run.out.contains("commit-interval is 30 without a unit, read as 30 ms"), "{}", run.out);
-    let swept = super::run(&format!("{LEDGER} --vary restart=30..60/10"));
-    assert!(swept.out.contains("--vary restart is 30 without a unit"), "{}", swept.out);
-    assert!(!super::run(LEDGER).out.contains("without a unit"));
-    assert!(
-        !super::run("--commit-interval 30000 --commit-latency 12s --restart 180s")
-            .out
-            .contains("without a unit")
-    );
-}
-
-#[test]
 fn a_visibility_limit_below_the_sweep_interval_leaves_no_valid_timeout() {
     let run = run(&format!("{FLOOR} --visibility 5s --format json"));
     let report = run.json();

@@ -84,10 +84,11 @@ fn a_bad_timeout_is_reported_once_after_the_recommendation() {
 
 #[test]
 fn a_warning_about_units_precedes_the_answer() {
-    for flags in [LEDGER, NO_INTERVAL, &format!("{NO_INTERVAL} .")] {
-        assert_prints_in_order(&flags.replace("180s", "180"), &["180 without a unit", "window: "]);
-    }
-    assert_eq!(run(&LEDGER.replace("180s", "180")).out.matches("without a unit").count(), 1);
+    let project = Project::with(&[("latencies.txt", "11.9\n3\n")]);
+    let out = run_in(&project, "--commit-interval 30s --pause 20s --latencies latencies.txt").out;
+
+    assert_eq!(out.matches("no unit").count(), 1, "{out}");
+    assert!(out.find("no unit") < out.find("window: "), "{out}");
 }
 
 #[test]

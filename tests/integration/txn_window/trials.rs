@@ -22,7 +22,7 @@ fn parse_trials(table: &str) -> Vec<HashMap<&str, i64>> {
 fn predict(flags: &str, trial: &HashMap<&str, i64>) -> Value {
     let (timeout, interval) = (trial["timeout"], trial["interval"]);
     run(&format!(
-        "{flags} --timeout {timeout} --commit-interval {interval} --sweep {SWEEP} --headroom 1 --format json"
+        "{flags} --timeout {timeout} --commit-interval {interval}ms --sweep {SWEEP} --headroom 1 --format json"
     ))
     .json()
 }
@@ -35,7 +35,7 @@ fn compare_flink(table: &str, delivery: i64) -> (usize, usize) {
     let (mut fitting, mut late) = (0, 0);
     for trial in parse_trials(table) {
         let window = predict(
-            &format!("--for flink --commit-latency {} --restart {}", trial["latency"], trial["restart"]),
+            &format!("--for flink --commit-latency {}ms --restart {}ms", trial["latency"], trial["restart"]),
             &trial,
         );
         assert!(

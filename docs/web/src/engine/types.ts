@@ -31,7 +31,6 @@ export interface Field {
   help: string;
   default: string | null;
   value: number | null;
-  warning: string | null;
 }
 
 export interface Solution {

@@ -57,8 +57,8 @@ export function SliderField({ field, text, error, pending, onChange }: Props) {
         aria-valuetext={text || placeholder}
         onInput={(event) => onChange(`${stops[event.currentTarget.valueAsNumber]}${suffix}`)}
       />
-      <p id={`${name}-message`} class={`message ${error ? "error" : "warning"}`} aria-live="polite">
-        <Prose text={withoutFlags(error ?? field.warning ?? "")} />
+      <p id={`${name}-message`} class="message error" aria-live="polite">
+        <Prose text={withoutFlags(error ?? "")} />
       </p>
       <p id={`${name}-help`} class="muted">
         {field.help}

@@ -21,7 +21,6 @@ use crate::{
         driver::Driver,
         inputs::{InputName, PAUSE_ALIAS, times},
         latencies::{Percentile, Unit},
-        note::Note,
         quantity::Quantity,
         request::Request,
         sources::Origin,
@@ -172,8 +171,6 @@ impl Transaction {
         for (input, duration) in times!(self) {
             let Some(Duration(parsed)) = duration else { continue };
             request.sources.offer_time(input, parsed.millis, origin(input));
-            let warning = parsed.missing_unit_warning(Driver::name_for(request.driver, input));
-            request.notes.extend(warning.map(|warning| Note::warning(warning).about(input)));
         }
         if let Some(Factor(headroom)) = self.headroom {
             request.sources.offer(
@@ -182,6 +179,21 @@ impl Transaction {
                 origin(InputName::Headroom),
             );
         }
+    }
+
+    /// Describes each number that may mean seconds, although it has no unit.
+    pub(crate) fn missing_units(&self) -> Vec<(InputName, String)> {
+        let mut missing = Vec::new();
+        for (input, duration) in times!(self) {
+            let Some(Duration(parsed)) = duration else { continue };
+            if input.require_unit(parsed).is_err() {
+                missing.push((
+                    input,
+                    format!("`{}` = {}", Driver::name_for(self.driver, input), parsed.millis.get()),
+                ));
+            }
+        }
+        missing
     }
 }
 
@@ -244,13 +256,5 @@ mod tests {
         assert!(problem("headroom = 0.5").contains("must be at least 1"));
         assert!(problem("restrat = 1").contains("unknown field `restrat`"));
         assert!(problem("for = \"kafka\"").contains("unknown variant `kafka`"));
-    }
-
-    #[test]
-    fn small_number_without_a_unit_causes_a_warning() {
-        let pipelines = read("[[pipeline]]\nname = \"a\"\ntransaction = { restart = 30 }\n").unwrap();
-        let mut request = Request::new(Version::NEWEST);
-        pipelines[0].transaction.as_ref().unwrap().offer(&mut request, project_origin);
-        assert!(request.notes[0].message.contains("30 ms"));
     }
 }
