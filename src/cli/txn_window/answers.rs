@@ -1,5 +1,7 @@
 //! Asks for the type of application, for the consumers that are its input, and for the missing inputs.
 
+use std::path::PathBuf;
+
 use strum::VariantArray as _;
 
 use super::{args::WindowArgs, prompt, solve::apply_vary_and_save, terminal_input::Prompter};
@@ -13,6 +15,7 @@ use crate::{
     },
     kafka::Role,
     txn_window::{driver::Driver, inputs::InputName, sources::Origin},
+    workspace::git::display_path,
 };
 
 const CONSUMER_HELP: &str = "Answer yes if the producer sends that consumer's offsets in its transactions. The consumer's \
@@ -100,6 +103,18 @@ impl<'a> Answers<'a> {
         again.request.pipeline = query.request.pipeline;
         apply_vary_and_save(self.args, &mut again);
         Ok(again)
+    }
+
+    /// Returns the files that select this window on a command line: the found client's, and the other named ones.
+    pub(super) fn named_files(&self) -> Vec<PathBuf> {
+        let Sizing { here, paths, .. } = &self.sizing;
+        let Some(listed) = self.listed else { return paths.clone() };
+
+        let is_other_file = |path: &&PathBuf| {
+            let absolute = normalize_path(here.join(path));
+            absolute.is_file() && !self.query.reads(&display_path(&absolute, here))
+        };
+        [PathBuf::from(&listed.path)].into_iter().chain(paths.iter().filter(is_other_file).cloned()).collect()
     }
 
     /// Whether the command line names the file with this display path.

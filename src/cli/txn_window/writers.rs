@@ -57,7 +57,7 @@ pub(super) fn prompt_for_client(
         _ => {}
     }
 
-    let titles = writers.iter().map(|client| overview::title(client.listed));
+    let titles = writers.iter().map(|client| menu_title(client, clients));
     let items: Vec<_> = titles.chain(["none".into()]).collect();
     list_clients(args, cases, undecided, Reports::Each, prompter.terminal)?;
     loop {
@@ -68,6 +68,20 @@ pub(super) fn prompt_for_client(
             return Ok(status);
         }
     }
+}
+
+/// Names a writer. An environment without a file of its own cannot be sized alone, so its title says that.
+fn menu_title(writer: &Writer<'_>, clients: &[Writer<'_>]) -> String {
+    let title = overview::title(writer.listed);
+    let shares_file = |other: &Writer<'_>| {
+        other.listed.id() == writer.listed.id()
+            && other.listed.path != writer.listed.path
+            && other.newest().reads(&writer.listed.path)
+    };
+    if writer.listed.declared.is_some() && clients.iter().any(shares_file) {
+        return format!("{title}, with every environment that loads this file");
+    }
+    title
 }
 
 fn start_answers<'a>(
@@ -83,6 +97,11 @@ fn start_answers<'a>(
     let mut loaders = clients.iter().filter(|client| chosen.newest().has_as_only_loader(client.newest()));
     answers.driver_in_code = loaders.find_map(|loader| loader.newest().request.driver);
     answers.query.is_one_of_several = clients.iter().any(shares_file);
+
+    // A saved window covers each environment that loads its file, so it has to name the chosen one's own.
+    if chosen.listed.declared.is_some() && clients.len() > 1 {
+        answers.sizing.paths = answers.named_files();
+    }
     answers
 }
 

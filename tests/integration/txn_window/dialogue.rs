@@ -178,8 +178,8 @@ fn the_closing_lines_speak_only_of_this_window() {
 }
 
 #[test]
-fn enter_means_no_if_the_saved_window_would_fail_in_another_environment() {
-    for (in_staging, is_written) in [("client.id=s\n", false), ("transaction.timeout.ms=450000\n", true)] {
+fn the_window_of_one_environment_does_not_fail_in_another() {
+    for in_staging in ["client.id=s\n", "transaction.timeout.ms=450000\n"] {
         let project = Project::repository(&[
             (
                 "ackward.toml",
@@ -192,8 +192,8 @@ fn enter_means_no_if_the_saved_window_would_fail_in_another_environment() {
 
         let output =
             accept_defaults(&project, &format!("till/producer.properties --for plain {INPUTS}"), "3m");
-        assert_eq!(project.read("till/prod/producer.properties").contains("450000"), is_written, "{output}");
-        assert_eq!(output.contains("after this plan"), !is_written, "{output}");
+        assert!(project.read("till/prod/producer.properties").contains("450000"), "{output}");
+        assert!(!output.contains("after this plan"), "{output}");
         assert_eq!(misfits(&project.json("check")).len(), 0, "{output}");
     }
 }
@@ -214,5 +214,24 @@ fn the_plan_shows_only_the_findings_that_it_does_not_end() {
             converse(&project, &format!("client.properties {driver} {INPUTS}"), &[PAUSE, (PLAN, "no")]);
         let (plan, _) = output.split_once("change) [").unwrap();
         assert_eq!(plan.contains(rule), is_shown, "{plan}");
+    }
+}
+
+#[test]
+fn enter_means_no_if_the_saved_window_would_fail_in_another_profile() {
+    const KEY: &str = "spring.kafka.producer.properties.transaction.timeout.ms";
+    for (in_prod, is_written) in [(30_000, false), (450_000, true)] {
+        let project = Project::repository(&[
+            ("application.properties", super::SPRING),
+            ("application-prod.properties", &format!("{KEY}={in_prod}\n")),
+        ]);
+        let output = accept_defaults(
+            &project,
+            &format!("--producer application.properties --for plain {INPUTS}"),
+            "3m",
+        );
+
+        assert_eq!(project.read("application.properties").contains("450000"), is_written, "{output}");
+        assert_eq!(output.contains("after this plan"), !is_written, "{output}");
     }
 }
