@@ -59,7 +59,10 @@ pub(super) fn prompt_for_client(
 
     let titles = writers.iter().map(|client| menu_title(client, clients));
     let items: Vec<_> = titles.chain(["none".into()]).collect();
-    list_clients(args, cases, undecided, Reports::Each, prompter.terminal)?;
+    // A user who gave a path may only want the overview. Without one, the questions come first.
+    if !args.files.paths.is_empty() {
+        list_clients(args, cases, undecided, Reports::Each, prompter.terminal)?;
+    }
     loop {
         let index = prompter.choose("size which client's timeout?", &items, HELP)?;
         let Some(chosen) = index.and_then(|index| writers.get(index)) else { return Ok(Status::Clean) };
