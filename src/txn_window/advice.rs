@@ -5,10 +5,10 @@ use super::{
     inputs::{InputName, KEY_LIMIT},
     millis::Millis,
     note::Note,
-    pause::PauseLimits,
+    pause::{PauseLimit, PauseLimits},
     sources::Origin,
 };
-use crate::base::rule_id;
+use crate::{base::rule_id, kafka::key};
 
 /// The recommended action for the transaction timeout.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -122,6 +122,14 @@ impl Solution {
         }
     }
 
+    /// Returns the limits that the pause reaches. librdkafka's can include the timeout, which is left out if that is to be set.
+    #[cfg(feature = "system")]
+    pub(crate) fn reached_limits(&self) -> Vec<&PauseLimit> {
+        let sets_timeout = matches!(self.advice, Advice::Set(_));
+        let limits = self.pause_limits.iter().flat_map(|reached| &reached.limits);
+        limits.filter(|limit| !sets_timeout || limit.id != key::TRANSACTION_TIMEOUT_MS).collect()
+    }
+
     pub(crate) fn add_note(&mut self, note: &Note) {
         for answer in self.answers_mut() {
             answer.add_notes([note.clone()]);
@@ -176,6 +184,16 @@ impl Solution {
 
     /// Whether `--check` passes.
     pub(crate) fn passes(&self) -> bool {
+        self.accepts_timeout() && !self.gives_up_sooner()
+    }
+
+    /// Whether the pause is known to reach one of the client's own limits.
+    pub(crate) fn gives_up_sooner(&self) -> bool {
+        self.pause_limits.as_ref().is_some_and(PauseLimits::is_certain)
+    }
+
+    /// Whether `--check` passes, apart from the client's own limits.
+    pub(crate) fn accepts_timeout(&self) -> bool {
         self.answer().passes() && !self.breaks_requirement && self.missing_units.is_none()
     }
 

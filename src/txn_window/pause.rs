@@ -36,6 +36,8 @@ pub(crate) struct PauseLimit {
     pub(crate) current: Millis,
     /// The longest pause that the current value allows. `None` for a setting that only has to rise with another.
     pub(crate) longest_pause: Option<Millis>,
+    /// Whether the client is known to have the current value. Only such a limit fails a window.
+    pub(crate) is_certain: bool,
     /// A value that is enough, or `None` if the client can set none.
     pub(crate) required: Option<Millis>,
     /// The condition under which the line is valid, if the files leave that open. Only the user may then write it.
@@ -93,6 +95,7 @@ impl PauseLimits {
             match self.limits.iter_mut().find(is_same) {
                 Some(limit) => {
                     limit.condition = limit.condition.or(new.condition);
+                    limit.is_certain |= new.is_certain;
                     limit.current = limit.current.min(new.current);
                     limit.required = limit.required.max(new.required);
                     limit.longest_pause = limit.longest_pause.into_iter().chain(new.longest_pause).min();
@@ -107,6 +110,11 @@ impl PauseLimits {
             remarks: if self.remarks.is_empty() { other.remarks } else { self.remarks },
             ..self
         }
+    }
+
+    /// Whether the pause is known to reach a limit. A setting that only has to rise with another does not count.
+    pub(crate) fn is_certain(&self) -> bool {
+        self.limits.iter().any(|limit| limit.is_certain && limit.longest_pause.is_some())
     }
 
     /// Returns the poll interval that the pause needs, if it reaches the present one.
@@ -158,7 +166,7 @@ impl PauseLimits {
         // Flink resumes a transaction after a restart, but none of these limits applies to it.
         let restart = " (a restart aborts it anyway)";
         let message =
-            self.describe(pause) + restart + if self.can_raise() { "; set these lines yourself" } else { "" };
+            self.describe(pause) + restart + if self.can_raise() { "; set these lines" } else { "" };
         let shorter = (self.longest_pause > Millis::ZERO).then(|| {
             let flag = Driver::flag_for(driver, InputName::Restart);
             format!("If your pauses are in fact shorter, size for {flag} {}.", self.longest_pause.as_flag())
@@ -223,6 +231,7 @@ mod tests {
             condition: None,
             template: format!("{}={}", id.name(), PauseLimit::VALUE),
             suits_file: true,
+            is_certain: true,
         }
     }
 

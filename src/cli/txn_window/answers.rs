@@ -150,7 +150,10 @@ impl<'a> Answers<'a> {
         Ok(true)
     }
 
-    pub(super) fn drop_declined_consumers(&self, query: &mut Query) {
+    pub(super) fn apply_consumers(&self, query: &mut Query) {
+        for file in &self.confirmed {
+            query.confirm_consumer(file);
+        }
         for file in &self.declined {
             query.drop_consumer(file);
         }
@@ -158,7 +161,7 @@ impl<'a> Answers<'a> {
 
     /// Returns a query that was built from the files, with the answers so far.
     pub(super) fn apply_to(&self, mut query: Query) -> Query {
-        self.drop_declined_consumers(&mut query);
+        self.apply_consumers(&mut query);
 
         let sources = &mut query.request.sources;
         for &input in InputName::VARIANTS {

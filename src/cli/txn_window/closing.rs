@@ -30,11 +30,12 @@ struct Covered {
     queries: Vec<Query>,
 }
 
+/// Returns whether `--check` would pass the files as they are now.
 pub(super) fn report(
     proposal: &Proposal<'_>,
     written: &Written,
     prompter: &mut Prompter<'_>,
-) -> Result<(), CliError> {
+) -> Result<bool, CliError> {
     let answers = proposal.answers;
     if written.files.is_empty() {
         return report_without_writes(proposal, prompter);
@@ -50,7 +51,7 @@ pub(super) fn report(
     let limits =
         fitting.filter_map(|solution| solution.pause_limits.as_ref()).flat_map(|reached| &reached.limits);
     let is_enough = limits.clone().all(|limit| limit.required.is_some())
-        && windows.iter().all(|(_, window)| !window.status.fails());
+        && windows.iter().all(|(_, window)| !window.status.rejects_timeout());
     let mut lines: Vec<_> = limits.filter_map(LineToPaste::for_limit).collect();
 
     let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows)];
@@ -63,6 +64,12 @@ pub(super) fn report(
         };
         sentences.push(step.into());
         lines.clear();
+    }
+    let fails_check = |window: &CheckedWindow<'_>| {
+        matches!(window.status, WindowStatus::CutShort) && window.newest().is_covered
+    };
+    if windows.iter().any(|(_, window)| fails_check(window)) {
+        sentences.push("`ackward check` fails until the limits allow the pause.".into());
     }
     prompter.say(&sentences.join(" "))?;
 
@@ -80,19 +87,20 @@ pub(super) fn report(
         prompter.say("These problems remain in the clients' files:")?;
     }
     notes.extend(unique_in_order(solutions.filter_map(|solution| solution.unknown_limits.clone())));
-    Ok(plan::write_notes(&notes, style, prompter.terminal.err())?)
+    plan::write_notes(&notes, style, prompter.terminal.err())?;
+    Ok(windows.iter().all(|(_, window)| window.status.passes()))
 }
 
 /// Adds only what the screen above does not say.
-fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -> Result<(), CliError> {
+fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -> Result<bool, CliError> {
     let Proposal { answers, solution, .. } = *proposal;
     if answers.query.owner().is_none() {
-        return Ok(());
+        return Ok(true);
     }
 
     let windows = [("", CheckedWindow::judge(std::slice::from_ref(&answers.query)))];
     let mut sentences = vec!["Nothing was written.".to_owned()];
-    if !windows[0].1.status.fails() {
+    if !windows[0].1.status.rejects_timeout() {
         sentences.push(verdict(&windows));
     } else if !solution.answer().needs_other_inputs()
         && let Some(pause) = shortened_pause(&windows)
@@ -108,7 +116,8 @@ fn report_without_writes(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -
     notes.retain(|note| !is_shown(note));
 
     let style = prompter.terminal.error_style();
-    Ok(plan::write_notes(&notes, style, prompter.terminal.err())?)
+    plan::write_notes(&notes, style, prompter.terminal.err())?;
+    Ok(windows.iter().all(|(_, window)| window.status.passes()))
 }
 
 fn findings<'a>(
@@ -151,7 +160,7 @@ fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<
         }
 
         for query in &mut client.queries {
-            answers.drop_declined_consumers(query);
+            answers.apply_consumers(query);
         }
         covered.push(Covered {
             place: format!(" at {}", overview::title(&client.listed)),
@@ -162,7 +171,7 @@ fn read_covered_clients(answers: &Answers<'_>, written: &Written) -> Result<Vec<
 }
 
 fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
-    if let Some((place, window)) = windows.iter().find(|(_, window)| window.status.fails()) {
+    if let Some((place, window)) = windows.iter().find(|(_, window)| window.status.rejects_timeout()) {
         let step = window.next_step().map(|step| format!("; {step}")).unwrap_or_default();
         return format!("The window does not fit yet{place}{step}.");
     }
@@ -184,7 +193,7 @@ fn verdict(windows: &[(&str, CheckedWindow<'_>)]) -> String {
 fn describe_doubt(windows: &[(&str, CheckedWindow<'_>)]) -> Option<String> {
     for (place, window) in windows {
         let doubt = match &window.status {
-            WindowStatus::Fits | WindowStatus::Rejected => continue,
+            WindowStatus::Fits | WindowStatus::CutShort | WindowStatus::Rejected => continue,
             WindowStatus::Uncertain(note) => note.line(),
             WindowStatus::Incomplete(error, _) | WindowStatus::Invalid(error) => error.to_string(),
         };

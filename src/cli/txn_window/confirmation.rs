@@ -11,7 +11,10 @@ use crate::{
     analysis::finding::Severity,
     base::{sort::unique_in_order, text::join_and},
     cli::{CliError, Terminal},
-    engine::{lint::Notices, window::command::Risk},
+    engine::{
+        lint::Notices,
+        window::command::{Plan, Risk},
+    },
     render::txn_window::{
         plan::{self, PlanView, SettingChange},
         text,
@@ -65,7 +68,11 @@ pub(super) fn confirm(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>) -> R
         });
     }
 
-    let open_parts = [planned.timeout != by_flags.timeout, planned.limits, planned.inputs != by_flags.inputs];
+    let open_parts = [
+        planned.timeout != by_flags.timeout,
+        planned.limits != by_flags.limits,
+        planned.inputs != by_flags.inputs,
+    ];
     let some = if open_parts.iter().filter(|is_open| **is_open).count() > 1 { " some," } else { "" };
     let question = format!("write this? (yes,{some} no, change)");
     let is_proposed =
@@ -96,7 +103,7 @@ pub(super) fn warn_of_flags(proposal: &Proposal<'_>, prompter: &mut Prompter<'_>
             rest.remove_note(note);
         }
 
-        prompter.say(&price::price_of_timeout(proposal).join(" "))?;
+        prompter.say(&price::price_of_timeout(solution, proposal.plan.timeouts.first_timeout()).join(" "))?;
         let style = prompter.terminal.error_style();
         plan::write_notes(&rest.answer().notes, style, prompter.terminal.err())?;
     }
@@ -136,8 +143,8 @@ fn ask_in_turn(
         chosen.timeout = reply;
     }
 
-    if planned.limits && chosen.timeout == planned.timeout {
-        let limits = proposal.limits.edits.iter().flat_map(|edit| &edit.limits);
+    if planned.limits && !chosen.limits && chosen.timeout == planned.timeout {
+        let limits = proposal.plan.limits.edits.iter().flat_map(|edit| &edit.limits);
         let keys = join_and(&unique_in_order(limits.map(|limit| &limit.key)));
         prompter.say(&format!("The client's limits are {keys}."))?;
         let Some(reply) = prompter.ask_yes_or_no("write the limits?", true, LIMITS_HELP)? else {
@@ -159,7 +166,7 @@ fn ask_in_turn(
 
 /// Whether the window fits once these parts are written.
 fn fits(proposal: &Proposal<'_>, parts: Parts) -> bool {
-    let new_timeout = if parts.timeout { proposal.timeouts.first_timeout() } else { None };
+    let new_timeout = if parts.timeout { proposal.plan.timeouts.first_timeout() } else { None };
     // No timeout corrects an error in the files that is about none of the inputs, such as one that stops the producer.
     let mut notes = proposal.solution.answer().notes.iter();
     let has_error =
@@ -168,8 +175,8 @@ fn fits(proposal: &Proposal<'_>, parts: Parts) -> bool {
     proposal.solution.fits_with(new_timeout) && !has_error
 }
 
-fn is_unsafe(proposal: &Proposal<'_>) -> bool {
-    proposal.timeouts.written.iter().any(|setting| !setting.risks.is_empty())
+pub(super) fn is_unsafe(proposal: &Proposal<'_>) -> bool {
+    proposal.plan.timeouts.written.iter().any(|setting| !setting.risks.is_empty())
 }
 
 fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Terminal) -> Result<(), CliError> {
@@ -177,9 +184,13 @@ fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Termina
     let view = PlanView {
         settings: setting_changes(proposal),
         config_file: proposal.saving.as_ref().map(|saving| saving.config.name().into()),
-        writes_timeout: !proposal.timeouts.written.is_empty(),
+        writes_timeout: !proposal.plan.timeouts.written.is_empty(),
         lines_to_paste: proposal.lines_to_paste(),
-        price: price::describe(proposal),
+        price: price::describe(
+            &proposal.answers.query,
+            proposal.solution,
+            proposal.plan.timeouts.first_timeout(),
+        ),
     };
 
     let mut shown = without_planned_advice(proposal);
@@ -203,7 +214,7 @@ fn show(proposal: &Proposal<'_>, objection: Option<&str>, terminal: &mut Termina
 
 /// Returns the changes of the clients' files, those of one file together.
 fn setting_changes(proposal: &Proposal<'_>) -> Vec<SettingChange> {
-    let Proposal { solution, timeouts, limits, .. } = proposal;
+    let Proposal { solution, plan: Plan { timeouts, limits }, .. } = proposal;
     let mut changes = Vec::new();
     for setting in &timeouts.written {
         changes.push(SettingChange {
@@ -248,12 +259,12 @@ fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
 }
 
 fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
-    let Proposal { answers, solution, timeouts, limits, .. } = proposal;
+    let Proposal { answers, solution, plan: Plan { timeouts, limits }, .. } = proposal;
     let mut warnings = Vec::new();
 
     // `--fix` reports its own refusals.
     if !answers.args.edits_timeout() {
-        warnings.extend(timeouts.refusals.iter().cloned());
+        warnings.extend(timeouts.refusals.iter().chain(&limits.refusals).cloned());
     }
 
     let mut risks: Vec<_> = timeouts.written.iter().flat_map(|setting| &setting.risks).cloned().collect();
@@ -264,7 +275,6 @@ fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
     if !risks.is_empty() {
         warnings.push(format!("the new timeout is unsafe, because {}", Risk::describe(&risks)));
     }
-    warnings.extend(limits.refusals.iter().cloned());
     warnings.extend(proposal.saving.iter().flat_map(|saving| saving.warnings.iter().cloned()));
     warnings.extend(proposal.save_refusal.clone());
 

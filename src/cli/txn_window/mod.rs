@@ -5,6 +5,7 @@ mod args;
 mod choices;
 mod closing;
 mod confirmation;
+mod fix;
 mod gate;
 mod hints;
 mod output;
@@ -31,7 +32,7 @@ use super::{CliError, Status, Terminal, reading, report_file::refuse_input};
 use crate::{
     engine::{
         lint::Notices,
-        window::command::{CaseOptions, Cases, CheckedWindow, EditPlan, Sizing, WindowCase, WindowStatus},
+        window::command::{CaseOptions, Cases, CheckedWindow, Sizing, WindowCase, WindowStatus},
     },
     render::txn_window::{exactly_once, overview},
 };
@@ -240,10 +241,10 @@ fn solve_all(
     }
     let mut plan = None;
     if args.edits_timeout() {
-        plan = Some(sizing.plan_timeouts(&windows, args.plan_options())?);
+        plan = Some(sizing.plan(&windows, args.plan_options())?);
     }
 
-    let shared = plan.as_ref().map(|plan| with_shared_timeouts(&windows, plan)).unwrap_or_default();
+    let shared = plan.as_ref().map(|plan| with_shared_timeouts(&windows, &plan.timeouts)).unwrap_or_default();
     let judged_again: HashMap<_, _> =
         shared.iter().map(|(index, queries)| (*index, CheckedWindow::judge(queries))).collect();
 
@@ -256,7 +257,7 @@ fn solve_all(
         save::report_saving(saved, sizing, &windows, terminal)?;
     }
     if args.edits_files() {
-        return finish_edits(args, sizing, &windows, &distinct, plan.as_ref(), terminal);
+        return fix::finish(args, sizing, &windows, plan.as_ref(), terminal);
     }
     gate::exit_status(args, &windows, terminal)
 }
@@ -275,30 +276,6 @@ fn prompt_for_inputs(
 
     let answers = Answers::new(args, sizing, window.newest().clone(), None);
     session::run(answers, &mut Prompter::new(terminal)?)?.ok_or(CliError::Cancelled)
-}
-
-/// Writes the timeouts, if a flag asked for a `plan`. The closing line is about the `distinct` windows, which have a report.
-fn finish_edits(
-    args: &WindowArgs,
-    sizing: &Sizing,
-    windows: &[CheckedWindow<'_>],
-    distinct: &[&CheckedWindow<'_>],
-    plan: Option<&EditPlan>,
-    terminal: &mut Terminal,
-) -> Result<Status, CliError> {
-    let mut status = Status::Clean;
-    if let Some(plan) = plan {
-        terminal.flush()?;
-        status = output::apply_plan(args, sizing, windows, plan, &mut Vec::new(), terminal)?;
-    } else {
-        save::suggest_fix(args, sizing, windows, terminal)?;
-    }
-
-    // After a refused edit, "now passes" would claim a change that was not made.
-    if !args.diff && (args.save || status == Status::Clean) {
-        save::report_outcome(sizing, distinct, terminal);
-    }
-    Ok(status)
 }
 
 /// The name of the `explain` page on exactly-once delivery.

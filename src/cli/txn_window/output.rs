@@ -16,7 +16,7 @@ use crate::{
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Error, Notices, files, replace},
-        window::command::{CheckedWindow, EditPlan, Overview, Risk, Sizing, WindowCase},
+        window::command::{CheckedWindow, LimitEdit, Overview, Plan, Risk, Sizing, WindowCase},
     },
     input::reader,
     render::{
@@ -179,15 +179,16 @@ pub(super) fn apply_plan(
     args: &WindowArgs,
     sizing: &Sizing,
     windows: &[CheckedWindow<'_>],
-    plan: &EditPlan,
+    plan: &Plan,
     changed: &mut Vec<String>,
     terminal: &mut Terminal,
 ) -> Result<Status, CliError> {
-    let mut status = if plan.refusals.is_empty() { Status::Clean } else { Status::Findings };
+    let Plan { timeouts, limits } = plan;
+    let mut status = if timeouts.refusals.is_empty() { Status::Clean } else { Status::Findings };
     for (index, window) in windows.iter().enumerate() {
         let title = window.newest().request.pipeline.as_ref();
         let name = title.map(|name| format!(" for {}", escaped(name))).unwrap_or_default();
-        if let Some(risks) = plan.withheld.get(&index) {
+        if let Some(risks) = timeouts.withheld.get(&index) {
             let reason = escaped(&Risk::describe(risks)).into_owned();
             terminal.warning(&format!(
                 "the timeout{name} was not changed, because {reason}; --unsafe-fixes changes it"
@@ -199,14 +200,15 @@ pub(super) fn apply_plan(
         }
     }
 
+    let edited = plan.files();
     if !args.diff {
-        require_writable(plan.files.keys().map(String::as_str), sizing)?;
+        require_writable(edited.keys().map(String::as_str), sizing)?;
     }
 
     // A signal waits until the whole plan is written and reported.
     finish_writes_on_signal();
     let _guard = WriteGuard::acquire();
-    for (name, [before, after]) in &plan.files {
+    for (name, [before, after]) in &edited {
         if args.diff {
             let before = reader::read(before.clone());
             let after = reader::read(after.clone());
@@ -219,12 +221,17 @@ pub(super) fn apply_plan(
 
         replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
         changed.push(name.clone());
-        for setting in plan.written.iter().filter(|setting| setting.file == *name) {
+        for setting in timeouts.written.iter().filter(|setting| setting.file == *name) {
             terminal.note(&escaped(&format!("{name}:{}: set {}", setting.line, setting.assignment)));
+        }
+        for (line, setting) in
+            limits.edits.iter().filter(|edit| edit.after.name() == name).flat_map(LimitEdit::written_lines)
+        {
+            terminal.note(&escaped(&format!("{name}:{line}: set {setting}")));
         }
     }
 
-    for refusal in unique_in_order(&plan.refusals) {
+    for refusal in unique_in_order(timeouts.refusals.iter().chain(&limits.refusals)) {
         terminal.warning(&escaped(refusal));
     }
     Ok(status)

@@ -1,20 +1,25 @@
-//! Says what the dialogue's plan costs, and what happens without its limits.
+//! Says what a plan costs, and what happens without its limits.
 
-use super::proposal::Proposal;
 use crate::{
     base::version::Family,
+    engine::window::command::Query,
     kafka::{Role, key},
-    txn_window::{advice::Advice, assessment::Assessment, driver::Driver, pause::PauseLimit},
+    txn_window::{
+        advice::{Advice, Solution},
+        assessment::Assessment,
+        driver::Driver,
+        millis::Millis,
+        pause::PauseLimit,
+    },
 };
 
-/// Returns the price of the written and the pasted lines, as one paragraph.
-pub(super) fn describe(proposal: &Proposal<'_>) -> String {
-    let solution = proposal.solution;
-    let limits = proposal.reached_limits();
+/// Returns the price of the written and the pasted lines, as one paragraph. `written` is the plan's timeout.
+pub(super) fn describe(query: &Query, solution: &Solution, written: Option<Millis>) -> String {
+    let limits = solution.reached_limits();
 
-    let mut sentences = price_of_timeout(proposal);
-    sentences.extend(price_of_limits(proposal, &limits));
-    sentences.extend(price_of_pause(proposal, &limits));
+    let mut sentences = price_of_timeout(solution, written);
+    sentences.extend(price_of_limits(query, &limits));
+    sentences.extend(price_of_pause(solution, &limits));
     sentences.extend(solution.pause_limits.iter().flat_map(|reached| reached.caveats.clone()));
     if solution.needs_type_for_limits {
         sentences.push("The client's own limits may allow a shorter pause; --for checks them.".into());
@@ -22,11 +27,9 @@ pub(super) fn describe(proposal: &Proposal<'_>) -> String {
     sentences.join(" ")
 }
 
-pub(super) fn price_of_timeout(proposal: &Proposal<'_>) -> Vec<String> {
-    let Proposal { solution, timeouts, .. } = proposal;
+pub(super) fn price_of_timeout(solution: &Solution, written: Option<Millis>) -> Vec<String> {
     let answer = solution.answer();
-    let Some(timeout) = timeouts.first_timeout().or(solution.advice.timeout()).or(solution.current_timeout())
-    else {
+    let Some(timeout) = written.or(solution.advice.timeout()).or(solution.current_timeout()) else {
         return Vec::new();
     };
 
@@ -39,8 +42,8 @@ pub(super) fn price_of_timeout(proposal: &Proposal<'_>) -> Vec<String> {
     sentences
 }
 
-fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String> {
-    let request = &proposal.answers.query.request;
+fn price_of_limits(query: &Query, limits: &[&PauseLimit]) -> Vec<String> {
+    let request = &query.request;
     let longest = |is_wanted: fn(&PauseLimit) -> bool| {
         limits.iter().filter(|limit| is_wanted(limit)).filter_map(|limit| limit.required).max()
     };
@@ -68,8 +71,7 @@ fn price_of_limits(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String
 }
 
 /// Says which pause can abort a transaction without the limits, and which can even with them.
-fn price_of_pause(proposal: &Proposal<'_>, limits: &[PauseLimit]) -> Vec<String> {
-    let solution = proposal.solution;
+fn price_of_pause(solution: &Solution, limits: &[&PauseLimit]) -> Vec<String> {
     let Some(reached) = &solution.pause_limits else { return Vec::new() };
     let driver = solution.answer().driver;
     let result = match driver {

@@ -9,18 +9,13 @@ use crate::{
     cli::{CliError, Status, Terminal},
     engine::{
         lint::{files, replace},
-        window::command::{
-            CheckedWindow, EditPlan, EditedFiles, LimitEdit, LimitPlan, PlanOptions, Preview, SaveOutcome,
-            Sizing, raised_limits,
-        },
+        window::command::{CheckedWindow, EditedFiles, Plan, PlanOptions, Preview, SaveOutcome, Sizing},
     },
-    kafka::key,
     render::txn_window::plan::LineToPaste,
     txn_window::{
         advice::{Advice, Solution},
         inputs::InputName,
         note::Note,
-        pause::PauseLimit,
         quantity::Quantity,
         sources::Origin,
     },
@@ -37,9 +32,7 @@ pub(super) struct Parts {
 pub(super) struct Proposal<'a> {
     pub(super) answers: &'a Answers<'a>,
     pub(super) solution: &'a Solution,
-    pub(super) timeouts: EditPlan,
-    /// The edits of the limits, which follow that of the timeout.
-    pub(super) limits: LimitPlan<'a>,
+    pub(super) plan: Plan,
     pub(super) saving: Option<Saving>,
     /// Says why the inputs cannot be saved, if other clones lack the writer's file.
     pub(super) save_refusal: Option<String>,
@@ -48,7 +41,7 @@ pub(super) struct Proposal<'a> {
 /// The change of `ackward.toml`.
 pub(super) struct Saving {
     /// The options to save, which may name a consumer that the user confirmed.
-    sizing: Sizing,
+    pub(super) sizing: Sizing,
     pub(super) config: Source,
     /// A warning for each file that is left out.
     pub(super) warnings: Vec<String>,
@@ -69,23 +62,15 @@ impl<'a> Proposal<'a> {
             && sizing.given.is_none()
             && !solution.has_given_timeout();
 
-        let mut timeouts = EditPlan::default();
+        let mut plan = Plan::default();
         if offers_edits || args.edits_timeout() {
             // An unsafe edit is shown with its risk, and needs an explicit yes.
             let accepts_risk = offers_edits || args.unsafe_fixes;
             let options = PlanOptions { accepts_risk, replaces_saved_inputs: true, ..args.plan_options() };
-            timeouts = sizing.plan_timeouts(&[CheckedWindow::judge(slice::from_ref(query))], options)?;
+            plan = sizing.plan(&[CheckedWindow::judge(slice::from_ref(query))], options)?;
         }
 
-        let mut limits = LimitPlan::default();
-        if let Some(reached) = &solution.pause_limits
-            && offers_edits
-            && solution.fits_with(timeouts.first_timeout())
-        {
-            limits = sizing.plan_limits(&args.files.profile, query, &reached.limits, &timeouts)?;
-        }
-
-        let mut proposal = Self { answers, solution, timeouts, limits, saving: None, save_refusal: None };
+        let mut proposal = Self { answers, solution, plan, saving: None, save_refusal: None };
         if save::can_save(query) && !args.diff && !sizing.isolated && sizing.given.is_none() {
             proposal.saving = proposal.plan_saving()?;
         }
@@ -136,8 +121,8 @@ impl<'a> Proposal<'a> {
     /// Returns the parts that change a file.
     pub(super) fn all_parts(&self) -> Parts {
         Parts {
-            timeout: !self.timeouts.files.is_empty(),
-            limits: !self.limits.edits.is_empty(),
+            timeout: !self.plan.timeouts.files.is_empty(),
+            limits: !self.plan.limits.edits.is_empty(),
             inputs: self.saving.is_some(),
         }
     }
@@ -149,47 +134,35 @@ impl<'a> Proposal<'a> {
 
         Parts {
             timeout: planned.timeout && args.edits_timeout(),
-            limits: false,
+            limits: planned.limits && args.edits_timeout(),
             inputs: planned.inputs && args.save,
         }
-    }
-
-    /// Returns the limits that the pause reaches. librdkafka's can include the timeout, which is left out if the plan sets it.
-    pub(super) fn reached_limits(&self) -> Vec<PauseLimit> {
-        let sets_timeout = matches!(self.solution.advice, Advice::Set(_));
-        let mut limits = self.solution.pause_limits.clone().map(|reached| reached.limits).unwrap_or_default();
-
-        limits.retain(|limit| !sets_timeout || limit.id != key::TRANSACTION_TIMEOUT_MS);
-        limits
     }
 
     /// Returns the lines that the plan advises and does not write.
     pub(super) fn lines_to_paste(&self) -> Vec<LineToPaste> {
         let mut lines = Vec::new();
         if let Advice::Set(timeout) = self.solution.advice
-            && self.timeouts.written.is_empty()
+            && self.plan.timeouts.written.is_empty()
         {
             lines.push(LineToPaste::for_timeout(self.solution.answer().timeout_key, timeout));
         }
 
-        let reached = self.reached_limits();
-        let raised = raised_limits(&reached, &self.limits.edits, &self.answers.query);
-        lines.extend(
-            reached.iter().filter(|limit| !raised.contains(limit)).filter_map(LineToPaste::for_limit),
-        );
+        let mut left = self.solution.reached_limits();
+        left.retain(|limit| self.plan.limits.edits_raising(limit, &self.answers.query).is_none());
+        lines.extend(left.into_iter().filter_map(LineToPaste::for_limit));
         lines
     }
 
     /// Returns the clients' files before and after the edits of some parts.
     fn edited_files(&self, parts: Parts) -> EditedFiles {
-        let mut edited = if parts.timeout { self.timeouts.files.clone() } else { EditedFiles::new() };
         if parts.limits {
-            for LimitEdit { before, after, .. } in &self.limits.edits {
-                edited.entry(after.name().into()).or_insert_with(|| [before.clone(), before.clone()])[1] =
-                    after.clone();
-            }
+            self.plan.files()
+        } else if parts.timeout {
+            self.plan.timeouts.files.clone()
+        } else {
+            EditedFiles::new()
         }
-        edited
     }
 
     /// Describes a finding that `check` would report once these parts are written.
@@ -211,7 +184,7 @@ impl<'a> Proposal<'a> {
         if findings.is_empty() {
             return Ok(findings);
         }
-        let Some(timeout) = self.timeouts.first_timeout() else { return Ok(Vec::new()) };
+        let Some(timeout) = self.plan.timeouts.first_timeout() else { return Ok(Vec::new()) };
 
         let edited = self.edited_files(self.all_parts());
         let changed: Vec<_> = edited.values().map(|[_, new]| new).collect();
@@ -254,8 +227,7 @@ impl<'a> Proposal<'a> {
 
         let mut status = Status::Clean;
         if args.edits_timeout() {
-            status =
-                output::apply_plan(args, sizing, &windows, &self.timeouts, &mut written.files, terminal)?;
+            status = output::apply_plan(args, sizing, &windows, &self.plan, &mut written.files, terminal)?;
         } else {
             for (name, [before, after]) in edited {
                 replace(&files::named_input(name.as_ref(), &sizing.here), &before, &after)?;

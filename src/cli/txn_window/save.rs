@@ -183,7 +183,7 @@ fn is_unconfirmed(window: &CheckedWindow<'_>) -> bool {
         || window.solutions.iter().any(|solution| !solution.answer().unread.is_empty())
 }
 
-/// Names `--fix` after a run that only saved, if it would write a timeout that fits.
+/// Names `--fix` after a run that only saved, if it would write something.
 pub(super) fn suggest_fix(
     args: &WindowArgs,
     sizing: &Sizing,
@@ -196,9 +196,9 @@ pub(super) fn suggest_fix(
 
     if may_fit
         && !windows.iter().any(is_unconfirmed)
-        && !sizing.plan_timeouts(windows, args.plan_options())?.files.is_empty()
+        && !sizing.plan(windows, args.plan_options())?.files().is_empty()
     {
-        terminal.note("`ackward txn-window --fix` writes the recommended timeout");
+        terminal.note("`ackward txn-window --fix` writes the recommended settings");
     }
     Ok(())
 }

@@ -106,10 +106,11 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
     }
     let status = result?;
 
-    if !args.diff {
-        closing::report(proposal, &written, prompter)?;
+    if args.diff {
+        return Ok(status);
     }
-    Ok(status)
+    let passes = closing::report(proposal, &written, prompter)?;
+    Ok(if args.fix && !passes { Status::Findings } else { status })
 }
 
 /// Prints the command that gives the same result without questions.

@@ -11,10 +11,12 @@ use super::{
     covered_clients::file_and_only_loader,
     error::SizingError,
     fit::{ClientFit, Fit, WindowFits},
+    limit_edits,
     participant::Participant,
     pipeline::LocatedPipeline,
     plan::Planner,
     rejection::{SavedClient, WindowViolation},
+    reload::EditedFiles,
     saved::SavedWindows,
     select::{SelectedWindow, Selection, SizedClient, select},
     sizer::Sizer,
@@ -132,7 +134,6 @@ impl SavedWindows {
 
             let saved = SavedClient { located, client, id, window: client.judge() };
             results.record_checked_limits(&saved);
-            results.violations.extend(saved.reached_limits(inventory));
 
             let fit = results.report_status(&saved, input, inventory);
             if let Some(reason) = fit.describe_gap(&located.name) {
@@ -146,6 +147,15 @@ impl SavedWindows {
         results
             .gaps
             .dedup_by(|(id, gap), (other_id, other_gap)| id.file == other_id.file && gap == other_gap);
+
+        // The findings are reported even if the search for their edits fails.
+        let windows = checked.iter().map(|saved| &saved.window);
+        let cut_short: Vec<_> =
+            windows.filter(|window| matches!(window.status, WindowStatus::CutShort)).collect();
+        let limits = limit_edits::find(sizer, &cut_short, &EditedFiles::new()).unwrap_or_default();
+        results
+            .violations
+            .extend(checked.iter().filter_map(|saved| saved.reached_limits(&limits, inventory)));
 
         // Rejections come last, because the fix for one window must not break another.
         checked.sort_by_cached_key(|saved| Planner::edit_order(&saved.window));
@@ -198,7 +208,7 @@ impl WindowResults {
     /// Reports an invalid saved input, or a problem that an incomplete window already proves. Returns the client's fit.
     fn report_status(&mut self, saved: &SavedClient<'_>, input: &Input, inventory: &Inventory) -> Fit {
         match &saved.window.status {
-            WindowStatus::Fits | WindowStatus::Uncertain(_) => {
+            WindowStatus::Fits | WindowStatus::Uncertain(_) | WindowStatus::CutShort => {
                 let part = saved.client.id.map(|id| id.document(&inventory.files));
                 Fit::of_passing(&saved.window, part.and_then(Document::client))
             }

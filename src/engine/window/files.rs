@@ -171,6 +171,7 @@ impl Sizer<'_> {
                     document: Arc::clone(&file),
                     loaders: Vec::new(),
                     file_for_new_lines: None,
+                    is_found_by_place: false,
                 },
             };
             participants.push(participant);

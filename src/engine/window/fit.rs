@@ -31,6 +31,8 @@ pub(crate) struct ClientFit {
     pub(crate) fit: Fit,
     /// The saved pause, and the part of it that the client's own limits allow.
     pub(crate) pause: Option<(Millis, Millis)>,
+    /// Whether the client is known to have those limits, so that a warning reports them.
+    pub(crate) gives_up_sooner: bool,
     /// For a saved loop or listener that names no consumer, whether its input consumer is known.
     pub(crate) has_input: Option<bool>,
     /// Whether the window covers this code only because nothing else loads the file that its `id` names.
@@ -44,11 +46,21 @@ impl ClientFit {
             (saved, solution.pause_limits.as_ref().map_or(saved, |reached| reached.longest_pause))
         });
 
+        let gives_up_sooner = window.solutions.iter().any(Solution::gives_up_sooner);
+
         let query = window.newest();
         let needs_input = query.pipeline.as_ref().is_some_and(|located| located.must_find_consumer());
         let has_input = needs_input.then(|| query.consumers().next().is_some());
         let path = query.writer().map(|writer| writer.document.source().name().into()).unwrap_or_default();
-        Self { pipeline: pipeline.into(), path, fit, pause: pauses.min(), has_input, is_only_loader: false }
+        Self {
+            pipeline: pipeline.into(),
+            path,
+            fit,
+            pause: pauses.min(),
+            gives_up_sooner,
+            has_input,
+            is_only_loader: false,
+        }
     }
 }
 

@@ -16,7 +16,10 @@ use super::{
 use crate::{
     analysis::rule::BrokerFacts,
     base::version::{Version, VersionSet},
-    engine::lint::{request::files::Input, rules::deployed::DeployedClient},
+    engine::lint::{
+        request::files::Input,
+        rules::{deployed::DeployedClient, offset_pairs::Pairing},
+    },
     txn_window::{
         driver::Driver,
         inputs::InputName,
@@ -70,6 +73,8 @@ impl Sizer<'_> {
 
         // A consumer that was not named is added only now, so it is not linted.
         let named_count = participants.len();
+        let named_files: Vec<_> = participants.iter().map(|client| client.input.shown.clone()).collect();
+        let is_pairing_known = client.is_some_and(|client| client.pairing == Pairing::Known);
         let unknown_poll = client
             .and_then(|client| consumer::add_paired(&mut participants, &mut other_consumers, client, driver));
         let mut writer_variants = client.map(transactional::writer_variants).unwrap_or_default();
@@ -107,6 +112,9 @@ impl Sizer<'_> {
             supplied::apply(&mut query, &brokers.facts);
             librdkafka::add_key_and_notes(&mut query.request, &participants);
             query.request.notes.extend(offset_reset::warn_of_default(&query));
+            if !is_pairing_known {
+                query.mark_consumers_found_by_place(&named_files);
+            }
             query
         };
         Ok(releases.iter().map(query_for).collect())

@@ -1,134 +1,281 @@
-//! Edits plain properties files to raise the client's limits that a pause reaches.
+//! Plans the edits of plain properties files that raise the client's limits which a pause reaches.
 //!
-//! Each file's edit is tried in memory. It is kept only if the sized clients get the new values, and no other client does.
+//! The edits are tried in memory. A file's edit is kept only if the sized clients get the new values, and no other client does.
+
+use std::collections::{HashMap, HashSet};
 
 use super::{
     error::SizingError,
-    participant::Participant,
+    participant::{Participant, ParticipantKey},
     query::Query,
     reach::{EditReach, Reloader, describe_clients},
     reload::{EditedFiles, apply},
     sizer::Sizer,
+    verdict::CheckedWindow,
 };
 use crate::{
+    analysis::{
+        finding::{Edit, FileId},
+        fix::apply_edits,
+    },
     base::{sort::group_by_key, source::Source},
     input::{
         config_source::is_application_file,
-        document::{NewEntry, Syntax},
+        document::{Change, NewEntry, Syntax},
         reader,
     },
     kafka::{Role, key},
-    txn_window::{inputs::InputName, pause::PauseLimit},
+    txn_window::{inputs::InputName, millis::Millis, pause::PauseLimit},
 };
 
-/// The edits of a window's limits.
+/// The edits of the limits of a run's windows.
 #[derive(Default)]
-pub(crate) struct LimitPlan<'a> {
-    pub(crate) edits: Vec<LimitEdit<'a>>,
+pub(crate) struct LimitPlan {
+    pub(crate) edits: Vec<LimitEdit>,
     /// A message for each file that gets no edit because other clients read it, or because production may lack it.
     pub(crate) refusals: Vec<String>,
 }
 
 /// The edit that raises all limits of one file.
-pub(crate) struct LimitEdit<'a> {
+pub(crate) struct LimitEdit {
     /// The contents with the new timeout, if that goes in the same file.
     pub(crate) before: Source,
     pub(crate) after: Source,
-    pub(crate) limits: Vec<&'a PauseLimit>,
+    pub(super) changes: Vec<Change>,
+    /// One limit for each key, with the longest value that a window needs.
+    pub(crate) limits: Vec<PauseLimit>,
 }
 
-impl LimitEdit<'_> {
+impl LimitEdit {
+    /// Returns `None` if a limit has no value that is sure to be valid, or if another setting would change with it.
+    fn new(before: Source, uses: &[LimitUse<'_>]) -> Option<Self> {
+        if uses.iter().any(|used| used.limit.required.is_none() || used.limit.condition.is_some()) {
+            return None;
+        }
+        let by_key = group_by_key(uses.iter().map(|used| (&used.limit.key, used.limit)));
+        let longest = by_key
+            .into_iter()
+            .filter_map(|(_, limits)| limits.into_iter().max_by_key(|limit| limit.required));
+        let limits: Vec<_> = longest.cloned().collect();
+
+        let changes = changes_for(&before, &limits)?;
+        let edits: Vec<_> = changes.iter().map(|change| Edit::of(FileId(0), change.clone())).collect();
+        let after = Source::new(before.name(), apply_edits(&before, &edits)?);
+        Some(Self { before, after, changes, limits })
+    }
+
     /// Whether this edit gives `client` and its loaders a value that is enough for `limit`.
     fn raises(&self, limit: &PauseLimit, client: &Participant) -> bool {
-        self.after.name() == file_for_limits(client).name()
-            && self.limits.iter().any(|raised| raised.id == limit.id && raised.required >= limit.required)
-    }
-}
-
-/// Returns an edit for each file whose limits can all be raised. They follow the edits of the timeout.
-pub(crate) fn find<'a>(
-    sizer: &Sizer<'_>,
-    query: &'a Query,
-    limits: &'a [PauseLimit],
-    timeout_edits: &EditedFiles,
-) -> Result<LimitPlan<'a>, SizingError> {
-    let mut uses = Vec::new();
-    // The lines for librdkafka can include the timeout, which has its own edit.
-    for limit in limits.iter().filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
-        let clients = query.all_participants().filter(|client| has_limit(client, limit, query));
-        uses.extend(clients.map(|client| (file_for_limits(client).name(), (client, limit))));
-    }
-
-    let reloader = Reloader::new(sizer, timeout_edits);
-    let mut plan = LimitPlan::default();
-    for (name, uses) in group_by_key(uses) {
-        if !uses.iter().all(|(client, limit)| is_editable(client) && is_from_files(limit, query)) {
-            continue;
-        }
-
-        let (client, _) = uses[0];
-        if let Some(reason) = sizer.why_optional(file_for_limits(client), client) {
-            plan.refusals.push(format!("{name} gets no limits, because {reason}"));
-            continue;
-        }
-
-        let mut limits: Vec<_> = uses.iter().map(|(_, limit)| *limit).collect();
-        limits.dedup();
-        let before = timeout_edits.get(name).map_or(file_for_limits(client), |[_, new]| new).clone();
-        let Some(after) =
-            limits.iter().copied().try_fold(before.clone(), |text, limit| with_limit(&text, limit))
-        else {
-            continue;
+        let is_enough = |raised: &PauseLimit| {
+            raised.id == limit.id && raised.client == limit.client && raised.required >= limit.required
         };
-
-        let clients: Vec<_> = uses.iter().map(|(client, _)| *client).collect();
-        let reach = reloader.reach(&clients, &[&after])?;
-        if !uses.iter().all(|(client, limit)| only_raises(limit, client, query, &reach)) {
-            continue;
-        }
-
-        let others = reach.other_clients(|client| is_sized(client, query));
-        let others = match Reloader::unloaded_readers(client, sizer, &after, 0) {
-            Some(unloaded) => unloaded.into(),
-            None => describe_clients(&others),
-        };
-        if others.is_empty() {
-            plan.edits.push(LimitEdit { before, after, limits });
-        } else {
-            plan.refusals.push(format!("{name} gets no limits, because they would also change {others}"));
-        }
+        client.reads(&self.after) && self.limits.iter().any(is_enough)
     }
 
-    // The writer's own files come first.
-    plan.edits.sort_by_key(|edit| !query.reads(edit.after.name()));
-    Ok(plan)
+    /// Returns the line and the text of each written setting.
+    #[cfg(feature = "system")]
+    pub(crate) fn written_lines(&self) -> Vec<(usize, String)> {
+        let document = reader::read(self.after.clone());
+        let line_of = |limit: &PauseLimit| document.entries().rfind(|entry| entry.raw_key() == limit.key);
+        self.limits.iter().filter_map(|limit| Some((line_of(limit)?.line, limit.setting()))).collect()
+    }
 }
 
-fn is_sized(client: &Participant, query: &Query) -> bool {
-    query.covers(client) || query.has_as_input(client)
-}
-
-/// Returns the `limits` that `edits` raise for every client that has them. In Streams, that can include a limit in code,
-/// because the file's new key has a prefix and so takes precedence.
-pub(crate) fn raised_limits(
-    limits: &[PauseLimit],
-    edits: &[LimitEdit<'_>],
-    query: &Query,
-) -> Vec<PauseLimit> {
-    let mut raised = Vec::new();
-    for limit in limits {
+impl LimitPlan {
+    /// Returns the edit that raises a limit for each client of `query` that has it, or `None` if one is left out. In
+    /// Streams, the limit may be in code, because the file's new key has a prefix and so takes precedence.
+    pub(crate) fn edits_raising(&self, limit: &PauseLimit, query: &Query) -> Option<Vec<&LimitEdit>> {
         let has_it = |client: &Participant| has_limit(client, limit, query);
-        let owners: Vec<_> = query
-            .all_participants()
-            .filter(|client| has_it(client) || client.loaders.iter().any(has_it))
-            .collect();
+        let owners =
+            query.all_participants().filter(|client| has_it(client) || client.loaders.iter().any(has_it));
 
-        if !owners.is_empty() && owners.iter().all(|owner| edits.iter().any(|edit| edit.raises(limit, owner)))
-        {
-            raised.push(limit.clone());
+        let edits: Option<Vec<_>> =
+            owners.map(|owner| self.edits.iter().find(|edit| edit.raises(limit, owner))).collect();
+        edits.filter(|edits| !edits.is_empty())
+    }
+}
+
+/// A limit that one client of a window reaches.
+#[derive(Clone, Copy)]
+struct LimitUse<'a> {
+    query: &'a Query,
+    client: &'a Participant,
+    limit: &'a PauseLimit,
+}
+
+/// An edit that has not been tried yet.
+struct Candidate<'a> {
+    edit: LimitEdit,
+    uses: Vec<LimitUse<'a>>,
+}
+
+/// The clients that a run sizes. Only those may get a new value.
+struct SizedClients<'a> {
+    queries: Vec<&'a Query>,
+    /// The writers themselves, so that most clients need no search of all queries.
+    writers: HashSet<ParticipantKey>,
+}
+
+impl<'a> SizedClients<'a> {
+    fn of(windows: &[&CheckedWindow<'a>]) -> Self {
+        let queries: Vec<_> = windows.iter().map(|window| window.newest()).collect();
+        let writers = queries.iter().flat_map(|query| query.sized_writers()).map(Participant::key).collect();
+        Self { queries, writers }
+    }
+
+    fn contains(&self, client: &Participant) -> bool {
+        self.writers.contains(&client.key())
+            || self.queries.iter().any(|query| query.covers(client) || query.has_as_input(client))
+    }
+}
+
+/// Returns an edit for each file whose limits can all be raised for the `windows`. They follow the edits of the timeout.
+pub(super) fn find(
+    sizer: &Sizer<'_>,
+    windows: &[&CheckedWindow<'_>],
+    timeout_edits: &EditedFiles,
+) -> Result<LimitPlan, SizingError> {
+    let mut refusals = Vec::new();
+    let mut candidates = Vec::new();
+    for (name, uses) in group_by_key(limit_uses(windows)) {
+        let client = uses[0].client;
+        if !uses.iter().all(|used| is_editable(used.client) && is_from_files(used.limit, used.query)) {
+            continue;
+        }
+        if let Some(reason) = sizer.why_optional(file_for_limits(client), client) {
+            refusals.push(format!("{name} gets no limits, because {reason}"));
+            continue;
+        }
+
+        let before = timeout_edits.get(name).map_or(file_for_limits(client), |[_, new]| new).clone();
+        candidates.extend(LimitEdit::new(before, &uses).map(|edit| Candidate { edit, uses }));
+    }
+
+    // A reload for each file would take quadratic time. The edits that remain are tried again without the others.
+    let sized = SizedClients::of(windows);
+    let reloader = Reloader::new(sizer, timeout_edits);
+    while !candidates.is_empty() {
+        let clients: Vec<_> = candidates.iter().flat_map(|one| &one.uses).map(|used| used.client).collect();
+        let texts: Vec<_> = candidates.iter().map(|one| &one.edit.after).collect();
+        let reach = reloader.reach(&clients, &texts)?;
+        let others = reach.other_clients(|client| sized.contains(client));
+
+        let count = candidates.len();
+        let mut kept = Vec::new();
+        for candidate in candidates {
+            let file = &candidate.edit.after;
+            if !candidate.only_raises(&reach, &sized) {
+                continue;
+            }
+
+            // A client that reads no edited file was changed through another, such as its worker.
+            let mut changed = others.clone();
+            changed.retain(|other| other.before.reads(file) || other.before.role == Role::Connector);
+            let names = match Reloader::unloaded_readers(candidate.uses[0].client, sizer, file, 0) {
+                Some(unloaded) => unloaded.into(),
+                None => describe_clients(&changed),
+            };
+            if names.is_empty() {
+                kept.push(candidate);
+            } else {
+                refusals
+                    .push(format!("{} gets no limits, because they would also change {names}", file.name()));
+            }
+        }
+
+        candidates = kept;
+        if candidates.len() == count {
+            break;
         }
     }
-    raised
+
+    // The writers' own files come first.
+    candidates.sort_by_key(|one| !one.uses[0].query.reads(one.edit.after.name()));
+    Ok(LimitPlan { edits: without_inherited_lines(&candidates), refusals })
+}
+
+/// Returns each limit that an edit may raise, with the name of the file that would take it.
+fn limit_uses<'a>(windows: &[&'a CheckedWindow<'_>]) -> Vec<(&'a str, LimitUse<'a>)> {
+    let mut uses = Vec::new();
+    for (query, solution) in windows.iter().flat_map(|window| window.solved()) {
+        let limits = solution.pause_limits.iter().flat_map(|reached| &reached.limits);
+        // The lines for librdkafka can include the timeout, which has its own edit.
+        for limit in limits.filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
+            for client in query.all_participants() {
+                if !client.is_found_by_place && has_limit(client, limit, query) {
+                    uses.push((file_for_limits(client).name(), LimitUse { query, client, limit }));
+                }
+            }
+        }
+    }
+    uses
+}
+
+impl Candidate<'_> {
+    /// Whether each client gets its required values, and no sized client gets a lower one. Sized code that loads the file
+    /// must not replace a value with a lower one.
+    fn only_raises(&self, reach: &EditReach, sized: &SizedClients<'_>) -> bool {
+        let file = &self.edit.after;
+        let gets_value = |used: &LimitUse<'_>| {
+            let (_, after) = reach.branches_of(used.client).into_iter().next().unzip();
+            after.flatten().and_then(|client| used.value_for(client)) >= used.limit.required
+        };
+        if !self.uses.iter().all(gets_value) {
+            return false;
+        }
+
+        let loaders = reach.readers().filter(|reader| reader.is_in_main_code() && reader.reads(file));
+        let loaders = loaders.filter(|loader| sized.contains(loader));
+        let loaders: Vec<_> =
+            loaders.flat_map(|loader| reach.branches_of(loader)).filter_map(|(_, new)| new).collect();
+        let changed =
+            reach.changed.iter().filter(|one| one.before.reads(file) && sized.contains(&one.before));
+        let changed: Vec<_> = changed.collect();
+
+        let by_key = group_by_key(self.uses.iter().map(|used| (&used.limit.key, used)));
+        by_key.iter().all(|(_, uses)| {
+            let used = uses[0];
+            let is_lower = |loader: &&Participant| {
+                used.value_for(loader).is_some_and(|new| Some(new) < used.limit.required)
+            };
+            let mut values = changed.iter().map(|one| {
+                (one.after.as_ref().and_then(|after| used.value_for(after)), used.value_for(&one.before))
+            });
+            !loaders.iter().any(is_lower) && values.all(|(new, old)| new >= old)
+        })
+    }
+}
+
+impl LimitUse<'_> {
+    fn value_for(&self, reader: &Participant) -> Option<Millis> {
+        reader.duration(self.query.request.client, self.limit.client, self.limit.id)
+    }
+}
+
+/// Leaves out each line that a client already gets from the edit of an earlier file, as an environment does from its base.
+fn without_inherited_lines(candidates: &[Candidate<'_>]) -> Vec<LimitEdit> {
+    let by_name: HashMap<_, _> = candidates.iter().map(|one| (one.edit.after.name(), &one.edit)).collect();
+
+    let mut edits = Vec::new();
+    for Candidate { edit, uses } in candidates {
+        let is_inherited = |used: &LimitUse<'_>| {
+            let Some(declared) = used.client.document.declared() else { return false };
+            let names = declared.files.iter().map(|layer| layer.file.name());
+            let mut earlier =
+                names.take_while(|name| *name != edit.after.name()).filter_map(|name| by_name.get(name));
+            earlier.any(|base| {
+                let is_replaced =
+                    used.limit.line_number.is_some() && used.limit.path.as_deref() != Some(base.after.name());
+                !is_replaced && base.raises(used.limit, used.client)
+            })
+        };
+
+        let needed: Vec<_> = uses.iter().copied().filter(|used| !is_inherited(used)).collect();
+        if !needed.is_empty() {
+            edits.extend(LimitEdit::new(edit.before.clone(), &needed));
+        }
+    }
+    edits
 }
 
 /// Returns the file that takes a client's new limits.
@@ -172,41 +319,32 @@ fn is_from_files(limit: &PauseLimit, query: &Query) -> bool {
         || poll_interval.is_none_or(|interval| !interval.origin.is_override())
 }
 
-/// Returns a file with the required value of a limit, if there is one and no other setting changes with it.
-fn with_limit(source: &Source, limit: &PauseLimit) -> Option<Source> {
-    if limit.condition.is_some() {
-        return None;
-    }
-
-    let value = limit.required?.get().to_string();
+/// Returns the changes that give the `limits` their required values, unless another setting would change with one.
+fn changes_for(source: &Source, limits: &[PauseLimit]) -> Option<Vec<Change>> {
     let document = reader::read(source.clone());
+    let mut changes = Vec::new();
+    // The new lines follow each other at the end of the file, so they form one change.
+    let mut addition: Option<Change> = None;
+    let mut extended = source.clone();
 
-    let change = match document.entries().rev().find(|entry| entry.raw_key() == limit.key) {
-        // The same limit of another environment has added the line.
-        Some(entry) if entry.value == value => return Some(source.clone()),
-        Some(entry) => entry.with_value(&value),
-        None => document.with_entry(None, NewEntry::new(&limit.key, &value)),
-    };
-    apply(source, change?)?.ok()
-}
+    for limit in limits {
+        let value = limit.required?.get().to_string();
+        if let Some(entry) = document.entries().rfind(|entry| entry.raw_key() == limit.key) {
+            let change = entry.with_value(&value)?;
+            apply(source, change.clone())?.ok()?;
+            changes.push(change);
+            continue;
+        }
 
-/// Whether an edit gives `client` the required value, and lowers it for no sized client. Sized code that loads the file
-/// must not replace it with a lower one.
-fn only_raises(limit: &PauseLimit, client: &Participant, query: &Query, reach: &EditReach) -> bool {
-    let value = |reader: &Participant| reader.duration(query.request.client, limit.client, limit.id);
-    let new_values = |reader| reach.branches_of(reader).into_iter().map(|(_, new)| new.and_then(value));
-    if new_values(client).next() != Some(limit.required) {
-        return false;
+        let change = reader::read(extended.clone()).with_entry(None, NewEntry::new(&limit.key, &value))?;
+        extended = apply(&extended, change.clone())?.ok()?;
+        match &mut addition {
+            Some(addition) => addition.text.push_str(&change.text),
+            None => addition = Some(change),
+        }
     }
 
-    let file = file_for_limits(client);
-    let loaders = reach
-        .readers()
-        .filter(|reader| reader.is_in_main_code() && reader.reads(file) && is_sized(reader, query));
-    if loaders.flat_map(new_values).flatten().any(|new| Some(new) < limit.required) {
-        return false;
-    }
-
-    let mut sized = reach.changed.iter().filter(|changed| is_sized(&changed.before, query));
-    sized.all(|changed| changed.after.as_ref().and_then(value) >= value(&changed.before))
+    changes.extend(addition);
+    changes.sort_by_key(|change| change.span);
+    Some(changes)
 }

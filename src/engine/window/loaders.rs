@@ -27,6 +27,10 @@ impl<'a> RunningClient<'a> {
         !self.participant.loaders.is_empty()
     }
 
+    pub(super) const fn is_found_by_place(self) -> bool {
+        self.participant.is_found_by_place
+    }
+
     pub(super) fn with_all_settings(self) -> &'a Participant {
         self.loader.unwrap_or(self.participant)
     }

@@ -23,7 +23,6 @@ mod flink;
 mod inputs;
 mod job_limits;
 mod librdkafka;
-#[cfg(feature = "system")]
 pub(crate) mod limit_edits;
 mod loaded_files;
 mod loaders;
@@ -47,7 +46,6 @@ mod requirements;
 mod risk;
 mod saved;
 mod select;
-#[cfg(feature = "system")]
 pub(crate) mod separate_consumers;
 mod sized_clients;
 mod sizer;

@@ -42,6 +42,8 @@ pub(crate) struct Participant {
     pub(super) loaders: Vec<Self>,
     /// For a sized client in code, the plain file that takes its new lines, if it loads one.
     pub(super) file_for_new_lines: Option<Source>,
+    /// Whether this consumer only runs near the writer, and nobody has confirmed that it is the input.
+    pub(super) is_found_by_place: bool,
 }
 
 /// Tells a client's configuration from the others, also after an edit. The branches of one client in code share it.
@@ -108,7 +110,15 @@ impl Participant {
             client_from: release.from,
             ..FileSettings::clone(&task.applied)
         });
-        Self { role, applied, input: input.clone(), document, loaders: Vec::new(), file_for_new_lines: None }
+        Self {
+            role,
+            applied,
+            input: input.clone(),
+            document,
+            loaders: Vec::new(),
+            file_for_new_lines: None,
+            is_found_by_place: false,
+        }
     }
 
     /// Returns a participant for each role of a configuration that was found through `input`.

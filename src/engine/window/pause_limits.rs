@@ -338,6 +338,7 @@ impl<'a> LimitSearch<'a> {
 
         let mut session = self.setting(Role::Consumer, key::SESSION_TIMEOUT_MS)?;
         session.condition = self.is_protocol_unknown().then_some("group.protocol is classic");
+        session.is_certain &= session.condition.is_none();
 
         let (maximum, name) = if self.is_on_event_hubs() {
             (Millis::new(event_hubs::MAX_SESSION_MS), "longest session of Event Hubs".to_owned())
@@ -367,6 +368,8 @@ impl<'a> LimitSearch<'a> {
         let key = format!("group.{protocol}.session.timeout.ms");
         let current = self.broker_setting(&key).unwrap_or(BROKER_SESSION);
         let template = format!("the broker's {key}");
+        let brokers = self.clients.brokers;
+        let is_broker_known = brokers.settings.contains_key(&key) || brokers.value(&key).is_some();
 
         let limit = PauseLimit {
             client: Role::Consumer,
@@ -376,6 +379,7 @@ impl<'a> LimitSearch<'a> {
             key,
             current,
             longest_pause: None,
+            is_certain: is_broker_known && self.is_known_client(Role::Consumer),
             required: None,
             condition: None,
             template,
@@ -456,7 +460,9 @@ impl<'a> LimitSearch<'a> {
 
         let current = given.unwrap_or(written.current);
         let line_number = if current == written.current { written.line_number } else { None };
-        Some(PauseLimit { line_number, current, required, ..written })
+        let is_stated = self.answer.origin(InputName::MaxPollInterval).is_some_and(Origin::is_override);
+        let is_certain = written.is_certain || (given.is_some() && is_stated && self.producer.is_some());
+        Some(PauseLimit { line_number, current, is_certain, required, ..written })
     }
 
     /// Returns the poll interval among the window's inputs, if it describes this consumer. `has_line` says whether the
@@ -496,6 +502,12 @@ impl<'a> LimitSearch<'a> {
             .then_some(PauseLimit { required: Some(required), ..idle })
     }
 
+    /// Whether the client of `role` is known to take part in the transaction.
+    fn is_known_client(&self, role: Role) -> bool {
+        let client = if role == Role::Producer { self.producer } else { self.consumer };
+        client.is_some_and(|client| !client.is_found_by_place())
+    }
+
     /// Returns the file or the code in which the client of `role` must change `key`.
     fn owner_of(&self, role: Role, key: KeyId) -> Option<&'a Participant> {
         let client = if role == Role::Producer { self.producer } else { self.consumer };
@@ -520,6 +532,8 @@ impl<'a> LimitSearch<'a> {
             let source = entry.map_or(owner.document.source(), |entry| entry.source());
             limit.path = Some(source.name().into());
             limit.line_number = entry.map(|entry| entry.line);
+            limit.is_certain =
+                self.is_known_client(role) && (entry.is_some() || !owner.may_override(key.name()));
             limit.key = match entry {
                 Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
                 Some(entry) => entry.raw_key().into(),
@@ -559,6 +573,7 @@ impl<'a> LimitSearch<'a> {
             suits_file: true,
             current,
             longest_pause: None,
+            is_certain: false,
             condition: None,
             required: Some(rounded(self.needed.wide())),
         }

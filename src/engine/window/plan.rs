@@ -45,6 +45,8 @@ pub(crate) struct EditPlan {
     pub(crate) refusals: Vec<String>,
     /// The edit that each window gets, by its index. One edit may serve several.
     edits: HashMap<usize, Rc<PlannedEdit>>,
+    /// The windows whose advised timeout is already written once the other edits are made.
+    settled: HashMap<usize, Millis>,
 }
 
 impl EditPlan {
@@ -56,7 +58,8 @@ impl EditPlan {
     /// Returns the timeout that the window at an index gets. It differs from the advised one if another window shares its line.
     #[cfg(feature = "system")]
     pub(crate) fn timeout_of(&self, index: usize) -> Option<Millis> {
-        let edit = &self.edits.get(&index)?.edit;
+        let Some(planned) = self.edits.get(&index) else { return self.settled.get(&index).copied() };
+        let edit = &planned.edit;
         self.files.contains_key(edit.source.name()).then_some(edit.timeout)
     }
 
@@ -346,7 +349,10 @@ impl<'a> Planner<'a> {
                 accepted.push((window, planned));
                 Ok(true)
             }
-            FoundEdit::NotNeeded => Ok(true),
+            FoundEdit::NotNeeded => {
+                self.plan.settled.extend(window.new_timeout().map(|timeout| (index, timeout)));
+                Ok(true)
+            }
             FoundEdit::Refused(refusal) => {
                 self.plan.refusals.push(describe_refusal(window, &refusal));
                 Ok(false)

@@ -162,7 +162,6 @@ impl Query {
     }
 
     /// Returns the participants, with the further consumers and the writer's variants.
-    #[cfg(feature = "system")]
     pub(super) fn all_participants(&self) -> impl Iterator<Item = &Participant> {
         self.participants.iter().chain(&self.other_consumers).chain(&self.writer_variants)
     }

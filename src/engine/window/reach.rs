@@ -211,7 +211,6 @@ impl EditReach {
     }
 
     /// Returns every reader before the edit.
-    #[cfg(feature = "system")]
     pub(super) fn readers(&self) -> impl Iterator<Item = &Participant> {
         self.before.values().flatten()
     }

@@ -1,8 +1,9 @@
 //! Builds the findings for a saved window: a timeout that does not fit, and a pause that reaches the client's limits.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
+    limit_edits::LimitPlan,
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
     obstacles::Obstacle,
     pipeline::LocatedPipeline,
@@ -11,14 +12,14 @@ use super::{
     query::Query,
     risk::Risk,
     select::SizedClient,
-    verdict::CheckedWindow,
+    verdict::{CheckedWindow, WindowStatus},
 };
 use crate::{
     analysis::rule::Clause,
     analysis::{
         finding::{Edit, FileId, Finding, Severity},
         rule::{
-            Violation,
+            DowngradeReason, Violation,
             definition::{Argument, FileRule},
             engine_finding,
             message::Details,
@@ -28,7 +29,7 @@ use crate::{
     engine::lint::load::{inventory::Inventory, loaded::ClientId},
     input::{client::ExactlyOnceSink, document::Entry},
     kafka::{DeliveryGuarantee, Role, key},
-    txn_window::{advice::Solution, answer::Answer},
+    txn_window::{advice::Solution, answer::Answer, pause::PauseLimit},
 };
 
 const DOES_NOT_FIT: FileRule = FileRule::TransactionTimeoutDoesNotFit;
@@ -54,7 +55,7 @@ pub(super) struct SavedClient<'a> {
 impl SavedClient<'_> {
     /// Reports a timeout that does not fit.
     pub(super) fn rejection(&self, planner: &Planner<'_>, inventory: &Inventory) -> Option<WindowViolation> {
-        let rejected = self.window.solved().filter(|(_, solution)| !solution.passes());
+        let rejected = self.window.solved().filter(|(_, solution)| !solution.accepts_timeout());
         let (query, solution) = rejected.clone().next_back()?;
 
         // The finding is reported even if the search for its edit fails.
@@ -166,20 +167,30 @@ impl SavedClient<'_> {
     }
 
     /// Reports a saved pause that reaches the client's own limits, as they are on the newest such release.
-    pub(super) fn reached_limits(&self, inventory: &Inventory) -> Option<WindowViolation> {
+    pub(super) fn reached_limits(&self, plan: &LimitPlan, inventory: &Inventory) -> Option<WindowViolation> {
+        let is_certain = self.window.solutions.iter().any(Solution::gives_up_sooner);
         let reached = self
             .window
             .solved()
+            .filter(|(_, solution)| solution.gives_up_sooner() == is_certain)
             .filter_map(|(query, solution)| Some((query, solution, solution.pause_limits.as_ref()?)));
         let (query, solution, limits) = reached.clone().next_back()?;
-        let details =
+        let counted: Vec<_> = limits.limits.iter().filter(|limit| limit.is_certain || !is_certain).collect();
+
+        let mut details =
             self.details(limits.describe(solution.answer().inputs.restart), limits.remedy_with_price());
+        if matches!(self.window.status, WindowStatus::CutShort) {
+            details.edits = edits_of_limits(&counted, query, plan, inventory).unwrap_or_default();
+        }
 
         let releases = reached.map(|(query, ..)| query.request.client).collect();
         let mut result =
             self.violation(FileRule::PauseReachesClientLimit, query, releases, &details, inventory);
-        result.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
+        result.problems = counted.iter().map(|limit| limit.key.clone()).collect();
         result.violation.finding.keys = result.problems.iter().cloned().collect();
+        if !is_certain {
+            result.violation.downgrade(DowngradeReason::UncertainLimit);
+        }
         Some(result)
     }
 
@@ -217,6 +228,27 @@ impl SavedClient<'_> {
             only_cause: None,
         }
     }
+}
+
+/// Returns the edits that raise the `limits`, or `None` if the plan leaves one out.
+fn edits_of_limits(
+    limits: &[&PauseLimit],
+    query: &Query,
+    plan: &LimitPlan,
+    inventory: &Inventory,
+) -> Option<Vec<Edit>> {
+    let mut by_file = BTreeMap::new();
+    for limit in limits {
+        for edit in plan.edits_raising(limit, query)? {
+            by_file.insert(inventory.index_of(&edit.before)?, &edit.changes);
+        }
+    }
+
+    let mut edits = Vec::new();
+    for (file, changes) in by_file {
+        edits.extend(changes.iter().map(|change| Edit::of(FileId(file), change.clone())));
+    }
+    Some(edits)
 }
 
 /// Returns the rule and the file of an answer's first error, if it has both.

@@ -39,6 +39,26 @@ impl Query {
         separate
     }
 
+    /// Marks the separate consumers, apart from those in the `named` files.
+    pub(super) fn mark_consumers_found_by_place(&mut self, named: &[String]) {
+        for consumer in self.separate_consumers(|file| named.iter().any(|name| name == file)) {
+            self.set_found_by_place(&consumer.file, true);
+        }
+    }
+
+    /// Records that the writer commits the offsets of a [`SeparateConsumer`].
+    pub(crate) fn confirm_consumer(&mut self, file: &str) {
+        self.set_found_by_place(file, false);
+    }
+
+    fn set_found_by_place(&mut self, file: &str, is_found_by_place: bool) {
+        for client in self.participants.iter_mut().chain(&mut self.other_consumers) {
+            if client.role == Role::Consumer && own_file(client) == file {
+                client.is_found_by_place = is_found_by_place;
+            }
+        }
+    }
+
     /// Removes a [`SeparateConsumer`] with its figures and its notes.
     pub(crate) fn drop_consumer(&mut self, file: &str) {
         let is_dropped = |client: &Participant| client.role == Role::Consumer && own_file(client) == file;

@@ -41,7 +41,6 @@ impl Query {
     }
 
     /// Whether a client is a consumer whose offsets the transactions commit.
-    #[cfg(feature = "system")]
     pub(super) fn has_as_input(&self, client: &Participant) -> bool {
         if client.role != Role::Consumer {
             return false;
@@ -56,7 +55,6 @@ impl Query {
     }
 
     /// Whether `loader` is the input, of all consumers that load the input's `file`.
-    #[cfg(feature = "system")]
     fn is_input_among_loaders(&self, file: &Participant, loader: &Participant) -> bool {
         let Some(first) = file.loaders.first() else { return false };
         if !first.is_known_input() {

@@ -25,6 +25,8 @@ pub(crate) enum WindowStatus {
     Fits,
     /// The known values fit, but the note names a setting that could not be read.
     Uncertain(Note),
+    /// The timeout fits, but the pause is known to reach one of the client's own limits.
+    CutShort,
     Rejected,
     /// An input is missing or unknown. The others may still prove a problem.
     Incomplete(SolveError, Option<ProvedProblem>),
@@ -32,8 +34,19 @@ pub(crate) enum WindowStatus {
 }
 
 impl WindowStatus {
-    /// Whether the timeout is known not to fit.
+    /// Whether `--check` passes.
+    #[cfg(feature = "system")]
+    pub(crate) const fn passes(&self) -> bool {
+        matches!(self, Self::Fits)
+    }
+
+    /// Whether the transaction is known not to survive the pause.
     pub(crate) const fn fails(&self) -> bool {
+        self.rejects_timeout() || matches!(self, Self::CutShort)
+    }
+
+    /// Whether the timeout is known not to fit.
+    pub(crate) const fn rejects_timeout(&self) -> bool {
         matches!(self, Self::Rejected | Self::Incomplete(_, Some(_)))
     }
 
@@ -50,10 +63,12 @@ impl<'a> CheckedWindow<'a> {
         };
 
         let unread = solutions.iter().find_map(|solution| solution.answer().unread.first());
-        let status = if !solutions.iter().all(Solution::passes) {
+        let status = if !solutions.iter().all(Solution::accepts_timeout) {
             WindowStatus::Rejected
         } else if let Some((_, note)) = unread {
             WindowStatus::Uncertain(note.clone())
+        } else if solutions.iter().any(Solution::gives_up_sooner) {
+            WindowStatus::CutShort
         } else {
             WindowStatus::Fits
         };
@@ -64,7 +79,10 @@ impl<'a> CheckedWindow<'a> {
     pub(crate) const fn error(&self) -> Option<&SolveError> {
         match &self.status {
             WindowStatus::Incomplete(error, _) | WindowStatus::Invalid(error) => Some(error),
-            WindowStatus::Fits | WindowStatus::Uncertain(_) | WindowStatus::Rejected => None,
+            WindowStatus::Fits
+            | WindowStatus::Uncertain(_)
+            | WindowStatus::CutShort
+            | WindowStatus::Rejected => None,
         }
     }
 
@@ -107,6 +125,11 @@ impl<'a> CheckedWindow<'a> {
 
         let pipeline = query.pipeline.as_ref().map_or("", |located| &located.name);
         Some(describe_remedy(solution, self.new_timeout(), pipeline))
+    }
+
+    /// Whether the timeout fits on every release, once `new` is written. Only then are higher limits of any use.
+    pub(super) fn fits_with(&self, new: Option<Millis>) -> bool {
+        !self.solutions.is_empty() && self.solutions.iter().all(|solution| solution.fits_with(new))
     }
 
     /// Whether a timeout suits this window. If none fits, the best available one does.

@@ -103,5 +103,5 @@ fn verdict(client: &Overview) -> Line {
     }
 
     let tone = if solution.passes() { Tone::Good } else { Tone::Bad };
-    Verdict(tone, messages::headline(solution.answer()))
+    Verdict(tone, messages::headline_of_solution(solution))
 }

@@ -152,7 +152,7 @@ fn summary_rows(overview: &Overview) -> Vec<SummaryRow> {
 /// Returns the window, the critical commit interval and any advised change, each with its explanation.
 pub(crate) fn window_statements(overview: &Overview) -> Vec<(String, String)> {
     let rows = match &overview.solution {
-        Some(solution) => summary::rows(solution).split_off(usize::from(solution.passes())),
+        Some(solution) => summary::rows(solution).split_off(usize::from(solution.accepts_timeout())),
         None => summary_rows(overview).split_off(1),
     };
     rows.iter().map(|row| (row.statement.clone(), row.explanation(|verdict, _| verdict.into()))).collect()

@@ -83,7 +83,7 @@ pub(crate) fn write(
         rows.push(summary::advice_row(solution));
     }
     if !plan.writes_timeout {
-        rows.extend(summary::current_row(answer, solution.advice));
+        rows.extend(summary::current_row(solution, solution.advice));
     }
     rows.extend(summary::poll_interval_row(answer));
 
@@ -112,7 +112,7 @@ pub(crate) fn write_without_fit(
 ) -> io::Result<()> {
     let answer = solution.answer();
     let mut rows = summary::window_rows(solution);
-    rows.extend(summary::current_row(answer, Advice::None));
+    rows.extend(summary::current_row(solution, Advice::None));
     rows.extend(summary::poll_interval_row(answer));
 
     let reason = match answer.window.verdict {

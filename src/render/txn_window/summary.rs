@@ -60,25 +60,25 @@ pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
 
     let mut rows = vec![advice_row(solution)];
     rows.extend(window_rows(solution));
-    rows.extend(current_row(answer, solution.advice));
+    rows.extend(current_row(solution, solution.advice));
     rows.extend(poll_interval_row(answer));
     rows
 }
 
 /// Returns the row with the advised timeout, or with the reason why there is none.
 pub(super) fn advice_row(solution: &Solution) -> SummaryRow {
-    let mut row = advised_timeout_row(solution.answer(), solution.advice);
+    let mut row = advised_timeout_row(solution);
     row.reason.extend(solution.obstacle.as_deref().map(escaped));
     row
 }
 
 /// Returns the row about the current timeout, unless the advice is to keep it.
-pub(super) fn current_row(answer: &Answer, advice: Advice) -> Option<SummaryRow> {
+pub(super) fn current_row(solution: &Solution, advice: Advice) -> Option<SummaryRow> {
     if matches!(advice, Advice::Keep(_)) {
         return None;
     }
-    let present = answer.judgement.as_ref()?;
-    Some(objection_row(present, answer, advice))
+    let present = solution.answer().judgement.as_ref()?;
+    Some(objection_row(present, solution))
 }
 
 /// Returns the rows that do not depend on the current timeout.
@@ -101,8 +101,9 @@ pub(super) fn poll_interval_row(answer: &Answer) -> Option<SummaryRow> {
 }
 
 /// Returns the row that says why the current timeout must change.
-fn objection_row(present: &Assessment, answer: &Answer, advice: Advice) -> SummaryRow {
-    let colour = verdict_colour(answer, advice);
+fn objection_row(present: &Assessment, solution: &Solution) -> SummaryRow {
+    let answer = solution.answer();
+    let colour = verdict_colour(solution);
     if let Some(reason) = describe_rejected_default(present, answer) {
         return current_timeout_row(present, reason).with_verdict("too long", colour);
     }
@@ -120,7 +121,7 @@ fn objection_row(present: &Assessment, answer: &Answer, advice: Advice) -> Summa
 
     // The statement has the value already.
     let reason = reason.replace(&format!("{} is ", present.timeout), "");
-    current_timeout_row(present, reason).with_verdict(messages::headline_with_advice(answer, advice), colour)
+    current_timeout_row(present, reason).with_verdict(messages::headline_of_solution(solution), colour)
 }
 
 /// Describes Flink's default of one hour if the broker rejects it. How long it would block consumers is then of no use.
@@ -206,12 +207,13 @@ fn current_timeout_row(present: &Assessment, reason: String) -> SummaryRow {
 }
 
 /// Returns the row with the advised timeout and the reason for it.
-fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
+fn advised_timeout_row(solution: &Solution) -> SummaryRow {
+    let answer = solution.answer();
     let key = answer.timeout_key;
     let row = |verb: &str, value: Millis| {
         SummaryRow::new(format!("{verb}{}", value.format_assignment(key)), describe_headroom(value, answer))
     };
-    let row = match (advice, &answer.judgement) {
+    let row = match (solution.advice, &answer.judgement) {
         (Advice::Keep(value), Some(present)) if !present.passes() => {
             let mut row = row("", value);
             row.reason = row.reason.replacen("best available", "best available, and does not fit", 1);
@@ -252,7 +254,7 @@ fn advised_timeout_row(answer: &Answer, advice: Advice) -> SummaryRow {
             return SummaryRow::new(key.into(), "").with_verdict(verdict, AnsiColor::Red);
         }
     };
-    row.with_verdict(messages::headline(answer), verdict_colour(answer, advice))
+    row.with_verdict(messages::headline_of_solution(solution), verdict_colour(solution))
 }
 
 /// Describes a timeout as a multiple of the floor.
@@ -343,11 +345,12 @@ fn latency_and_restart(inputs: &Inputs) -> Millis {
     Millis::from_wide(inputs.commit_latency.wide() + inputs.restart.wide())
 }
 
-fn verdict_colour(answer: &Answer, advice: Advice) -> AnsiColor {
+fn verdict_colour(solution: &Solution) -> AnsiColor {
+    let answer = solution.answer();
     if answer.transactions_work() && answer.is_timeout_unknown() {
         return AnsiColor::Yellow;
     }
-    if messages::fits_with_advice(answer, advice) {
+    if messages::objection_to_solution(solution).is_none() {
         return AnsiColor::Green;
     }
 

@@ -70,13 +70,12 @@ pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<(
     let mut body = String::new();
     let mut top = 0;
     for solution in solutions {
-        let (figure, height) = draw_figure(solution.answer(), solution.advice);
+        let (figure, height) = draw_figure(solution);
         let _ = writeln!(body, "<g transform=\"translate(0 {top})\">\n{figure}</g>");
         top += height;
     }
 
-    let title: Vec<String> =
-        solutions.iter().map(|solution| alt_text(solution.answer(), solution.advice)).collect();
+    let title: Vec<String> = solutions.iter().map(alt_text).collect();
     writeln!(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {top}\" width=\"{WIDTH}\" \
@@ -88,8 +87,10 @@ pub(crate) fn write(solutions: &[Solution], out: &mut dyn Write) -> io::Result<(
 }
 
 /// Returns the figure's text alternative for screen readers.
-fn alt_text(answer: &Answer, advice: Advice) -> String {
-    let mut parts = vec![format!("{}: {}", heading(answer), messages::headline_with_advice(answer, advice))];
+fn alt_text(solution: &Solution) -> String {
+    let answer = solution.answer();
+    let advice = solution.advice;
+    let mut parts = vec![format!("{}: {}", heading(answer), messages::headline_of_solution(solution))];
     parts.extend(
         points_with_advice(answer, advice)
             .iter()
@@ -106,11 +107,13 @@ fn heading(answer: &Answer) -> String {
 }
 
 /// Draws the figure for one pipeline. Returns its SVG markup and its height.
-fn draw_figure(answer: &Answer, advice: Advice) -> (String, i64) {
+fn draw_figure(solution: &Solution) -> (String, i64) {
+    let answer = solution.answer();
+    let advice = solution.advice;
     let mut out = String::new();
     let heading = heading(answer);
-    let headline = messages::headline_with_advice(answer, advice);
-    let class = if messages::fits_with_advice(answer, advice) {
+    let headline = messages::headline_of_solution(solution);
+    let class = if messages::objection_to_solution(solution).is_none() {
         "good"
     } else if answer.window.verdict == Verdict::NoLegalValue
         || answer.judgement.as_ref().is_some_and(|assessment| !assessment.is_in_window())

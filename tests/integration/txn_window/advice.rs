@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::{FITTING, LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
+use super::{LEDGER, RESTART_AFTER_3_MIN, flink_job, ledger_producer, run, run_in};
 use crate::project::{Project, unwrapped};
 
 const TOO_OPTIMISTIC: &str = "--commit-latency 2s --restart 30s";
@@ -271,7 +271,7 @@ fn a_new_line_gets_the_prefix_of_the_producers_own_keys() {
         );
         let project = Project::repository(&[("relay.properties", &text)]);
 
-        let report = project.json(&format!("txn-window relay.properties {FITTING}"));
+        let report = project.json(&format!("txn-window relay.properties {LEDGER}"));
         assert_eq!(report["timeout_key"], format!("{prefix}transaction.timeout.ms"));
         assert_eq!(report["pause_limits"]["limits"][0]["key"], format!("{prefix}max.block.ms"));
     }

@@ -9,7 +9,7 @@ use rayon::prelude::*;
 use super::{PRODUCER, SPRING, flink_job, hook::misfits, run_in};
 use crate::{
     poms::pom,
-    project::{Project, unwrapped},
+    project::{Project, failing, unwrapped},
     sample::{generated_cases, sample_size},
 };
 
@@ -207,14 +207,18 @@ fn check_and_txn_window_agree() {
 fn assert_commands_agree(case: &Case) -> bool {
     let project = case.project();
     let (config, files) = case.files();
-    let is_reported = !misfits(&project.json("check")).is_empty();
+    let reports_window = |line: &str| {
+        let rules = ["transaction-timeout-does-not-fit", "pause-reaches-client-limit"];
+        failing(&project, line).iter().any(|finding| rules.iter().any(|rule| finding.starts_with(rule)))
+    };
+    let is_reported = reports_window("check");
 
     let writer = files
         .iter()
         .map(|(name, _)| *name)
         .rfind(|name| config.lines().next().unwrap().contains(name))
         .unwrap();
-    assert_eq!(!misfits(&project.json(&format!("check {writer}"))).is_empty(), is_reported, "{case:?}");
+    assert_eq!(reports_window(&format!("check {writer}")), is_reported, "{case:?}");
     for path in ["", ".", "a", "--pipeline a", writer] {
         let run = run_in(&project, &format!("{path} --check"));
         assert_eq!(run.status, i32::from(is_reported), "{case:?}\n{path}: {}{}", run.out, run.err);
@@ -222,6 +226,8 @@ fn assert_commands_agree(case: &Case) -> bool {
 
     let other = case.project();
     project.run_line("check --select transaction-timeout-does-not-fit --fix").completed();
+    // Only this edit is unsafe in `check` alone.
+    project.run_line("check --select pause-reaches-client-limit --fix --unsafe-fixes").completed();
     run_in(&other, "--fix").completed();
     for (name, _) in files {
         assert_eq!(project.read(name), other.read(name), "{case:?}\n{name}");
@@ -252,8 +258,8 @@ enum Named {
 /// Saved inputs, with the lowest and the highest timeout in seconds that they accept.
 type Inputs = (&'static str, u32, u32);
 
-const SLOW: Inputs = ("commit-interval = '30s'\nrestart = '180s'\nvisibility = '480s'", 444, 470);
-const MEDIUM: Inputs = ("commit-interval = '5s'\nrestart = '28s'\nvisibility = '480s'", 90, 470);
+const SLOW: Inputs = ("commit-interval = '190s'\nrestart = '20s'\nvisibility = '480s'", 444, 470);
+const MEDIUM: Inputs = ("commit-interval = '13s'\nrestart = '20s'\nvisibility = '480s'", 90, 470);
 const FAST: Inputs = ("commit-interval = '1s'\nrestart = '7s'\nvisibility = '120s'", 40, 110);
 const WITHOUT_PAUSE: Inputs = ("commit-interval = '1s'\nvisibility = '120s'", 14, 110);
 
@@ -330,8 +336,12 @@ impl SharedLine {
 
     /// Returns whether each window passes.
     fn verdicts(&self, project: &Project) -> Vec<bool> {
-        let passes =
-            |index| run_in(project, &format!(". --pipeline w{index} --check")).completed().status == 0;
+        let passes = |index| {
+            // `--check` stops at a missing input, while the overview says whether the others prove a problem.
+            let report = project.json(&format!("txn-window . --pipeline w{index}"));
+            let lists = ["clients", "answers"].map(|list| report[list].as_array());
+            lists.into_iter().flatten().flatten().all(|client| client["passes"] != false)
+        };
         (0..self.windows.len()).map(passes).collect()
     }
 }
@@ -406,10 +416,9 @@ fn assert_same_verdict(case: &SharedLine, project: &Project, passes: bool) {
         assert_eq!(misfits(&project.json(&format!("check {path}"))).is_empty(), passes, "{path}: {case:?}");
     }
 
-    // Without a path, missing inputs are an error.
     let lacks_input = case.windows.iter().any(|(_, inputs)| *inputs == WITHOUT_PAUSE);
-    for (path, status) in [("", if lacks_input { 2 } else { i32::from(!passes) }), (".", i32::from(!passes))]
-    {
+    let status = if lacks_input { 2 } else { i32::from(!passes) };
+    for path in ["", "."] {
         let run = run_in(project, &format!("{path} --check"));
         assert_eq!(run.status, status, "{path}: {case:?}\n{}{}", run.out, run.err);
     }

@@ -3,7 +3,7 @@
 use super::run_in;
 use crate::project::{Project, unwrapped};
 
-const INPUTS: &str = "--commit-latency 5s --restart 30s --client 3.9.1";
+const INPUTS: &str = "--commit-latency 15s --restart 20s --client 3.9.1";
 const WORKER: &str = "bootstrap.servers=broker:9092\ngroup.id=connect\nconfig.storage.topic=configs\n\
                       offset.storage.topic=offsets\nexactly.once.source.support=enabled\n";
 
@@ -86,7 +86,7 @@ fn spring_streams_uses_its_configured_timeout_and_poll_interval() {
     {
         let project = Project::repository(&[("application.properties", &format!("{settings}{more}"))]);
         let run = run_in(&project, ". --commit-interval 30s --commit-latency 5s --restart 400s --check");
-        assert_eq!((run.status, run.out.contains("max.poll.interval.ms")), (0, is_evicted), "{}", run.out);
+        assert_eq!((run.status, run.out.contains("max.poll.interval.ms")), (1, is_evicted), "{}", run.out);
     }
 }
 

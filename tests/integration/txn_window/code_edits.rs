@@ -14,7 +14,13 @@ fn assert_fix(name: &str, diff: &str) {
     };
     let project = Project::repository(&[(name, &without('+'))]);
 
-    run_in(&project, &format!(". {FITTING} --fix --unsafe-fixes")).assert_status(0);
+    run_in(
+        &project,
+        &format!(
+            ". --commit-interval 190s --commit-latency 12s --pause 20s --visibility 8m --fix --unsafe-fixes"
+        ),
+    )
+    .assert_status(0);
     assert_eq!(project.read(name), without('-'));
 }
 

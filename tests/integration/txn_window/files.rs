@@ -5,7 +5,7 @@ use serde_json::json;
 use super::run_in;
 use crate::project::{Project, Run};
 
-const FLOOR: &str = "--isolated --commit-interval 30s --commit-latency 12s --restart 180s";
+const FLOOR: &str = "--isolated --commit-interval 30s --commit-latency 172s --restart 20s";
 
 #[test]
 fn check_reads_inputs_from_producer_and_broker_files() {
@@ -201,8 +201,8 @@ name = \"ledger\"
 producer = \"conf/producer.properties\"
 [pipeline.transaction]
 commit-interval = \"30s\"
-commit-latency = \"12s\"
-restart = \"180s\"
+commit-latency = \"172s\"
+restart = \"20s\"
 visibility = \"480s\"
 
 [[pipeline]]

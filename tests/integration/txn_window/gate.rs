@@ -1,6 +1,6 @@
 //! `--check` never passes silently without checking, and `[[require]]` limits the advised timeout.
 
-use super::{LEDGER, run_in};
+use super::{FITTING, LEDGER, run_in};
 use crate::project::Project;
 
 const PRODUCER: &str = "bootstrap.servers=broker:9092\ntransactional.id=a\n";
@@ -46,10 +46,11 @@ fn a_requirement_limits_the_advised_timeout() {
                 ("producer.properties", &with_timeout(current)),
                 ("ackward.toml", &config),
             ]);
-            run_in(&project, &format!(". {LEDGER} --check")).assert_status(1);
-            let run = run_in(&project, &format!(". {LEDGER} --fix"));
+            run_in(&project, &format!(". {FITTING} --check")).assert_status(1);
+            let run = run_in(&project, &format!(". {FITTING} --fix"));
             assert!(run.out.contains("ackward.toml:1 requires"), "{}", run.out);
-            assert_eq!(run.status == 0, expected.is_some());
+            let fits = expected.is_some_and(|timeout| timeout >= 444_000);
+            assert_eq!((run.status == 0, run.err.contains("now passes")), (fits, fits), "{}", run.err);
             assert_eq!(project.read("producer.properties"), with_timeout(expected.unwrap_or(current)));
         }
     }

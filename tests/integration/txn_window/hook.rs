@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer};
+use super::{LEDGER_PIPELINE, LONG_PAUSE_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer};
 use crate::{hook::HOOK, project::Project};
 
 const RULE: &str = "transaction-timeout-does-not-fit";
@@ -32,11 +32,8 @@ fn blocked_by(project: &Project, name: &str, text: &str) -> usize {
 fn the_finding_gives_the_window_and_the_value_to_set() {
     let project = ledger(60_000);
     let run = project.run_line("--client 3.9.1 --format json");
-    assert_eq!(
-        (run.status, run.findings()),
-        (1, vec!["pause-reaches-client-limit:3".into(), format!("{RULE}:3")])
-    );
-    let finding = &run.json()["findings"][1];
+    assert_eq!((run.status, run.findings()), (1, vec![format!("{RULE}:3")]));
+    let finding = &run.json()["findings"][0];
     assert!(
         finding["message"].as_str().unwrap().contains("which is 222 s to 470 s: it is 162 s below the floor")
     );
@@ -66,7 +63,7 @@ fn without_a_timeout_the_finding_is_at_the_line_that_makes_the_client_transactio
 fn a_commit_that_breaks_the_window_is_blocked() {
     assert_eq!(blocked_by(&ledger(450_000), "producer.properties", &ledger_producer(60_000)), 1);
     assert_eq!(blocked_by(&ledger(450_000), "producer.properties", &ledger_producer(460_000)), 0);
-    assert_eq!(blocked_by(&ledger(450_000), "ackward.toml", &LEDGER_PIPELINE.replace("180s", "200s")), 1);
+    assert_eq!(blocked_by(&ledger(450_000), "ackward.toml", &LEDGER_PIPELINE.replace("20s", "40s")), 1);
     let broker = format!("{BROKER}transaction.max.timeout.ms=300000\n");
     assert_eq!(blocked_by(&ledger(450_000), "ops/server.properties", &broker), 1);
     let streams = format!("{STREAMS}producer.transaction.timeout.ms=450000\n");
@@ -85,9 +82,9 @@ fn an_old_finding_blocks_only_if_it_gets_worse() {
         0
     );
     assert_eq!(blocked_by(&ledger(60_000), "producer.properties", &ledger_producer(30_000)), 1);
-    // 300 s lacks only the headroom, until the restart lifts the floor above it.
-    assert_eq!(blocked_by(&ledger(300_000), "ackward.toml", &LEDGER_PIPELINE.replace("180s", "190s")), 0);
-    assert_eq!(blocked_by(&ledger(300_000), "ackward.toml", &LEDGER_PIPELINE.replace("180s", "280s")), 1);
+    // 300 s lacks only the headroom, until the latency lifts the floor above it.
+    assert_eq!(blocked_by(&ledger(300_000), "ackward.toml", &LEDGER_PIPELINE.replace("172s", "182s")), 0);
+    assert_eq!(blocked_by(&ledger(300_000), "ackward.toml", &LEDGER_PIPELINE.replace("172s", "272s")), 1);
 }
 
 #[test]
@@ -104,10 +101,10 @@ fn a_hook_that_names_only_the_changed_file_finds_the_window() {
 #[test]
 fn a_file_of_latencies_leads_to_its_window() {
     let project = ledger(450_000);
-    let config = LEDGER_PIPELINE.replace("commit-latency = \"12s\"", "latencies = \"latencies.txt\"");
+    let config = LEDGER_PIPELINE.replace("commit-latency = \"172s\"", "latencies = \"latencies.txt\"");
     project.write("ackward.toml", config);
 
-    for (latency, count) in [("12s", 0), ("50s", 1)] {
+    for (latency, count) in [("172s", 0), ("210s", 1)] {
         project.write("latencies.txt", latency);
         assert_eq!(misfits(&project.json("check latencies.txt")).len(), count, "{latency}");
     }
@@ -129,6 +126,7 @@ fn a_window_must_fit_on_every_release() {
 #[test]
 fn only_an_unsafe_fix_lowers_a_flink_timeout() {
     let project = with_file("producer", "job.sql", &flink_job(RESTART_AFTER_3_MIN, 900_000));
+    project.write("ackward.toml", LONG_PAUSE_PIPELINE.replace("producer.properties", "job.sql"));
     project.run_line("--fix").assert_status(1);
     assert_eq!(project.read("job.sql"), flink_job(RESTART_AFTER_3_MIN, 900_000));
     project.run_line("--fix --unsafe-fixes").assert_status(0);
@@ -139,7 +137,7 @@ fn only_an_unsafe_fix_lowers_a_flink_timeout() {
 fn a_window_that_cannot_be_checked_is_a_gap() {
     let (unknown, incomplete) = (ledger(450_000), ledger(450_000));
     unknown.write("producer.properties", "transactional.id=a\ntransaction.timeout.ms=${env:T}\n");
-    incomplete.write("ackward.toml", LEDGER_PIPELINE.replace("restart = \"180s\"\n", ""));
+    incomplete.write("ackward.toml", LEDGER_PIPELINE.replace("restart = \"20s\"\n", ""));
     for (project, reason) in [(unknown, "the timeout is unknown"), (incomplete, "give a known `pause`")] {
         let run = project.run_line("--format json");
         assert_eq!((run.status, &run.json()["not_checked"][0]["kind"]), (0, &"saved-window".into()));
@@ -192,7 +190,7 @@ fn a_problem_that_the_known_inputs_prove_is_reported() {
         let project = ledger(timeout);
         project.write("ackward.toml", LEDGER_PIPELINE.replace("commit-interval = \"30s\"\n", ""));
         assert_eq!(misfits(&project.json("check")).len(), count);
-        assert_eq!(usize::try_from(project.run_line("txn-window . --check").status), Ok(count));
+        project.run_line("txn-window . --check").assert_status(2);
     }
 }
 
@@ -200,8 +198,8 @@ fn a_problem_that_the_known_inputs_prove_is_reported() {
 fn an_invalid_pipeline_exits_with_2() {
     for (from, to, cause) in [
         ("\"producer.properties", "\"renamed.properties", "renamed.properties: no such file"),
-        ("commit-latency = \"12s\"", "latencies = \"gone.csv\"", "gone.csv"),
-        ("\"180s\"", "\"-1s\"", "cannot be negative"),
+        ("commit-latency = \"172s\"", "latencies = \"gone.csv\"", "gone.csv"),
+        ("\"20s\"", "\"-1s\"", "cannot be negative"),
     ] {
         let project = ledger(450_000);
         project.write("ackward.toml", LEDGER_PIPELINE.replace(from, to));
@@ -231,9 +229,9 @@ fn removed_or_looser_inputs_get_the_notice_for_a_weakened_gate() {
     for (config, expected) in [
         (String::new(), Some("no longer has saved inputs")),
         (LEDGER_PIPELINE.replace("visibility = \"480s\"\n", ""), Some("no longer has `visibility`")),
-        (LEDGER_PIPELINE.replace("180s", "60s"), Some("has a `pause` of 60 s instead of 180 s")),
+        (LEDGER_PIPELINE.replace("20s", "10s"), Some("has a `pause` of 10 s instead of 20 s")),
         (format!("{LEDGER_PIPELINE}headroom = 1.5\n"), Some("has a `headroom` of 1.5 instead of 2")),
-        (LEDGER_PIPELINE.replace("180s", "181s"), None),
+        (LEDGER_PIPELINE.replace("20s", "21s"), None),
         (LEDGER_PIPELINE.replace("\"ledger\"", "\"payouts\""), None),
     ] {
         let project = ledger(450_000);

@@ -53,13 +53,15 @@ fn the_poll_interval_beside_the_producer_counts_for_every_library_and_named_file
 
 #[test]
 fn the_hook_notices_a_change_that_shortens_the_pause_which_the_limits_allow() {
+    const FINDING: &str = "pause-reaches-client-limit producer.properties:3";
     let limits = "max.block.ms=210000\ndelivery.timeout.ms=210000\n";
 
     for ([old, new], [old_pause, pause], expected) in [
-        ([limits, ""], ["3m", "3m"], "weaker-line"),
+        ([limits, ""], ["3m", "3m"], FINDING),
+        (["", "max.block.ms=30000\n"], ["3m", "3m"], FINDING),
         ([limits, ""], ["30s", "30s"], ""),
         (["", "linger.ms=5\n"], ["3m", "3m"], ""),
-        (["", ""], ["30s", "3m"], ""),
+        (["", ""], ["30s", "3m"], FINDING),
     ] {
         let files = |lines, pause| {
             [("ackward.toml", config("3.9.1", "plain", pause)), ("producer.properties", producer(lines))]

@@ -1,6 +1,6 @@
 //! After an edit, `txn-window` says what it wrote and whether a plain run passes.
 
-use super::{FITTING, PRODUCER, SPRING, all_text};
+use super::{FITTING, LEDGER, PRODUCER, SPRING, all_text};
 use crate::project::Project;
 
 #[test]
@@ -82,12 +82,12 @@ fn the_last_line_names_a_profile_whose_limit_the_report_did_not_show() {
             ("application-prod.properties", &limit("max.block.ms", in_prod)),
         ]);
         let run = project.run_line(&format!(
-            "txn-window --producer application.properties --for plain {FITTING} --save --fix"
+            "txn-window --producer application.properties --for plain {LEDGER} --save --fix"
         ));
 
         let text = all_text(&run);
-        assert!(text.contains("now passes"), "{text}");
-        assert_eq!(text.contains("allow only 5 s at application-prod.properties"), is_named, "{text}");
+        assert_eq!(text.contains("now passes"), !is_named, "{text}");
+        assert_eq!(text.contains("max.block.ms=210000 in application-prod.properties"), is_named, "{text}");
     }
 }
 

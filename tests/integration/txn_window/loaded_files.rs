@@ -52,7 +52,7 @@ fn loop_with_loaders(line: &str, statements: &[&str]) -> Project {
 /// Checks the window with the consumer's file named, and with that file found beside the producer's.
 fn assert_check_status(project: &Project, status: i32) {
     for consumer in [CONSUMER_FILE, ""] {
-        let flags = format!("--for loop {INPUTS} --pause 3m --timeout 450s --check");
+        let flags = format!("--for loop {INPUTS} --pause 4s --timeout 450s --check");
         project.run_line(&format!("txn-window {PRODUCER_FILE} {consumer} {flags}")).assert_status(status);
     }
 }
@@ -272,7 +272,7 @@ fn check_holds_the_window_that_was_saved_for_a_file_or_its_loader() {
         {
             let statement = in_code.map(|value| format!("p.put(\"transaction.timeout.ms\", \"{value}\");"));
             add_loader(&project, "Till", "Producer", &statement.unwrap_or_default(), "client.send(record);");
-            project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms={in_file}\n"));
+            project.write(PRODUCER_FILE, format!("{PRODUCER}transaction.timeout.ms={in_file}\nmax.block.ms=210000\ndelivery.timeout.ms=210000\n"));
 
             assert_eq!(misfits(&project.json("check")).len(), expected, "{path}: {in_file}, {in_code:?}");
             project.run_line("txn-window --check").assert_status(i32::from(expected > 0));
@@ -385,7 +385,9 @@ fn a_file_that_is_not_always_loaded_does_not_get_the_timeout() {
     let path = "src/main/java/Till.java";
     project.write(path, project.read(path).replace("p.load(", "if (Platform.isLocal()) p.load("));
 
-    project.run_line(&format!("txn-window {path} {INPUTS} --pause 3m --fix")).assert_status(0);
+    project
+        .run_line(&format!("txn-window {path} --commit-interval 190s --commit-latency 12s --pause 20s --fix"))
+        .assert_status(0);
     assert_eq!(project.read(PRODUCER_FILE), PRODUCER);
     assert!(project.read(path).contains("450000"));
 }

@@ -3,6 +3,7 @@
 use super::{LEDGER, LEDGER_PIPELINE, hook::misfits, run_in};
 use crate::project::Project;
 
+const INPUTS: &str = "--commit-interval 30s --commit-latency 12s --pause 10s";
 const APPLICATION: &str = "src/main/resources/application.properties";
 const PRODUCER: &str = "spring.kafka.producer.transaction-id-prefix=a\nspring.kafka.producer.properties.transaction.timeout.ms=450000\n";
 const CONSUMER: &str =
@@ -17,9 +18,9 @@ fn assert_status(files: &[(&str, &str)], flags: &str, status: i32) {
         assert_eq!(run.out.contains("max.poll.interval.ms=30000"), status == 1, "{}", run.out);
     };
     for path in [".", file] {
-        check(&format!("{path} {LEDGER} {flags}"));
+        check(&format!("{path} {INPUTS} {flags}"));
     }
-    run_in(&project, &format!("{file} {LEDGER} {flags} --save --pipeline a")).completed();
+    run_in(&project, &format!("{file} {INPUTS} {flags} --save --pipeline a")).completed();
     for path in [".", file, "--pipeline a"] {
         check(path);
     }
@@ -106,7 +107,7 @@ fn a_service_that_only_sends_has_no_poll_interval() {
     let saved = LEDGER_PIPELINE
         .replace("producer.properties", APPLICATION)
         .replace("30s", "6m")
-        .replace("180s", "1s");
+        .replace("172s", "12s");
     let project = Project::with(&[(APPLICATION, PRODUCER), ("ackward.toml", &(saved + "headroom = 1"))]);
     run_in(&project, "--check").assert_status(0);
     run_in(&project, "--pipeline ledger --for spring --check").assert_status(1);

@@ -250,22 +250,23 @@ fn librdkafka_gets_its_own_limits_and_other_libraries_are_not_checked() {
 
 #[test]
 fn a_saved_window_remembers_the_limits() {
-    let project = Project::with(&[("producer.properties", PRODUCER)]);
-    let err = project.run_line(&format!("{COMMAND} --restart 180s producer.properties --save --fix")).err;
-    assert!(err.split("now passes").nth(1).unwrap().contains("max.block.ms=210000"), "{err}");
+    let project = Project::with(&[("application.properties", super::SPRING)]);
+    let err = project.run_line(&format!("{COMMAND} --restart 180s application.properties --save --fix")).err;
+    assert!(err.split("does not pass yet").nth(1).unwrap().contains("max.block.ms=210000"), "{err}");
     let (saved, rule) = (project.read("ackward.toml"), "pause-reaches-client-limit");
-    for (config, expected) in [("", (0, true)), (&format!("severity.{rule} = 'warning'"), (1, true))] {
+    for (config, expected) in [("", 1), (&format!("severity.{rule} = 'info'"), 0)] {
         project.write("ackward.toml", format!("{config}\n{}", &saved[saved.find("[[pipeline]]").unwrap()..]));
-        let run = project.run_line("-v");
-        assert_eq!((run.status, run.out.contains(rule)), expected, "{config}");
+        let run = project.run_line(&format!("-v --select {rule}"));
+        assert_eq!((run.status, run.out.contains(rule)), (expected, true), "{config}");
     }
 }
 
 #[test]
 fn the_last_line_does_not_give_the_limits_of_one_client_for_all() {
-    let raised = format!("{PRODUCER}max.block.ms=300000");
-    let project = Project::with(&[("a.properties", &raised), ("b.properties", PRODUCER)]);
-    let run = project.run_line(&format!("{COMMAND} --restart 180s . --save --fix"));
+    let raised = format!("{}spring.kafka.producer.properties.max.block.ms=300000", super::SPRING);
+    let project =
+        Project::with(&[("a/application.properties", &raised), ("b/application.properties", super::SPRING)]);
+    let run = project.run_line(&format!("{COMMAND} --restart 180s . --for plain --client 3.9.1 --fix"));
     assert!(run.out.contains("max.block.ms=210000"), "{}", run.out);
     assert!(run.err.ends_with("each client's warning lists\n"), "{}", run.err);
 }
@@ -308,6 +309,14 @@ fn replay_advice(fixture: &str) -> usize {
         let report = project.run(&arguments).json();
         for field in ["advice", "pause_limits"] {
             assert_eq!(report[field], recorded[field], "{arguments:?}");
+        }
+        if recorded["variant"] == "advised" {
+            for (name, text) in recorded["applied_files"].as_object().unwrap() {
+                let written = project.read(name);
+                let [written, paused] = [&*written, text.as_str().unwrap()]
+                    .map(|text| text.lines().collect::<std::collections::BTreeSet<_>>());
+                assert_eq!(written, paused, "{arguments:?}");
+            }
         }
     }
     saved
@@ -369,12 +378,20 @@ proptest! {
         let (application, release) = if application == "librdkafka" { ("loop", "librdkafka-2.16.0") } else { (application, release) };
         let project = Project::with(&[("ackward.toml", &format!("client = '{release}'"))]);
         let mut command = format!("{COMMAND} --for {application} --headroom {headroom}");
+        let names: Vec<_> = files.iter().map(|(name, _)| *name).collect();
         for (name, text) in files {
             project.write(name, text);
             command = format!("{command} {name}");
         }
         let sized = format!("{command} --restart {pause}s");
+        // `--fix` would write the limits too, so only its timeout is taken.
+        let originals: Vec<_> = names.iter().map(|name| project.read(name)).collect();
         project.run_line(&format!("{sized} --fix")).completed();
+        for (name, original) in names.iter().zip(originals) {
+            let fixed = project.read(name);
+            let timeout = fixed.split_inclusive('\n').filter(|line| line.contains("transaction.timeout.ms"));
+            project.write(name, original + &timeout.collect::<String>());
+        }
         let (report, before) = (project.json(&sized), serious_rules(&project));
         let shorter = format!("{command} --restart {}ms", report["pause_limits"]["longest_pause_ms"]);
         prop_assert_eq!(limits(&project.json(&shorter)).count(), 0);
@@ -436,9 +453,12 @@ fn no_limit_is_raised_for_a_pause_that_no_timeout_survives() {
 #[test]
 fn the_reports_show_the_lines_that_they_ask_for() {
     for format in ["markdown", "html"] {
-        let out = super::ledger(450_000).run_line(&format!("guarantees --format {format}")).completed().out;
+        let project = super::ledger(450_000);
+        project.write("ackward.toml", super::LONG_PAUSE_PIPELINE);
+        let out = project.run_line(&format!("guarantees --format {format}")).completed().out;
 
-        assert!(out.contains("set these lines yourself") && out.contains("max.block.ms=210000"), "{out}");
+        assert!(out.contains("set these lines") && out.contains("max.block.ms=210000"), "{out}");
+        assert!(out.contains("the client gives up sooner") && !out.contains("210000; "), "{out}");
     }
 }
 

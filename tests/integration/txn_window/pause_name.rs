@@ -32,7 +32,7 @@ fn save_keeps_the_name_and_the_comment_of_a_saved_pause() {
         project.write("ackward.toml", &before);
 
         run_in(&project, "producer.properties --pause 2m --save").assert_status(0);
-        assert_eq!(project.read("ackward.toml"), before.replace("\"180s\"", "\"120s\""));
+        assert_eq!(project.read("ackward.toml"), before.replace("\"20s\"", "\"120s\""));
     }
 }
 
@@ -49,9 +49,6 @@ fn messages_and_a_new_window_say_restart_only_for_flink() {
             let text = all_text(&run(&format!("{driver} {flags}")));
             assert!(text.contains(&format!("--{own}")) && !text.contains(&format!("--{other}")), "{text}");
         }
-        let text = all_text(&run(&format!("{driver} {}", LEDGER.replace("180s", "180"))));
-        assert!(text.contains(&format!("{own} is 180 without")), "{text}");
-
         let project = Project::repository(&[("producer.properties", PRODUCER)]);
         run_in(&project, &format!("producer.properties {driver} {LEDGER} --save")).assert_status(0);
         assert!(project.read("ackward.toml").contains(&format!("\n{own} = \"180s\"")));

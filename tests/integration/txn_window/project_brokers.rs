@@ -1,6 +1,6 @@
 //! The brokers that a project defines, if it has several nodes.
 
-use super::{FITTING, LEDGER_PIPELINE, PRODUCER, all_text, run_in};
+use super::{FITTING, LEDGER, LEDGER_PIPELINE, PRODUCER, all_text, run_in};
 use crate::project::Project;
 
 const LOW_MAXIMUM: &str = "transaction.max.timeout.ms=300000\n";
@@ -82,7 +82,7 @@ fn the_lowest_maximum_of_the_brokers_bounds_a_session() {
     ] {
         let project = with_nodes(&[("broker", &first), ("broker", &second)]);
 
-        let text = all_text(&run_in(&project, &format!("producer.properties --for loop {FITTING}")));
+        let text = all_text(&run_in(&project, &format!("producer.properties --for loop {LEDGER}")));
         assert!(text.contains(expected), "{text}");
     }
 }

@@ -1,6 +1,6 @@
 //! Whom an edit changes: where it goes if several clients read a file, and which of them the output names.
 
-use super::{FITTING, SPRING, all_text, prompt::accept_defaults, prompt_limits::INPUTS, run_in};
+use super::{FITTING, LEDGER, SPRING, all_text, prompt::accept_defaults, prompt_limits::INPUTS, run_in};
 use crate::{
     poms::{BOOT_POM, pom},
     project::Project,
@@ -10,7 +10,7 @@ pub(super) const SHARED: &str = "src/main/resources/kafka.properties";
 pub(super) const TILL: &str = "src/main/java/Till.java";
 const SHORT: &str = "transaction.timeout.ms=60000\n";
 const SPRING_TIMEOUT: &str = "spring.kafka.producer.properties.transaction.timeout.ms";
-const WINDOW: &str = "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '12s'\npause = '3m'\nvisibility = '8m'\n";
+const WINDOW: &str = "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '172s'\npause = '20s'\nvisibility = '8m'\n";
 
 /// Returns statements that load the shared file, add `settings`, and create the client `name`.
 pub(super) fn client(name: &str, class: &str, settings: &[(&str, &str)]) -> String {
@@ -213,7 +213,7 @@ fn a_branch_without_exactly_once_does_not_keep_the_other_from_its_edit() {
         return sink.build();\n} }\n";
     let project = Project::repository(&[("Sinks.java", code)]);
 
-    run_in(&project, &format!(". {FITTING} --fix --unsafe-fixes")).assert_status(0);
+    run_in(&project, &format!(". {LEDGER} --fix --unsafe-fixes")).assert_status(0);
     assert_eq!(project.read("Sinks.java"), code.replace("900000", "470000"));
 }
 

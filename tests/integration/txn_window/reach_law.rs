@@ -194,7 +194,7 @@ impl Case {
         if matches!(command, Command::CheckFix | Command::FixSaved) {
             let window = format!(
                 "[[pipeline]]\nname = 'sized'\n{role} = '{file}'\n[pipeline.transaction]\nfor = '{driver}'\n\
-                 commit-interval = '30s'\ncommit-latency = '12s'\npause = '3m'\nvisibility = '8m'\n"
+                 commit-interval = '30s'\ncommit-latency = '172s'\npause = '20s'\nvisibility = '8m'\n"
             );
             project.write("ackward.toml", self.declaration() + &window);
         }

@@ -46,7 +46,12 @@ fn following_the_help_removes_each_reason() {
         ("headroom needs", ledger_producer(300_000), saved(), 1),
         ("above the visibility limit", ledger_producer(600_000), saved(), 1),
         ("above the broker's", ledger_producer(1_000_000), saved(), 1),
-        ("above the ceiling", ledger_producer(470_000), saved().replace("180s", "12m"), 1),
+        (
+            "above the ceiling",
+            ledger_producer(470_000),
+            saved().replace("172s", "180s").replace("30s", "9m"),
+            1,
+        ),
         ("headroom needs", fitting(), saved().replace("30s", "60s"), 1),
         (
             "max.poll.interval.ms",
@@ -61,7 +66,7 @@ fn following_the_help_removes_each_reason() {
         (
             "has no transactions",
             fitting(),
-            format!("client = '0.10.2.2'\n{LEDGER_PIPELINE}").replace("30s", "1s").replace("180s", "1s"),
+            format!("client = '0.10.2.2'\n{LEDGER_PIPELINE}").replace("30s", "1s").replace("172s", "1s"),
             1,
         ),
         (

@@ -76,7 +76,10 @@ fn a_line_to_paste_names_source_code_only_if_it_is_code() {
         (with_map, format!("delivery.timeout.ms=210000 for the producer that {TILL} creates")),
     ] {
         let project = module("transactional.id=a\n", &[("Till", &code)]);
-        project.write("ackward.toml", saved_window("till", TILL) + "for = 'plain'\n");
+        project.write(
+            "ackward.toml",
+            saved_window("till", TILL).replace("172s", "12s").replace("20s", "3m") + "for = 'plain'\n",
+        );
 
         let report = project.json("check");
         let mut findings = report["findings"].as_array().unwrap().iter();

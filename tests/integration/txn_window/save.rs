@@ -5,8 +5,8 @@ use std::fs;
 use serde_json::Value;
 
 use super::{
-    LEDGER, LEDGER_PIPELINE, PRODUCER, RESTART_AFTER_3_MIN, flink_job, hook::misfits, ledger,
-    ledger_producer, run_in,
+    FITTING, LEDGER, LEDGER_PIPELINE, LONG_PAUSE_PIPELINE, PRODUCER, RESTART_AFTER_3_MIN, flink_job,
+    hook::misfits, ledger, ledger_producer, run_in,
 };
 use crate::{project::Project, snapshots::corpus::read_directory};
 
@@ -51,7 +51,7 @@ fn a_new_pipeline_is_written_however_the_file_is_named() {
         let project = Project::repository(&[("producer.properties", &ledger_producer(60_000))]);
         assert_eq!(
             save(&project, &format!("{path} {LEDGER} --pipeline ledger")),
-            LEDGER_PIPELINE.replace("restart", "pause"),
+            LONG_PAUSE_PIPELINE.replace("restart", "pause"),
             "{path}"
         );
         assert_eq!(project.read("producer.properties"), ledger_producer(60_000));
@@ -287,7 +287,7 @@ fn a_read_only_configuration_is_an_error_only_if_an_input_changes() {
     permissions.set_readonly(true);
     fs::set_permissions(&path, permissions).unwrap();
 
-    run_in(&project, "--restart 180s --save").assert_status(0);
+    run_in(&project, "--restart 20s --save").assert_status(0);
     run_in(&project, "--restart 190s --save").assert_status(2);
     assert_eq!(project.read("ackward.toml"), LEDGER_PIPELINE);
 }
@@ -413,7 +413,7 @@ fn the_branches_of_one_client_are_saved_and_fixed_once() {
         new KafkaProducer<>(p);\n  }\n}\n";
     let project = Project::repository(&[("A.java", code)]);
     assert_eq!(project.json("txn-window .")["clients"].as_array().unwrap().len(), 1);
-    assert_eq!(save(&project, &format!(". {LEDGER} --fix")).matches("[[pipeline]]").count(), 1);
+    assert_eq!(save(&project, &format!(". {FITTING} --fix")).matches("[[pipeline]]").count(), 1);
     assert_eq!(project.read("A.java"), code.replace("60000", "450000"));
 }
 

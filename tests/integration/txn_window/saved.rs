@@ -1,6 +1,8 @@
 //! Saved inputs apply to every transactional client of their file, however the command line names it.
 
-use super::{LEDGER_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer, run_in};
+use super::{
+    LEDGER_PIPELINE, LONG_PAUSE_PIPELINE, RESTART_AFTER_3_MIN, flink_job, ledger, ledger_producer, run_in,
+};
 use crate::project::Project;
 
 const SPRING_PROFILES: &str = "spring.kafka.producer.transaction-id-prefix: tx-\n\
@@ -15,7 +17,7 @@ fn every_way_to_name_the_file_finds_its_saved_inputs() {
             "",
             ".",
             "producer.properties",
-            "./producer.properties --headroom 2 --restart 3m",
+            "./producer.properties --headroom 2 --restart 20s",
             "--producer producer.properties",
             "--config ackward.toml producer.properties",
             "--pipeline ledger .",
@@ -31,7 +33,7 @@ fn every_way_to_name_the_file_finds_its_saved_inputs() {
 #[test]
 fn a_flag_overrides_a_saved_input() {
     let report = ledger(450_000).json("txn-window producer.properties --restart 1m");
-    assert_eq!((&report["floor_ms"], &report["ceiling_ms"]), (&102_000.into(), &470_000.into()));
+    assert_eq!((&report["floor_ms"], &report["ceiling_ms"]), (&262_000.into(), &470_000.into()));
 }
 
 #[test]
@@ -55,7 +57,7 @@ fn an_id_limits_a_pipeline_to_one_client() {
     let ids: Vec<_> =
         rows["clients"].as_array().unwrap().iter().map(|row| row["id"].as_str().unwrap()).collect();
     let with_id = |id: &str| {
-        let config = LEDGER_PIPELINE.replace("producer.properties\"", &format!("job.sql\"\nid = {id:?}"));
+        let config = LONG_PAUSE_PIPELINE.replace("producer.properties\"", &format!("job.sql\"\nid = {id:?}"));
         project.write("ackward.toml", config);
         run_in(&project, "--check")
     };
@@ -141,7 +143,7 @@ fn a_saved_value_counts_if_it_is_stricter_or_the_files_do_not_know() {
 #[test]
 fn flags_break_a_saved_window_only_if_they_are_saved_too() {
     let project = ledger(450_000);
-    let flags = "producer.properties --pause 5m --visibility 15m --fix";
+    let flags = "producer.properties --commit-latency 292s --visibility 15m --fix";
 
     run_in(&project, flags).assert_status(1);
     assert_eq!(project.read("producer.properties"), ledger_producer(450_000));

@@ -1,6 +1,6 @@
 //! A session is advised only with the conditions and within the bounds under which it works.
 
-use super::{FITTING, all_text, run_in};
+use super::{LEDGER, all_text, run_in};
 use crate::project::Project;
 
 const STREAMS: &str = "application.id=a\nprocessing.guarantee=exactly_once_v2\n";
@@ -11,7 +11,7 @@ fn the_session_of_streams_has_a_condition_if_its_group_protocol_is_unknown() {
         let text = format!("bootstrap.servers=k:9092\n{STREAMS}group.protocol={protocol}\n");
         let project = Project::repository(&[("streams.properties", &text)]);
 
-        let report = all_text(&run_in(&project, &format!("streams.properties {FITTING} --client 4.2.0")));
+        let report = all_text(&run_in(&project, &format!("streams.properties {LEDGER} --client 4.2.0")));
         assert!(report.contains("session.timeout.ms=210000"), "{report}");
         assert_eq!(report.contains("if group.protocol is classic"), has_condition, "{report}");
     }

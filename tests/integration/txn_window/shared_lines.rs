@@ -26,7 +26,10 @@ fn two_writers(lines: &str, audit: &str) -> Project {
 
 /// Saves both windows for Flink, which is advised their ceilings: 470 s for the till, and 900 s for the other.
 fn save_for_flink(project: &Project) {
-    let windows = [saved_window("till", TILL), pipeline("audit", AUDIT, WIDE)];
+    let windows = [
+        saved_window("till", TILL).replace("172s", "12s").replace("20s", "3m"),
+        pipeline("audit", AUDIT, WIDE),
+    ];
     project.write("ackward.toml", windows.map(|window| window + FLINK).concat());
 }
 
@@ -73,7 +76,7 @@ fn a_written_line_gets_a_value_that_suits_its_other_window_and_no_second_line_is
     let project = module(lines, &[("Till", &writer("till"))]);
     let streams = format!(
         "[[pipeline]]\nname = 'app'\nid = 'dues/producer/kafka, producer'\nstreams = '{SHARED}'\n\
-         [pipeline.transaction]\ncommit-interval = '1s'\ncommit-latency = '41s'\npause = '3m'\n"
+         [pipeline.transaction]\ncommit-interval = '1s'\ncommit-latency = '201s'\npause = '20s'\n"
     );
     project.write("ackward.toml", streams + &pipeline("till", TILL, WIDE));
     let expected = project.read(SHARED).replace("=50000", "=450000");
@@ -96,7 +99,7 @@ fn an_incomplete_window_keeps_a_shared_line_within_its_known_limits() {
 
 #[test]
 fn a_default_broker_maximum_limits_a_shared_line_unless_the_broker_may_have_another() {
-    let long = "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '30s'\npause = '9m'\nbroker-max = '1h'\n";
+    let long = "[pipeline.transaction]\ncommit-interval = '30s'\ncommit-latency = '550s'\npause = '20s'\nbroker-max = '1h'\n";
     let incomplete = "broker = 'server.properties'\nbroker-version = '3.9.1'\n[pipeline.transaction]\n";
 
     for (maximum, status) in [("", 1), ("transaction.max.timeout.ms=${MAXIMUM}\n", 0)] {
@@ -134,7 +137,7 @@ fn the_report_of_a_fix_advises_the_value_that_is_written() {
     for (flag, advised) in [("--fix", 450_000), ("--fix --save", 120_000), ("", 120_000)] {
         let project = super::ledger(60_000);
 
-        let run = run_in(&project, &format!("producer.properties --pause 10s {flag}"));
+        let run = run_in(&project, &format!("producer.properties --commit-latency 2s {flag}"));
         assert!(run.out.contains(&format!("set transaction.timeout.ms={advised}")), "{}", run.out);
         assert_eq!(project.read("producer.properties").contains(&advised.to_string()), !flag.is_empty());
         assert_eq!(all_text(&run).contains("also suits the saved inputs"), advised == 450_000, "{}", run.out);

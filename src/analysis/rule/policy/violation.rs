@@ -60,6 +60,8 @@ pub(crate) enum DowngradeReason<'a> {
     ProtocolIsFallback,
     /// Only a start without a profile lacks the setting, and this profile for production supplies it.
     SetInProduction { profile: &'a str },
+    /// The limits that a pause reaches are only assumed, or those of a consumer that may not be the input.
+    UncertainLimit,
 }
 
 impl Violation {
@@ -150,7 +152,10 @@ impl Violation {
                     "the profile {profile} sets it, but a start without a profile lacks it"
                 )));
             }
-            DowngradeReason::OtherBrokers | DowngradeReason::RemovedSetting | DowngradeReason::KeyInCode => {}
+            DowngradeReason::OtherBrokers
+            | DowngradeReason::RemovedSetting
+            | DowngradeReason::KeyInCode
+            | DowngradeReason::UncertainLimit => {}
         }
     }
 }
@@ -173,6 +178,7 @@ impl DowngradeReason<'_> {
             Self::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
             Self::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),
             Self::SetInProduction { .. } => (Severity::Info, "a production profile has the setting"),
+            Self::UncertainLimit => (Severity::Info, "the client is not known to have these limits"),
         }
     }
 }

@@ -136,7 +136,8 @@ fn weakening(old: &ClientFit, new: &ClientFit) -> Option<(&'static str, String)>
 
     let (_, was_allowed) = old.pause?;
     let (pause, allowed) = new.pause?;
-    if allowed >= was_allowed.min(pause) {
+    let has_new_finding = new.gives_up_sooner && !old.gives_up_sooner;
+    if allowed >= was_allowed.min(pause) || has_new_finding {
         return None;
     }
     let reason = format!(

@@ -5,16 +5,16 @@ use std::{collections::HashSet, path::PathBuf};
 use super::{options::Sizing, preview::Preview};
 use crate::{
     analysis::finding::Severity,
-    base::sort::sorted_unique,
+    base::{sort::sorted_unique, source::Source},
     engine::{
         lint::{Listing, NoNotices},
         window::{
-            CheckedWindow, EditPlan, Participant, Planner, Query, Selection, SizedClient, SizingError,
-            limit_edits::{self, LimitPlan},
+            CheckedWindow, EditPlan, EditedFiles, Participant, Planner, Query, Selection, SizedClient,
+            SizingError,
+            limit_edits::{self, LimitEdit, LimitPlan},
             select,
         },
     },
-    txn_window::pause::PauseLimit,
     workspace::project::Pipeline,
 };
 
@@ -26,9 +26,48 @@ pub(crate) struct PlanOptions<'a> {
     pub(crate) replaces_saved_inputs: bool,
 }
 
+/// The edits that make windows fit. `--fix` and the dialogue write the same plan.
+#[derive(Default)]
+pub(crate) struct Plan {
+    pub(crate) timeouts: EditPlan,
+    /// The edits of the limits, which follow those of the timeouts.
+    pub(crate) limits: LimitPlan,
+}
+
+impl Plan {
+    /// Returns the files before and after all edits.
+    pub(crate) fn files(&self) -> EditedFiles {
+        let mut files = self.timeouts.files.clone();
+        for LimitEdit { before, after, .. } in &self.limits.edits {
+            let [_, text] =
+                files.entry(after.name().into()).or_insert_with(|| [before.clone(), before.clone()]);
+            *text = after.clone();
+        }
+        files
+    }
+}
+
 impl Sizing {
+    /// Plans the advised timeouts, and the limits of each window whose timeout then fits.
+    pub(crate) fn plan(
+        &self,
+        to_fix: &[CheckedWindow<'_>],
+        options: PlanOptions<'_>,
+    ) -> Result<Plan, SizingError> {
+        let timeouts = self.plan_timeouts(to_fix, options)?;
+
+        let mut fitting = Vec::new();
+        for (index, window) in to_fix.iter().enumerate() {
+            if window.fits_with(timeouts.timeout_of(index)) {
+                fitting.push(window);
+            }
+        }
+        let limits = self.plan_limits(&fitting, &timeouts, options.profiles)?;
+        Ok(Plan { timeouts, limits })
+    }
+
     /// Plans the edits that give each window its advised timeout, and that break no saved window.
-    pub(crate) fn plan_timeouts(
+    fn plan_timeouts(
         &self,
         to_fix: &[CheckedWindow<'_>],
         options: PlanOptions<'_>,
@@ -56,30 +95,31 @@ impl Sizing {
         let sizer = self.sizer(profiles)?;
         let planner = Planner::new(&sizer, &Vec::from_iter(to_fix), &saved);
         let mut plan = planner.plan(to_fix, accepts_risk)?;
-        self.drop_edits_that_cause_errors(&mut plan, &queries)?;
+
+        let edited: Vec<_> = plan.files.values().map(|[_, new]| new).collect();
+        for (name, rule) in self.harmful_files(&queries, Vec::new(), &edited, Severity::Error)? {
+            plan.refuse_file(&name, &format!("the edit would cause the error {rule}"));
+        }
         Ok(plan)
     }
 
     /// Plans the edits that raise the limits which a pause reaches, for the files that get no new error or warning.
-    pub(crate) fn plan_limits<'a>(
+    fn plan_limits(
         &self,
-        profiles: &[String],
-        query: &'a Query,
-        limits: &'a [PauseLimit],
+        windows: &[&CheckedWindow<'_>],
         timeouts: &EditPlan,
-    ) -> Result<LimitPlan<'a>, SizingError> {
-        let earlier: Vec<_> = timeouts.files.values().map(|[_, new]| new).collect();
-        let LimitPlan { edits, refusals } =
-            limit_edits::find(&self.sizer(profiles)?, query, limits, &timeouts.files)?;
+        profiles: &[String],
+    ) -> Result<LimitPlan, SizingError> {
+        let mut plan = limit_edits::find(&self.sizer(profiles)?, windows, &timeouts.files)?;
 
-        let mut harmless = Vec::new();
-        for edit in edits {
-            let preview = Preview::new(self, &[query], &[&edit.after]);
-            if preview.first_new_finding(&earlier, &[&edit.after], Severity::Warning)?.is_none() {
-                harmless.push(edit);
-            }
+        let queries: Vec<_> = windows.iter().map(|window| window.newest()).collect();
+        let earlier: Vec<_> = timeouts.files.values().map(|[_, new]| new).collect();
+        let edited: Vec<_> = plan.edits.iter().map(|edit| &edit.after).collect();
+        for (name, rule) in self.harmful_files(&queries, earlier, &edited, Severity::Warning)? {
+            plan.edits.retain(|edit| edit.after.name() != name);
+            plan.refusals.push(format!("{name} gets no limits, because they would cause the finding {rule}"));
         }
-        Ok(LimitPlan { edits: harmless, refusals })
+        Ok(plan)
     }
 
     /// Sizes the saved windows of all clients that share a file with these writers, as `check` would.
@@ -95,29 +135,27 @@ impl Sizing {
         Ok(selected.windows.into_iter().flat_map(|window| window.clients.unwrap_or_default()).collect())
     }
 
-    /// Tests the whole plan once. Only if that finds an error, it tests each file to find the cause.
-    fn drop_edits_that_cause_errors(
+    /// Returns each of the `edited` files that adds a finding to the `kept` ones, with the finding's rule. It tests them
+    /// all at once, and one by one only if that finds something.
+    fn harmful_files<'a>(
         &self,
-        plan: &mut EditPlan,
         queries: &[&Query],
-    ) -> Result<(), SizingError> {
-        // The texts are copies, because refusing a file changes the plan.
-        let new_texts: Vec<_> = plan.files.values().map(|[_, new]| new.clone()).collect();
-        let edited: Vec<_> = new_texts.iter().collect();
-        let preview = Preview::new(self, queries, &edited);
-        if edited.is_empty() || preview.first_new_finding(&[], &edited, Severity::Error)?.is_none() {
-            return Ok(());
+        mut kept: Vec<&'a Source>,
+        edited: &[&'a Source],
+        least: Severity,
+    ) -> Result<Vec<(String, &'static str)>, SizingError> {
+        let preview = Preview::new(self, queries, edited);
+        if edited.is_empty() || preview.first_new_finding(&kept, edited, least)?.is_none() {
+            return Ok(Vec::new());
         }
 
-        let mut kept = Vec::new();
+        let mut harmful = Vec::new();
         for file in edited {
-            match preview.first_new_finding(&kept, &[file], Severity::Error)? {
-                Some(rule) => {
-                    plan.refuse_file(file.name(), &format!("the edit would cause the error {rule}"));
-                }
+            match preview.first_new_finding(&kept, &[file], least)? {
+                Some(rule) => harmful.push((file.name().into(), rule)),
                 None => kept.push(file),
             }
         }
-        Ok(())
+        Ok(harmful)
     }
 }

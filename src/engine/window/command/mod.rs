@@ -26,12 +26,10 @@ mod tests;
 pub(crate) use {
     super::{
         Acceptance, CheckedWindow, EditPlan, EditedFiles, Overview, Query, Risk, SizingError, WindowStatus,
-        limit_edits::{LimitEdit, LimitPlan, raised_limits},
-        separate_consumers::SeparateConsumer,
-        takes_precedence,
+        limit_edits::LimitEdit, separate_consumers::SeparateConsumer, takes_precedence,
     },
     cases::{CaseOptions, Cases, Target, WindowCase},
-    fix::PlanOptions,
+    fix::{Plan, PlanOptions},
     options::Sizing,
     outcome::Failure,
     preview::Preview,

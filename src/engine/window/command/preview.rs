@@ -79,8 +79,6 @@ impl<'a> Preview<'a> {
     /// Returns the errors and warnings that `check` reports for the clients of the `queries`, apart from those about
     /// their windows.
     pub(crate) fn findings_of(&self, queries: &[&Query]) -> Result<Vec<Note>, SizingError> {
-        const ABOUT_WINDOW: [&str; 2] =
-            [rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT, rule_id::PAUSE_REACHES_CLIENT_LIMIT];
         let report = self.check(&[])?;
         let mut secrets = SecretsCache::new(&report);
 
@@ -88,7 +86,10 @@ impl<'a> Preview<'a> {
         for finding in &report.findings {
             let file = &report.file(finding.file).document;
             let is_sized = queries.iter().any(|query| query.is_affected_by(finding, file));
-            if finding.severity < Severity::Warning || ABOUT_WINDOW.contains(&finding.rule) || !is_sized {
+            if finding.severity < Severity::Warning
+                || finding.rule == rule_id::TRANSACTION_TIMEOUT_DOES_NOT_FIT
+                || !is_sized
+            {
                 continue;
             }
 
@@ -106,8 +107,11 @@ impl<'a> Preview<'a> {
         Ok(notes)
     }
 
+    /// Leaves out the findings about limits, because a plan lists the lines that remain to be set.
     fn check(&self, overlay: &[&Source]) -> Result<Report, SizingError> {
         let scope = self.sizing.scope(self.paths.clone(), &[]);
-        Ok(check_with_overlay(scope, self.sizing.given.iter().chain(overlay.iter().copied()))?)
+        let mut report = check_with_overlay(scope, self.sizing.given.iter().chain(overlay.iter().copied()))?;
+        report.findings.retain(|finding| finding.rule != rule_id::PAUSE_REACHES_CLIENT_LIMIT);
+        Ok(report)
     }
 }

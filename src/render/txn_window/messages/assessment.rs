@@ -1,7 +1,7 @@
 //! Messages about a checked timeout and the problems that prevent it from working.
 
 use crate::txn_window::{
-    advice::Advice,
+    advice::{Advice, Solution},
     answer::Answer,
     assessment::{Assessment, TimeoutProblem},
     driver::Driver,
@@ -48,19 +48,21 @@ fn objection(answer: &Answer) -> Option<String> {
     Some(reason.into())
 }
 
-/// Like [`headline`], but also covers `[[require]]`, which is the only reason to advise against a timeout that
-/// passes.
-pub(crate) fn headline_with_advice(answer: &Answer, advice: Advice) -> String {
-    if fails_policy(answer, advice) { "fails the policy".into() } else { headline(answer) }
+/// Like [`headline`], but also covers what the project and the client's files add to the answer.
+pub(crate) fn headline_of_solution(solution: &Solution) -> String {
+    objection_to_solution(solution).unwrap_or_else(|| "fits".into())
 }
 
-/// Whether [`headline_with_advice`] has no objection.
-pub(crate) fn fits_with_advice(answer: &Answer, advice: Advice) -> bool {
-    !fails_policy(answer, advice) && objection(answer).is_none()
-}
-
-fn fails_policy(answer: &Answer, advice: Advice) -> bool {
-    answer.judgement.is_some() && answer.passes() && !matches!(advice, Advice::Keep(_))
+pub(crate) fn objection_to_solution(solution: &Solution) -> Option<String> {
+    let answer = solution.answer();
+    if solution.missing_units.is_some() {
+        return Some("a saved input lacks its unit".into());
+    }
+    // `[[require]]` is the only other reason to advise against a timeout that passes.
+    if answer.judgement.is_some() && answer.passes() && !matches!(solution.advice, Advice::Keep(_)) {
+        return Some("fails the policy".into());
+    }
+    objection(answer).or_else(|| solution.gives_up_sooner().then(|| "the client gives up sooner".into()))
 }
 
 /// If `max.poll.interval.ms` is so short that the consumer leaves its group, returns the current setting, the

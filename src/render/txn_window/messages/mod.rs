@@ -6,7 +6,7 @@ pub use assessment::{
     constraints, describe_abort_rate, describe_longest_pause, describe_problem, headline, headroom,
     poll_interval_problem,
 };
-pub(crate) use assessment::{fits_with_advice, headline_with_advice, poll_constraint};
+pub(crate) use assessment::{headline_of_solution, objection_to_solution, poll_constraint};
 
 use crate::txn_window::{
     advice::Advice,
