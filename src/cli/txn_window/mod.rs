@@ -12,6 +12,7 @@ mod output;
 mod price;
 mod prompt;
 mod proposal;
+mod replay;
 mod reports;
 mod save;
 mod session;

@@ -320,7 +320,7 @@ mod tests {
         );
         request.sources.replace(InputName::Sweep, Quantity::Time(Millis::new(1_500)), Origin::Prompt);
         assert_eq!(
-            command(&Answer::of(request).unwrap(), &[]),
+            command(&Answer::of(request).unwrap()),
             "ackward txn-window --for plain --commit-interval 30s --commit-latency 12s --pause 180s \
              --visibility 480s --sweep 1500ms --headroom 1.5"
         );

@@ -5,28 +5,19 @@ use std::slice;
 
 use super::{
     answers::Answers,
-    args::WindowArgs,
     choices::{self, Reply},
     closing,
     confirmation::{self, Decision},
     output, prompt,
     proposal::{Parts, Proposal, Written},
-    save,
+    replay, save,
     terminal_input::Prompter,
 };
 use crate::{
-    analysis::{
-        fix::{WriteGuard, finish_writes_on_signal},
-        rows::ListedClient,
-    },
-    base::{source::slash_path, text::shell_word},
+    analysis::fix::{WriteGuard, finish_writes_on_signal},
     cli::{CliError, Status, Terminal},
     engine::lint::Notices,
-    render::{
-        join_and,
-        txn_window::{command::command, overview},
-    },
-    txn_window::advice::Solution,
+    render::{join_and, txn_window::overview},
 };
 
 /// Returns `None` if the user goes back from the first question.
@@ -88,7 +79,7 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
     output::require_own_timeouts(args, slice::from_ref(solution))?;
 
     if parts == Parts::default() && !args.edits_files() {
-        print_command(answers, solution, terminal)?;
+        print_commands(proposal, terminal)?;
     }
     if !args.prints_text() {
         output::print_solutions(args, slice::from_ref(solution), &[], answers.query.has_files(), terminal)?;
@@ -113,43 +104,15 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
     Ok(if args.fix && !passes { Status::Findings } else { status })
 }
 
-/// Prints the command that gives the same result without questions.
-fn print_command(
-    answers: &Answers<'_>,
-    solution: &Solution,
-    terminal: &mut Terminal,
-) -> Result<(), CliError> {
-    writeln!(terminal.out(), "{}", command(solution.answer(), &selection(answers.args, answers.listed)))?;
+fn print_commands(proposal: &Proposal<'_>, terminal: &mut Terminal) -> Result<(), CliError> {
+    let Proposal { answers, solution, .. } = *proposal;
+    for command in replay::commands(proposal) {
+        writeln!(terminal.out(), "{command}")?;
+    }
     if !save::can_save(&answers.query) && !answers.sizing.isolated && !solution.answer().needs_other_inputs()
     {
         terminal
             .note("to check this window on every commit, add the client's file and --save to that command");
     }
     Ok(())
-}
-
-/// Returns the arguments that name the client's files, with its release and profiles. Empty if it has no file.
-fn selection(args: &WindowArgs, listed: Option<&ListedClient>) -> Vec<String> {
-    let files = &args.files;
-    let mut words: Vec<_> = match listed {
-        Some(client) => vec![shell_word(&client.path)],
-        None => files.paths.iter().map(|path| shell_word(&slash_path(path))).collect(),
-    };
-
-    let roles = [
-        ("producer", &files.producer),
-        ("consumer", &files.consumer),
-        ("streams", &files.streams),
-        ("worker", &files.worker),
-        ("connector", &files.connector),
-    ];
-    for (flag, path) in roles {
-        words.extend(path.iter().map(|path| format!("--{flag} {}", shell_word(&slash_path(path)))));
-    }
-
-    if !words.is_empty() {
-        words.extend(files.release.client.iter().map(|release| format!("--client {}", shell_word(release))));
-        words.extend(files.profile.iter().map(|name| format!("--profile {}", shell_word(name))));
-    }
-    words
 }

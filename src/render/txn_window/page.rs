@@ -58,7 +58,7 @@ impl WindowView {
                 .collect(),
             chart: stall_chart(answer),
             derivation: derivation_steps(answer, advice),
-            command: command(answer, &[]),
+            command: command(answer),
         }
     }
 }

@@ -393,7 +393,7 @@ fn the_command_after_no_keeps_the_file() {
         let (_, output) = converse(&project, arguments, &replies);
         let (_, command) = output.rsplit_once("ackward txn-window ").unwrap();
         assert!(command.starts_with("producer.properties --for plain --commit-interval 30s"), "{output}");
-        project.run_line(&format!("txn-window {} --fix", command.lines().next().unwrap())).assert_status(0);
+        project.run_line(&format!("txn-window {}", command.lines().next().unwrap())).assert_status(0);
         assert!(project.read("producer.properties").contains("transaction.timeout.ms=450000"));
     }
 }
