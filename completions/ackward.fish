@@ -3316,16 +3316,16 @@ complete -c ackward -n "__fish_ackward_using_subcommand schema" -s h -l help -d 
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l color -d 'Colour the output' -r -f -a "auto\t''
 always\t''
 never\t''"
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l for -d 'Application type; supplies its documented defaults' -r -f -a "plain\t'a plain producer'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l for -d 'Application type' -r -f -a "plain\t'a plain producer'
 loop\t'a consume-transform-produce loop'
 streams\t'Kafka Streams with exactly-once'
 connect\t'a Connect source connector with exactly-once'
 flink\t'Flink\'s exactly-once Kafka sink'
 spring\t'a Spring Kafka listener with a transaction manager'"
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits (loop: processing time; Flink: checkpoint interval)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-latency -l longest-checkpoint -d 'Slowest commit, p99.9 (Flink: longest checkpoint)' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l pause -l restart -d 'Longest pause that an open transaction must survive; with Flink, the longest restart' -r
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l visibility -d 'Longest acceptable delay before consumers see a committed record' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-interval -l processing-time -l checkpoint-interval -d 'Time between commits' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l commit-latency -l longest-checkpoint -d 'Slowest commit' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l pause -l restart -d 'Longest pause that a transaction must survive' -r
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l visibility -d 'Longest delay that consumers accept' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l sweep -d 'How often the broker checks for timed-out transactions [default: 10s, or the broker release\'s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l broker-max -d 'The broker\'s transaction.max.timeout.ms [default: 900s]' -r
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l headroom -d 'Safety factor applied to the worst case [default: 2]' -r
@@ -3510,13 +3510,13 @@ markdown\t'A Markdown report with the derivation'
 svg\t'An SVG chart for light and dark themes'"
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s o -l output -d 'Write the report to this file' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l isolated -d 'Ignore ackward.toml and build files'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 'Exit with 1 if the timeout does not fit or, without a timeout, if none would'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l check -d 'Exit with 1 if the window does not fit'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fail-on-unchecked -d 'With --check, exit with 2 if the window of a client could not be checked'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fix -d 'Write the recommended timeout to the client\'s configuration'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l fix -d 'Write the timeout and the client\'s limits'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l save -d 'Save the inputs, for `ackward check` and its hook'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l unsafe-fixes -d 'Let --fix and --diff make risky edits, such as lowering a Flink timeout or raising that of another client'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l diff -d 'Print the changes of --fix as a diff without writing them'
-complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s v -l verbose -d 'Also print the floor, the ceiling and the source of each input; Markdown has the whole derivation'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -l diff -d 'Print the changes of --fix without writing them'
+complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s v -l verbose -d 'Also print the source of each input'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s q -l quiet -d 'Hide notes'
 complete -c ackward -n "__fish_ackward_using_subcommand txn-window" -s h -l help -d 'Print help (see more with \'--help\')'
 complete -c ackward -n "__fish_ackward_using_subcommand init" -l color -d 'Colour the output' -r -f -a "auto\t''

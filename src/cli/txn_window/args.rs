@@ -29,23 +29,60 @@ use crate::{
     workspace::project::pipeline::{BrokerSettingValue, Duration, Factor, Pipeline, Transaction},
 };
 
+const USAGE: &str = "\
+ackward txn-window [PATH]                  Ask questions, in a terminal
+       ackward txn-window [PATH] INPUTS [--fix]   Size a timeout from flags
+       ackward txn-window --check                 Check the saved windows";
+
+const DETAILS: &str = "\
+Answers:
+  floor                     commit interval + latency + pause
+  ceiling                   min(visibility − sweep, broker max)
+  value                     headroom × floor, rounded up
+  critical commit interval  ceiling ÷ headroom − latency − pause
+
+--pause and --restart are one flag. Only Flink resumes a transaction after a restart.
+
+The critical commit interval is the longest that keeps the headroom. Text and Markdown give it without --commit-interval.
+
+A DURATION is 30s, 7m30s or 450000ms. A number without a unit is in milliseconds, and is rejected if it may mean seconds. \
+Flags override everything else. The timeout in a client's files counts before a saved one; of other inputs, the stricter counts.
+
+Exit status: 0 for any answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is invalid \
+or lacks the requested headroom, if the inputs leave no such timeout, or if the pause reaches a limit of the client. With --fix, \
+1 unless --check then passes.
+
+  ackward txn-window .
+  ackward txn-window --commit-interval 30s --commit-latency 12s \\
+    --pause 180s --visibility 480s
+  ackward txn-window producer.properties --commit-interval 30s \\
+    --commit-latency 12s --pause 3m --fix --save
+  ackward txn-window --for streams --streams app.properties \\
+    --commit-latency 2s --pause 5s --check";
+
+/// Keeps `-h` to one screen, by leaving the less common options to `--help`.
+fn shorten_help(arg: clap::Arg) -> clap::Arg {
+    const COMMON: [&str; 13] = [
+        "paths",
+        "driver",
+        "commit_interval",
+        "commit_latency",
+        "restart",
+        "visibility",
+        "broker_max",
+        "timeout",
+        "check",
+        "fix",
+        "save",
+        "diff",
+        "verbose",
+    ];
+    let is_common = COMMON.contains(&arg.get_id().as_str());
+    arg.hide_short_help(!is_common)
+}
+
 #[derive(clap::Args, Debug, Default)]
-#[command(after_long_help = "Answers:\n  \
-     floor                     commit interval + latency + pause\n  \
-     ceiling                   min(visibility − sweep, broker max)\n  \
-     value                     headroom × floor, rounded up\n  \
-     critical commit interval  ceiling ÷ headroom − latency − pause\n\n\
-     --pause and --restart are one flag. Only Flink resumes a transaction after a restart.\n\n\
-     The critical commit interval is the longest that keeps the headroom. Text and Markdown give it without \
-     --commit-interval.\n\n\
-     A DURATION is 30s, 7m30s, 450000ms, or a number of milliseconds. Flags override everything else. The \
-     timeout in a client's files counts before a saved one; of other inputs, the stricter counts.\n\nExit status: 0 for any \
-     answer, 2 for a missing or invalid input or an unreadable file. With --check, 1 if the timeout is \
-     invalid or lacks the requested headroom, or if the inputs leave no such timeout. While inputs are missing, it is 1 only if the files prove a problem. \
-     With --fix, 1 if a needed edit is not made.\n\n  ackward txn-window .\n  ackward txn-window \
-     --commit-interval 30s --commit-latency 12s \\\n    --pause 180s --visibility 480s\n  ackward txn-window \
-     producer.properties --commit-interval 30s \\\n    --commit-latency 12s --pause 3m --save\n  ackward txn-window \
-     --for streams --streams app.properties \\\n    --commit-latency 2s --pause 5s --check")]
+#[command(override_usage = USAGE, after_long_help = DETAILS, mut_args = shorten_help)]
 #[expect(clippy::struct_excessive_bools, reason = "independent flags")]
 pub struct WindowArgs {
     #[command(flatten)]
@@ -61,7 +98,7 @@ pub struct WindowArgs {
     #[arg(long, value_name = "INPUT=VALUES", value_parser = parse_range, help_heading = "Answer")]
     pub vary: Vec<Range>,
 
-    /// Exit with 1 if the timeout does not fit or, without a timeout, if none would
+    /// Exit with 1 if the transaction would not survive the pause, or block consumers too long
     #[arg(long, help_heading = "Answer")]
     pub check: bool,
 
@@ -69,11 +106,11 @@ pub struct WindowArgs {
     #[arg(long, requires = "check", help_heading = "Answer")]
     pub fail_on_unchecked: bool,
 
-    /// Write the recommended timeout to the client's configuration
+    /// Write the recommended timeout and the client's limits
     #[arg(long, conflicts_with_all = ["check", "timeout"], help_heading = "Answer")]
     pub fix: bool,
 
-    /// Save the inputs in ackward.toml, so that `ackward check` and its hook check that the timeout fits
+    /// Save the inputs in ackward.toml, for `ackward check` and its hook
     #[arg(long, conflicts_with_all = ["check", "diff", "vary", "isolated"], help_heading = "Answer")]
     pub save: bool,
 
@@ -146,7 +183,7 @@ pub struct InputArgs {
     pub timeout: Option<ParsedDuration>,
 
     /// max.poll.interval.ms of the loop's consumer [default: 300s, with --for loop or spring]
-    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::MaxPollInterval), allow_hyphen_values = true, hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", value_parser = duration_of(InputName::MaxPollInterval), allow_hyphen_values = true)]
     pub max_poll_interval: Option<ParsedDuration>,
 }
 
@@ -163,35 +200,35 @@ pub struct FileArgs {
     pub latencies: Option<PathBuf>,
 
     /// The latency column, by name or number
-    #[arg(long, value_name = "COLUMN", requires = "latencies", hide_short_help = true)]
+    #[arg(long, value_name = "COLUMN", requires = "latencies")]
     pub latency_column: Option<String>,
 
     /// The latency percentile to use [default: p99.9]
-    #[arg(long, value_name = "FIGURE", requires = "latencies", value_parser = variant_parser::<Percentile>(), hide_short_help = true)]
+    #[arg(long, value_name = "FIGURE", requires = "latencies", value_parser = variant_parser::<Percentile>())]
     pub latency_percentile: Option<Percentile>,
 
     /// Unit for latencies without one [default: from the column header, or ms]
-    #[arg(long, value_name = "UNIT", requires = "latencies", value_parser = variant_parser::<Unit>(), hide_short_help = true)]
+    #[arg(long, value_name = "UNIT", requires = "latencies", value_parser = variant_parser::<Unit>())]
     pub latency_unit: Option<Unit>,
 
     /// Check the effective timeout of this producer file
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, hide_short_help = true)]
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub producer: Option<PathBuf>,
 
     /// Take max.poll.interval.ms from this consumer file
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, hide_short_help = true)]
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub consumer: Option<PathBuf>,
 
     /// Take commit.interval.ms and the timeout from this Kafka Streams file
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, hide_short_help = true)]
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub streams: Option<PathBuf>,
 
     /// Take offset.flush.interval.ms and the timeout from this Connect worker file
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, hide_short_help = true)]
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub worker: Option<PathBuf>,
 
     /// Take the transaction boundary and the timeout from this source connector file
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, hide_short_help = true)]
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
     pub connector: Option<PathBuf>,
 
     #[command(flatten)]
