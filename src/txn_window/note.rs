@@ -86,10 +86,13 @@ impl Note {
         self.help.as_deref().filter(|help| self.rule.is_none() && help.ends_with('\n')).map(str::lines)
     }
 
-    /// Formats the location, the message and the help as a single line.
-    pub(crate) fn line_with_help(&self) -> String {
+    /// Formats the location, the message and the help as one line. Each line of a list of settings stays a line of its own.
+    pub(crate) fn lines_with_help(&self) -> Vec<String> {
+        if let Some(listed) = self.listed_help() {
+            return [self.line()].into_iter().chain(listed.map(str::to_owned)).collect();
+        }
         let help = self.help_without_timeout().into_iter().flat_map(str::lines);
-        help.fold(self.line(), |text, line| format!("{text}; {line}"))
+        vec![help.fold(self.line(), |text, line| format!("{text}; {line}"))]
     }
 
     /// Formats the location and the message as a single line.

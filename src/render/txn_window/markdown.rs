@@ -276,7 +276,8 @@ fn write_assumptions(answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
 /// Writes the notes as a list, except for unit warnings, which appear above the summary.
 pub(super) fn write_notes(notes: &[Note], out: &mut dyn Write) -> io::Result<()> {
     for note in notes.iter().filter(|note| !note.is_unit_warning()) {
-        writeln!(out, "- {}", escape_markdown(&note.line_with_help()))?;
+        let lines: Vec<_> = note.lines_with_help().iter().map(|line| escape_markdown(line)).collect();
+        writeln!(out, "- {}", lines.join("\n  - "))?;
     }
     Ok(())
 }
