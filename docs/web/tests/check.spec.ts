@@ -64,6 +64,13 @@ test("detects the format of a pasted file, and keeps a chosen release", async ({
   await expect(app.list("Release")).toHaveValue("3.9.1");
 });
 
+test("does not read Python as a properties file", async ({ app }) => {
+  await app.open("#check");
+  await app.paste('from kafka import KafkaProducer\nproducer = KafkaProducer(\n    acks="all",\n)\n');
+  await expect(app.card("Configuration")).toContainText("does not read Python");
+  await expect(app.card("Findings")).toBeHidden();
+});
+
 test("a paste into a text keeps its format", async ({ app, page }) => {
   await app.open("#check");
   await app.paste("acks=1\n");

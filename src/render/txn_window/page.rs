@@ -73,7 +73,7 @@ struct Headline {
 /// Returns a headline for the recommended timeout and for each other summary row that has a verdict.
 fn headlines(summary: &[SummaryRow], answer: &Answer) -> Vec<Headline> {
     let headline = |(index, row): (usize, &SummaryRow)| {
-        let word = if answer.fits() { "recommended" } else { super::line::BEST_AVAILABLE };
+        let word = if answer.window.verdict == Verdict::Fits { "recommended" } else { super::line::BEST_AVAILABLE };
         let advised = (index == 0).then(|| (word.into(), AnsiColor::Yellow));
         let (verdict, colour) = row.verdict.clone().or(advised)?;
         let tone = match colour {
@@ -107,7 +107,7 @@ fn note_rows(answer: &Answer) -> Vec<(&'static str, String)> {
     notes.extend(messages::default_value(answer).map(Note::info));
     notes.push(Note::info(answer.restart_explanation()));
     notes.sort_by_key(|note| std::cmp::Reverse(note.severity));
-    let row = |note: &Note| (note.severity.name(), note.line_with_help());
+    let row = |note: &Note| (note.severity.name(), note.lines_with_help().join("\n"));
     notes.iter().map(row).collect()
 }
 

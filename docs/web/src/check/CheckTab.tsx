@@ -3,7 +3,7 @@ import type { Choices, PastedFile, Report } from "../engine/types";
 import { useEngine } from "../engine/useEngine";
 import { Card } from "../ui/Card";
 import { Remarks } from "../ui/Remarks";
-import { detectFormat } from "./detectFormat";
+import { detectFormat, isPython } from "./detectFormat";
 import { Editor } from "./editor";
 import { EffectiveValues } from "./EffectiveValues";
 import { FileOptions } from "./FileOptions";
@@ -23,7 +23,11 @@ const EXAMPLE: Omit<PastedFile, "release"> = {
 export function CheckTab({ choices, active }: { choices: Choices; active: boolean }) {
   const newest = choices.libraries[0]?.[1][0] ?? "";
   const [file, setFile] = useState<PastedFile>({ ...EXAMPLE, release: newest });
-  const { result, error, pending } = useEngine("check", file, 150);
+  const checked = useEngine("check", file, 150);
+  const isUnread = file.name.endsWith(".properties") && isPython(file.text);
+  const result = isUnread ? undefined : checked.result;
+  const error = isUnread ? "this page does not read Python; run `ackward` on that file" : checked.error;
+  const { pending } = checked;
   const report = useMemo(() => result && (JSON.parse(result.check_json) as Report), [result]);
   const host = useRef<HTMLDivElement>(null);
   const editorRef = useRef<Editor>(null);

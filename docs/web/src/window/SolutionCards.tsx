@@ -51,7 +51,7 @@ export function SolutionCards({
       </Card>
       <Card title="Derivation" actions={<CopyButton what="Markdown" text={markdown} />}>
         <p class="muted">
-          Tc is the commit interval, L the commit latency, R the restart, V the visibility limit and h the
+          Tc is the commit interval, L the commit latency, R the pause, V the visibility limit and h the
           headroom.
         </p>
         <ol>

@@ -6,7 +6,9 @@ const PREFIX = "#window?";
 
 export function formInUrl(): Form | undefined {
   if (!location.hash.startsWith(PREFIX)) return undefined;
-  return Object.fromEntries(new URLSearchParams(location.hash.slice(PREFIX.length)));
+  // As on the command line, `pause` and `restart` name one input.
+  const { pause, ...form } = Object.fromEntries(new URLSearchParams(location.hash.slice(PREFIX.length)));
+  return pause === undefined ? form : { ...form, restart: pause };
 }
 
 export function linkTo(form: Form): string {
