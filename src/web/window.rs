@@ -117,7 +117,11 @@ fn form_field(input: InputName, request: &Request) -> FormField {
         documented.map(|(time, _)| Quantity::Time(time)).or(defaults.get(input).map(|default| default.value));
     FormField {
         name: input,
-        label: if input == InputName::Restart { Driver::name_for(request.driver, input) } else { input.description() },
+        label: if input == InputName::Restart {
+            Driver::name_for(request.driver, input)
+        } else {
+            input.description()
+        },
         help: meaning.unwrap_or(input.help_text()),
         default: default.map(Quantity::as_flag),
         value: request.sources.get(input).map(|candidate| candidate.value).or(default).map(Quantity::raw),

@@ -60,25 +60,33 @@ or lacks the requested headroom, if the inputs leave no such timeout, or if the 
   ackward txn-window --for streams --streams app.properties \\
     --commit-latency 2s --pause 5s --check";
 
-/// Keeps `-h` to one screen, by leaving the less common options to `--help`.
+/// The options that `-h` shows, each with a summary of one line. `--help` shows all.
+const SHORT_HELP: [(&str, &str); 11] = [
+    ("driver", "Application type"),
+    ("commit_interval", "Time between commits"),
+    ("commit_latency", "Slowest commit"),
+    ("restart", "Longest pause that a transaction must survive"),
+    ("visibility", "Longest delay that consumers accept"),
+    ("paths", "A client's files, or a directory to search"),
+    ("check", "Exit with 1 if the window does not fit"),
+    ("fix", "Write the timeout and the client's limits"),
+    ("save", "Save the inputs, for `ackward check` and its hook"),
+    ("diff", "Print the changes of --fix without writing them"),
+    ("verbose", "Also print the source of each input"),
+];
+
+/// Keeps `-h` to one screen.
 fn shorten_help(arg: clap::Arg) -> clap::Arg {
-    const COMMON: [&str; 13] = [
-        "paths",
-        "driver",
-        "commit_interval",
-        "commit_latency",
-        "restart",
-        "visibility",
-        "broker_max",
-        "timeout",
-        "check",
-        "fix",
-        "save",
-        "diff",
-        "verbose",
-    ];
-    let is_common = COMMON.contains(&arg.get_id().as_str());
-    arg.hide_short_help(!is_common)
+    // The top-level help describes the global options, which would otherwise come first here.
+    if arg.is_global_set() {
+        return arg.hide_short_help(true).hide_long_help(true);
+    }
+    let Some((_, summary)) = SHORT_HELP.iter().find(|(id, _)| arg.get_id() == id) else {
+        return arg.hide_short_help(true);
+    };
+
+    let full = arg.get_help().cloned().unwrap_or_default();
+    arg.help(summary).long_help(full)
 }
 
 #[derive(clap::Args, Debug, Default)]
@@ -98,7 +106,7 @@ pub struct WindowArgs {
     #[arg(long, value_name = "INPUT=VALUES", value_parser = parse_range, help_heading = "Answer")]
     pub vary: Vec<Range>,
 
-    /// Exit with 1 if the transaction would not survive the pause, or block consumers too long
+    /// Exit with 1 if the timeout does not fit or, without one, if none would; also if the client gives up sooner
     #[arg(long, help_heading = "Answer")]
     pub check: bool,
 
@@ -110,7 +118,7 @@ pub struct WindowArgs {
     #[arg(long, conflicts_with_all = ["check", "timeout"], help_heading = "Answer")]
     pub fix: bool,
 
-    /// Save the inputs in ackward.toml, for `ackward check` and its hook
+    /// Save the inputs in ackward.toml, so that `ackward check` and its hook check the window
     #[arg(long, conflicts_with_all = ["check", "diff", "vary", "isolated"], help_heading = "Answer")]
     pub save: bool,
 

@@ -84,7 +84,10 @@ fn sized(client: &Overview) -> [Cell; 3] {
     }
     let notes = client.solution.as_ref().map_or(&client.notes, |solution| &solution.answer().notes);
     window.extend(
-        notes.iter().filter(|note| note.severity > Severity::Info).flat_map(|note| note.lines_with_help().into_iter().map(Note)),
+        notes
+            .iter()
+            .filter(|note| note.severity > Severity::Info)
+            .flat_map(|note| note.lines_with_help().into_iter().map(Note)),
     );
 
     [timeout, window, vec![verdict(client)]]

@@ -73,7 +73,8 @@ struct Headline {
 /// Returns a headline for the recommended timeout and for each other summary row that has a verdict.
 fn headlines(summary: &[SummaryRow], answer: &Answer) -> Vec<Headline> {
     let headline = |(index, row): (usize, &SummaryRow)| {
-        let word = if answer.window.verdict == Verdict::Fits { "recommended" } else { super::line::BEST_AVAILABLE };
+        let word =
+            if answer.window.verdict == Verdict::Fits { "recommended" } else { super::line::BEST_AVAILABLE };
         let advised = (index == 0).then(|| (word.into(), AnsiColor::Yellow));
         let (verdict, colour) = row.verdict.clone().or(advised)?;
         let tone = match colour {
