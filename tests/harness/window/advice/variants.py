@@ -104,31 +104,38 @@ def fixed_variant(application: str, pause_ms: int, visibility: str) -> Variant:
         fixed = {name: Path(directory, name).read_text() for name in files}
     if "pause_limits" not in report:
         sys.exit(f"{ACKWARD} reports no pause_limits for {application}")
-    return Variant(application, "fixed", pause_ms, files, arguments, report["advice"], report["pause_limits"], fixed)
+    return Variant(application, "advised", pause_ms, files, arguments, report["advice"], report["pause_limits"], fixed)
+
+
+def with_only_the_timeout(advised: Variant) -> dict[str, str]:
+    """Returns the files with the timeout that `--fix` wrote, and without its other lines."""
+    files = {}
+    for name, text in advised.files.items():
+        written = advised.applied_files[name].splitlines(keepends=True)
+        files[name] = text + "".join(line for line in written if "transaction.timeout.ms=" in line)
+    return files
 
 
 def outage_variants_of(application: str) -> list[Variant]:
-    """Returns the application with all advised lines, once for each length of outage."""
-    fixed = [fixed_variant(application, pause_ms, "900s") for pause_ms in OUTAGES_MS]
-    return [replace(one, variant="advised", applied_files=paste(one.applied_files, one.pause_limits["limits"])) for one in fixed]
+    """Returns the application after `--fix`, once for each length of outage."""
+    return [fixed_variant(application, pause_ms, "900s") for pause_ms in OUTAGES_MS]
 
 
 def dialogue_variants() -> list[Variant]:
     """Returns the loop after a no and after a yes to the dialogue's question about the client's limits."""
-    fixed = fixed_variant("loop", DIALOGUE_PAUSE_MS, "480s")
-    advised = paste(fixed.applied_files, fixed.pause_limits["limits"])
-    return [replace(fixed, variant="timeout-only"), replace(fixed, variant="advised", applied_files=advised)]
+    advised = fixed_variant("loop", DIALOGUE_PAUSE_MS, "480s")
+    return [replace(advised, variant="timeout-only", applied_files=with_only_the_timeout(advised)), advised]
 
 
 def variants_of(application: str) -> list[Variant]:
     base = fixed_variant(application, PAUSE_MS, "480s")
-    fixed = base.applied_files
+    fixed = with_only_the_timeout(base)
     limits = base.pause_limits["limits"]
 
     def variant(name: str, applied: dict[str, str], pause_ms: int = PAUSE_MS) -> Variant:
         return replace(base, variant=name, pause_ms=pause_ms, applied_files=applied)
 
-    advised = paste(fixed, limits)
+    advised = base.applied_files
     others = []
     if not is_librdkafka(application):
         others = [
@@ -140,9 +147,9 @@ def variants_of(application: str) -> list[Variant]:
         others = [variant("no-rebootstrap", advised | {"producer.properties": producer})]
     return [
         variant("unchanged", base.files),
-        base,
+        variant("fixed", fixed),
         *others,
-        variant("advised", advised),
+        base,
         variant("shorter-pause", fixed, base.pause_limits["longest_pause_ms"]),
     ]
 
