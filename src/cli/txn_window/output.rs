@@ -221,12 +221,15 @@ pub(super) fn apply_plan(
 
         replace(&files::named_input(name.as_ref(), &sizing.here), before, after)?;
         changed.push(name.clone());
-        for setting in timeouts.written.iter().filter(|setting| setting.file == *name) {
-            terminal.note(&escaped(&format!("{name}:{}: set {}", setting.line, setting.assignment)));
-        }
-        for (line, setting) in
-            limits.edits.iter().filter(|edit| edit.after.name() == name).flat_map(LimitEdit::written_lines)
-        {
+
+        let of_timeouts = timeouts.written.iter().filter(|setting| setting.file == *name);
+        let mut lines: Vec<_> =
+            of_timeouts.map(|setting| (setting.line, setting.assignment.clone())).collect();
+        lines.extend(
+            limits.edits.iter().filter(|edit| edit.after.name() == name).flat_map(LimitEdit::written_lines),
+        );
+        lines.sort();
+        for (line, setting) in lines {
             terminal.note(&escaped(&format!("{name}:{line}: set {setting}")));
         }
     }

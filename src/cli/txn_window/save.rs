@@ -255,7 +255,13 @@ pub(super) fn report_outcome(sizing: &Sizing, windows: &[&CheckedWindow<'_>], te
     let poll_interval =
         sized.iter().filter_map(|(_, solution)| solution.pause_limits.as_ref()?.poll_interval()).max();
 
+    let rejected = windows.iter().find(|window| window.status.rejects_timeout());
     let mut text = match sizing.first_failure(poll_interval) {
+        // Without saved inputs, a plain run does not check the window.
+        Ok(None) if rejected.is_some() => {
+            let step = rejected.and_then(|window| window.next_step()).map(|step| format!("; {step}"));
+            format!("the window does not fit yet{}", step.unwrap_or_default())
+        }
         Ok(None) => describe_passing_run(sizing, sized, describe_doubt(windows)),
         Ok(Some(Failure { step, others: 0 })) => format!("`ackward` does not pass yet; still to do: {step}"),
         Ok(Some(Failure { step, others })) => {

@@ -52,11 +52,13 @@ impl LimitEdit {
         if uses.iter().any(|used| used.limit.required.is_none() || used.limit.condition.is_some()) {
             return None;
         }
-        let by_key = group_by_key(uses.iter().map(|used| (&used.limit.key, used.limit)));
-        let longest = by_key
-            .into_iter()
-            .filter_map(|(_, limits)| limits.into_iter().max_by_key(|limit| limit.required));
-        let limits: Vec<_> = longest.cloned().collect();
+        let mut limits: Vec<PauseLimit> = Vec::new();
+        for LimitUse { limit, .. } in uses {
+            match limits.iter_mut().find(|earlier| earlier.key == limit.key) {
+                Some(earlier) => earlier.required = earlier.required.max(limit.required),
+                None => limits.push(PauseLimit::clone(limit)),
+            }
+        }
 
         let changes = changes_for(&before, &limits)?;
         let edits: Vec<_> = changes.iter().map(|change| Edit::of(FileId(0), change.clone())).collect();

@@ -136,8 +136,7 @@ fn weakening(old: &ClientFit, new: &ClientFit) -> Option<(&'static str, String)>
 
     let (_, was_allowed) = old.pause?;
     let (pause, allowed) = new.pause?;
-    let has_new_finding = new.gives_up_sooner && !old.gives_up_sooner;
-    if allowed >= was_allowed.min(pause) || has_new_finding {
+    if allowed >= was_allowed.min(pause) || new.gives_up_sooner {
         return None;
     }
     let reason = format!(
