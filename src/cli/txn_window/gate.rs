@@ -121,6 +121,9 @@ pub(super) fn exit_status(
         return Ok(Status::Clean);
     }
 
+    if windows.iter().any(|window| window.status.rejects_timeout()) {
+        return Ok(Status::Findings);
+    }
     for window in windows {
         if let WindowStatus::Uncertain(note) = &window.status {
             return Err(CliError::Unread(note.line()));
