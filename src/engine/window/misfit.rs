@@ -118,9 +118,7 @@ pub(super) fn describe_remedy(solution: &Solution, advised: Option<Millis>, pipe
     let answer = solution.answer();
     let name = shell_word(pipeline);
 
-    if let Some(remedy) = answer.mends.first()
-        && solution.missing_units.is_none()
-    {
+    if let Some(remedy) = answer.mends.first() {
         return format!(
             "{}, because {}; then run `ackward txn-window --pipeline {name} {} --save --fix`",
             remedy.change(&answer.inputs, answer.driver),

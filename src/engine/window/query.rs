@@ -254,6 +254,9 @@ impl Query {
                 "add a unit to {numbers} in [pipeline.transaction], such as \"30s\""
             ));
             solution.missing_units = Some(numbers);
+            for answer in solution.answers_mut() {
+                answer.mends.clear();
+            }
             return Ok(solution);
         }
 

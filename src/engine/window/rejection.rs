@@ -70,9 +70,7 @@ impl SavedClient<'_> {
             result.only_cause = first_error(solution.answer(), inventory);
         }
 
-        if solution.missing_units.is_none() {
-            self.add_caveats(&mut result.violation, solution.answer(), outcome.as_ref());
-        }
+        self.add_caveats(&mut result.violation, solution.answer(), outcome.as_ref());
         Some(result)
     }
 

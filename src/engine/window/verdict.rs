@@ -117,9 +117,7 @@ impl<'a> CheckedWindow<'a> {
     /// Returns the change after which a rejected window fits.
     pub(crate) fn next_step(&self) -> Option<String> {
         let (query, solution) = self.deciding()?;
-        if let Some(change) = solution.answer().input_to_change()
-            && solution.missing_units.is_none()
-        {
+        if let Some(change) = solution.answer().input_to_change() {
             return Some(change);
         }
 

@@ -110,7 +110,9 @@ fn objection_row(present: &Assessment, solution: &Solution) -> SummaryRow {
 
     let problems: Vec<String> =
         present.flaws.iter().map(|problem| messages::describe_problem(problem, answer)).collect();
-    let reason = if !problems.is_empty() {
+    let reason = if let Some(numbers) = &solution.missing_units {
+        escaped(numbers).into_owned()
+    } else if !problems.is_empty() {
         problems.join("; ")
     } else if let Some(error) = answer.notes.iter().find(|note| note.severity == Severity::Error) {
         // The error follows in full, with its consequence.
