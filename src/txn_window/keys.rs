@@ -1,7 +1,16 @@
 //! The settings that a transaction window depends on.
 
 use super::inputs::{BROKER_MAX_KEY, InputName, SWEEP_KEY};
-use crate::kafka::{Client, KeyId, prefix::PrefixKind};
+use crate::kafka::{Client, KeyId, key, prefix::PrefixKind};
+
+/// The settings that decide whether a transaction survives a pause, so that a line which overrides one matters.
+pub(crate) const PAUSE_KEYS: [KeyId; 5] = [
+    key::TRANSACTION_TIMEOUT_MS,
+    key::MAX_BLOCK_MS,
+    key::DELIVERY_TIMEOUT_MS,
+    key::SESSION_TIMEOUT_MS,
+    key::MAX_POLL_INTERVAL_MS,
+];
 
 /// A key that affects the window, and the input that it supplies.
 pub(crate) type WindowKey = (&'static str, Option<InputName>);

@@ -204,7 +204,10 @@ fn limit_uses<'a>(windows: &[&'a CheckedWindow<'_>]) -> Vec<(&'a str, LimitUse<'
         // The lines for librdkafka can include the timeout, which has its own edit.
         for limit in limits.filter(|limit| limit.id != key::TRANSACTION_TIMEOUT_MS) {
             for client in query.all_participants() {
-                if !client.is_found_by_place && has_limit(client, limit, query) {
+                if !client.is_found_by_place
+                    && query.override_elsewhere(limit.id).is_none()
+                    && has_limit(client, limit, query)
+                {
                     uses.push((file_for_limits(client).name(), LimitUse { query, client, limit }));
                 }
             }

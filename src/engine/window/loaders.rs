@@ -31,6 +31,13 @@ impl<'a> RunningClient<'a> {
         self.participant.is_found_by_place
     }
 
+    /// Whether settings that were not read may set `key`. For a file that code loads, that holds if it does for each loader.
+    pub(super) fn may_override(self, key: KeyId) -> bool {
+        let loaders = &self.participant.loaders;
+        self.with_all_settings().may_override(key.name())
+            || (self.has_loaders() && loaders.iter().all(|loader| loader.may_override(key.name())))
+    }
+
     pub(super) fn with_all_settings(self) -> &'a Participant {
         self.loader.unwrap_or(self.participant)
     }

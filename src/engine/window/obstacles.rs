@@ -16,7 +16,8 @@ pub(super) enum Obstacle {
 impl Obstacle {
     pub(super) fn of(query: &Query, solution: &Solution, sizer: &Sizer<'_>) -> Option<Self> {
         let owner = query.owner()?;
-        if let Some(line) = owner.timeout_override().or(query.override_elsewhere.as_ref()) {
+        if let Some(line) = owner.timeout_override().or(query.override_elsewhere(key::TRANSACTION_TIMEOUT_MS))
+        {
             let place = format!("{}:{}", line.at.source.name(), line.at.line());
             return Some(Self::Replaced(format!(
                 "{place} may override it, so change or remove that line too if production uses it"

@@ -14,6 +14,7 @@ use crate::{
         version::{Family, Version, release},
     },
     input::{
+        client::Override,
         document::{Document, Entry, Syntax},
         reader::is_source_code,
     },
@@ -53,6 +54,8 @@ pub(super) struct PausedClients<'a> {
     pub(super) other_consumers: &'a [Participant],
     pub(super) writer_variants: &'a [Participant],
     pub(super) brokers: &'a BrokerFacts,
+    /// The overrides in files that the run did not load.
+    pub(super) overrides: &'a [Override],
     pub(super) advised_timeout: Option<Millis>,
 }
 
@@ -504,14 +507,22 @@ impl<'a> LimitSearch<'a> {
 
     /// Whether the client of `role` is known to take part in the transaction.
     fn is_known_client(&self, role: Role) -> bool {
-        let client = if role == Role::Producer { self.producer } else { self.consumer };
-        client.is_some_and(|client| !client.is_found_by_place())
+        self.client_of(role).is_some_and(|client| !client.is_found_by_place())
+    }
+
+    /// Whether the client of `role` may run with another value of `key`. A written value counts below an outside source.
+    fn may_differ(&self, role: Role, key: KeyId, is_written: bool) -> bool {
+        self.clients.overrides.iter().any(|line| line.key == key.name())
+            || (!is_written && self.client_of(role).is_some_and(|client| client.may_override(key)))
+    }
+
+    fn client_of(&self, role: Role) -> Option<RunningClient<'a>> {
+        if role == Role::Producer { self.producer } else { self.consumer }
     }
 
     /// Returns the file or the code in which the client of `role` must change `key`.
     fn owner_of(&self, role: Role, key: KeyId) -> Option<&'a Participant> {
-        let client = if role == Role::Producer { self.producer } else { self.consumer };
-        Some(client?.owner_of(self.clients.request.client, role, key))
+        Some(self.client_of(role)?.owner_of(self.clients.request.client, role, key))
     }
 
     /// Returns a setting of the client of `role`, or the release's default if that client has no file.
@@ -532,8 +543,7 @@ impl<'a> LimitSearch<'a> {
             let source = entry.map_or(owner.document.source(), |entry| entry.source());
             limit.path = Some(source.name().into());
             limit.line_number = entry.map(|entry| entry.line);
-            limit.is_certain =
-                self.is_known_client(role) && (entry.is_some() || !owner.may_override(key.name()));
+            limit.is_certain = self.is_known_client(role) && !self.may_differ(role, key, entry.is_some());
             limit.key = match entry {
                 Some(entry) if is_source_code(source.file_name()) => entry.key.into(),
                 Some(entry) => entry.raw_key().into(),

@@ -28,7 +28,7 @@ use crate::{
         client::{EvidenceLevel, Override},
         document::Host,
     },
-    kafka::Role,
+    kafka::{KeyId, Role},
 };
 
 /// A solver request together with the clients and constraints that it was derived from.
@@ -53,8 +53,8 @@ pub(crate) struct Query {
     pub(super) is_referrer: bool,
     /// The place of code that may replace the writer's timeout, and that the run does not size.
     pub(crate) unsized_code_place: Option<String>,
-    /// A line that may replace the timeout, in a file that the run did not load.
-    pub(super) override_elsewhere: Option<Override>,
+    /// The lines that may replace the timeout or a limit, in files that the run did not load.
+    pub(super) overrides_elsewhere: Vec<Override>,
     /// The timeout that an edit writes instead of the advised one, because it suits all windows of its line.
     pub(crate) shared_timeout: Option<Millis>,
     /// The evidence that the writer gets the settings of its files.
@@ -80,7 +80,7 @@ impl From<Request> for Query {
             is_one_of_several: false,
             is_referrer: false,
             unsized_code_place: None,
-            override_elsewhere: None,
+            overrides_elsewhere: Vec::new(),
             shared_timeout: None,
             evidence: EvidenceLevel::Observed,
             supplied: Vec::new(),
@@ -148,6 +148,11 @@ impl Query {
     /// Whether the writer's timeout is unknown, or may be replaced by settings that were not read.
     pub(crate) fn has_uncertain_timeout(&self) -> bool {
         self.request.unread.iter().any(|(input, _)| *input == InputName::Timeout)
+    }
+
+    /// Returns a line that may replace `key`, in a file that the run did not load.
+    pub(super) fn override_elsewhere(&self, key: KeyId) -> Option<&Override> {
+        self.overrides_elsewhere.iter().find(|line| line.key == key.name())
     }
 
     /// Returns the file and line at which code sets the writer's timeout.
@@ -298,6 +303,7 @@ impl Query {
             other_consumers,
             writer_variants,
             brokers,
+            overrides: &self.overrides_elsewhere,
             advised_timeout: solution.advice.timeout(),
         };
 

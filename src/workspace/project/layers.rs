@@ -24,7 +24,8 @@ use crate::{
     input::assembly::{ConfigServer, DeclaredService},
     input::declared::DeclaredBlock,
     input::layout::is_test_path,
-    kafka::{KeyId, key},
+    kafka::KeyId,
+    txn_window::keys::PAUSE_KEYS,
     workspace::git::{display_path_in, repository_root_in},
 };
 
@@ -290,7 +291,7 @@ impl Layer {
         let mut checked_keys: Vec<_> = required.map(|(key, _)| *key).collect();
         let has_window = config.pipelines.iter().any(|pipeline| pipeline.value.transaction.is_some());
         if has_window {
-            checked_keys.push(key::TRANSACTION_TIMEOUT_MS);
+            checked_keys.extend(PAUSE_KEYS);
         }
 
         Ok(Self {

@@ -13,13 +13,15 @@ use super::{
     walk::with_tracked_files,
 };
 use crate::{
+    base::sort::sorted_unique,
     base::source::{Source, Span, file_name},
     engine::lint::notices::NoNotices,
     input::assembly::{ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, ProjectInfo},
     input::client::FileSpan,
     input::document::DeclaredReleases,
     input::overlays::varying_mention,
-    kafka::Role,
+    kafka::{KeyId, Role},
+    txn_window::keys::PAUSE_KEYS,
     workspace::build_files::Detector,
 };
 
@@ -150,11 +152,10 @@ impl ProjectInfo for Lookup {
         let project = self.project(file.parent().unwrap_or(file));
         let mut keys = project.map(|project| project.checked_keys()).unwrap_or_default();
 
-        let timeout = crate::kafka::key::TRANSACTION_TIMEOUT_MS.name();
-        if self.gate.checks_timeout && !keys.contains(&timeout) {
-            keys.push(timeout);
+        if self.gate.checks_timeout {
+            keys.extend(PAUSE_KEYS.map(KeyId::name));
         }
-        keys
+        sorted_unique(keys)
     }
 
     fn is_excluded_or_test(&self, file: &Path) -> bool {

@@ -9,25 +9,26 @@ use crate::{
     base::{sort::sorted_unique, source::normalize_path},
     engine::{
         lint::Listing,
-        window::{Participant, ParticipantKey, Query, SizingError, participants},
+        window::{Participant, ParticipantKey, Query, SizingError},
     },
-    input::client::Override,
+    input::{client::Override, document::Document},
+    kafka::key,
     txn_window::{inputs::InputName, note::Note},
     workspace::git::display_path,
 };
 
 impl Sizing {
-    /// Makes the timeout of each window uncertain if a line of the project may replace it.
+    /// Gives each window the lines of the project that may replace its timeout or a limit, which is then uncertain.
     pub(super) fn add_overrides(&self, cases: Vec<&mut WindowCase>, profiles: &[String]) {
         let newest: Vec<_> = cases.iter().map(|case| case.newest()).collect();
-        let overrides = self.timeout_overrides(&newest, profiles);
+        let overrides = self.find_overrides(&newest, profiles);
 
         for query in cases.into_iter().flat_map(|case| &mut case.queries) {
             let Some(owner) = query.owner().filter(|owner| !owner.has_plain_files()) else { continue };
             let doubt = match &overrides {
                 Ok(overrides) => {
-                    let Some(line) = overrides.get(&owner.key()) else { continue };
-                    query.override_elsewhere = Some(line.clone());
+                    query.overrides_elsewhere = overrides.get(&owner.key()).cloned().unwrap_or_default();
+                    let Some(line) = query.override_elsewhere(key::TRANSACTION_TIMEOUT_MS) else { continue };
                     format!("{}:{} may override the timeout", line.at.source.name(), line.at.line())
                 }
                 Err(error) => format!("overrides of the timeout were not checked: {error}"),
@@ -42,12 +43,12 @@ impl Sizing {
         }
     }
 
-    /// Returns an override for each writer of the `queries` that has one.
-    fn timeout_overrides(
+    /// Returns the overrides of each writer of the `queries`, with those of its consumers.
+    fn find_overrides(
         &self,
         queries: &[&Query],
         profiles: &[String],
-    ) -> Result<HashMap<ParticipantKey, Override>, SizingError> {
+    ) -> Result<HashMap<ParticipantKey, Vec<Override>>, SizingError> {
         // No variable or argument is known to reach a plain file.
         let owners = queries.iter().filter_map(|query| query.owner());
         let owners: Vec<_> = owners.filter(|owner| !owner.has_plain_files()).collect();
@@ -57,16 +58,19 @@ impl Sizing {
         }
 
         let listing = Listing::with_overrides(&self.scope(roots, profiles))?;
-        let mut overrides = HashMap::new();
+        let mut overrides = HashMap::<_, Vec<_>>::new();
         for owner in owners {
             let path = normalize_path(self.here.join(owner.document.source().name()));
             let label = owner.document.label();
             let listed = listing.producers.reading(&path).filter(|client| client.path == path);
 
             for client in listed.filter(|client| client.document().label() == label) {
-                if let Some(line) = participants(client)[0].timeout_override() {
-                    overrides.insert(owner.key(), line.clone());
-                }
+                let consumers = client.consumers.iter().map(|(_, document)| &**document);
+                let clients = [client.document()].into_iter().chain(consumers).filter_map(Document::client);
+                overrides
+                    .entry(owner.key())
+                    .or_default()
+                    .extend(clients.flat_map(|client| client.overrides.clone()));
             }
         }
         Ok(overrides)
