@@ -117,6 +117,13 @@ impl PauseLimits {
         self.limits.iter().any(|limit| limit.is_certain && limit.longest_pause.is_some())
     }
 
+    /// Leaves out the limits that the client may not have.
+    pub(crate) fn keep_certain(&mut self) {
+        self.limits.retain(|limit| limit.is_certain);
+        self.longest_pause =
+            self.limits.iter().filter_map(|limit| limit.longest_pause).min().unwrap_or(self.longest_pause);
+    }
+
     /// Returns the poll interval that the pause needs, if it reaches the present one.
     pub(crate) fn poll_interval(&self) -> Option<Millis> {
         self.limits
@@ -133,22 +140,27 @@ impl PauseLimits {
         )
     }
 
-    fn can_raise(&self) -> bool {
+    pub(crate) fn can_raise(&self) -> bool {
         self.limits.iter().all(|limit| limit.required.is_some())
     }
 
     /// Returns the step that ends the warning, in one line.
     pub(crate) fn remedy(&self) -> String {
         if !self.can_raise() {
-            return "run `ackward txn-window` to see the limits, because a higher value cannot be set for each".into();
+            return "run `ackward txn-window` to see the limits, because no setting of the client raises one of them".into();
         }
 
+        format!("set {}", self.lines_by_file())
+    }
+
+    /// Lists the lines to set, with the file or the client that takes them.
+    pub(crate) fn lines_by_file(&self) -> String {
         let by_place = group_by_key(unique_in_order(
             self.limits.iter().map(|limit| (limit.place(), limit.setting() + &limit.condition())),
         ));
         let steps: Vec<_> =
             by_place.iter().map(|(place, lines)| format!("{} {place}", join_and(lines))).collect();
-        format!("set {}", steps.join(", and "))
+        steps.join(", and ")
     }
 
     /// Returns that step for a reader who has not seen the note.
@@ -303,7 +315,7 @@ mod tests {
             ),
             (
                 set_by_broker,
-                "run `ackward txn-window` to see the limits, because a higher value cannot be set for each",
+                "run `ackward txn-window` to see the limits, because no setting of the client raises one of them",
             ),
         ] {
             assert_eq!(reached(vec![limit]).remedy_with_price(), remedy);

@@ -259,12 +259,12 @@ fn without_planned_advice(proposal: &Proposal<'_>) -> Solution {
 }
 
 fn warnings(proposal: &Proposal<'_>, objection: Option<&str>) -> Vec<String> {
-    let Proposal { answers, solution, plan: Plan { timeouts, limits }, .. } = proposal;
+    let Proposal { answers, solution, plan: Plan { timeouts, .. }, .. } = proposal;
     let mut warnings = Vec::new();
 
     // `--fix` reports its own refusals.
     if !answers.args.edits_timeout() {
-        warnings.extend(timeouts.refusals.iter().chain(&limits.refusals).cloned());
+        warnings.extend(proposal.plan.refusals());
     }
 
     let mut risks: Vec<_> = timeouts.written.iter().flat_map(|setting| &setting.risks).cloned().collect();

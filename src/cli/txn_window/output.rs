@@ -12,7 +12,6 @@ use crate::{
         fix::{WriteGuard, finish_writes_on_signal, require_replaceable},
         rows::ListedClient,
     },
-    base::sort::unique_in_order,
     cli::{CliError, Status, Terminal, terminal::write_to_file},
     engine::{
         lint::{Error, Notices, files, replace},
@@ -234,7 +233,7 @@ pub(super) fn apply_plan(
         }
     }
 
-    for refusal in unique_in_order(timeouts.refusals.iter().chain(&limits.refusals)) {
+    for refusal in &plan.refusals() {
         terminal.warning(&escaped(refusal));
     }
     Ok(status)

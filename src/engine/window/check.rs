@@ -150,9 +150,8 @@ impl SavedWindows {
 
         // The findings are reported even if the search for their edits fails.
         let windows = checked.iter().map(|saved| &saved.window);
-        let cut_short: Vec<_> =
-            windows.filter(|window| matches!(window.status, WindowStatus::CutShort)).collect();
-        let limits = limit_edits::find(sizer, &cut_short, &EditedFiles::new()).unwrap_or_default();
+        let cut_short: Vec<_> = windows.filter(|window| window.gives_up_sooner()).collect();
+        let limits = limit_edits::find(sizer, &cut_short, &[], &EditedFiles::new()).unwrap_or_default();
         results
             .violations
             .extend(checked.iter().filter_map(|saved| saved.reached_limits(&limits, inventory)));

@@ -46,7 +46,7 @@ impl ClientFit {
             (saved, solution.pause_limits.as_ref().map_or(saved, |reached| reached.longest_pause))
         });
 
-        let gives_up_sooner = window.solutions.iter().any(Solution::gives_up_sooner);
+        let gives_up_sooner = window.gives_up_sooner();
 
         let query = window.newest();
         let needs_input = query.pipeline.as_ref().is_some_and(|located| located.must_find_consumer());

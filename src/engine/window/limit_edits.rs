@@ -32,8 +32,19 @@ use crate::{
 #[derive(Default)]
 pub(crate) struct LimitPlan {
     pub(crate) edits: Vec<LimitEdit>,
-    /// A message for each file that gets no edit because other clients read it, or because production may lack it.
-    pub(crate) refusals: Vec<String>,
+    pub(crate) refusals: Vec<LimitRefusal>,
+}
+
+/// A file that gets no edit, for example because other clients read it.
+pub(crate) struct LimitRefusal {
+    pub(crate) file: String,
+    pub(crate) reason: String,
+}
+
+impl LimitRefusal {
+    pub(crate) fn describe(&self) -> String {
+        format!("{} gets no limits, because {}", self.file, self.reason)
+    }
 }
 
 /// The edit that raises all limits of one file.
@@ -79,7 +90,10 @@ impl LimitEdit {
     pub(crate) fn written_lines(&self) -> Vec<(usize, String)> {
         let document = reader::read(self.after.clone());
         let line_of = |limit: &PauseLimit| document.entries().rfind(|entry| entry.raw_key() == limit.key);
-        self.limits.iter().filter_map(|limit| Some((line_of(limit)?.line, limit.setting()))).collect()
+        self.limits
+            .iter()
+            .filter_map(|limit| Some((line_of(limit)?.line, limit.required?.format_assignment(&limit.key))))
+            .collect()
     }
 }
 
@@ -132,20 +146,27 @@ impl<'a> SizedClients<'a> {
 }
 
 /// Returns an edit for each file whose limits can all be raised for the `windows`. They follow the edits of the timeout.
+/// A line also gets a value that is enough for the `saved` windows which use it.
 pub(super) fn find(
     sizer: &Sizer<'_>,
     windows: &[&CheckedWindow<'_>],
+    saved: &[&CheckedWindow<'_>],
     timeout_edits: &EditedFiles,
 ) -> Result<LimitPlan, SizingError> {
     let mut refusals = Vec::new();
     let mut candidates = Vec::new();
-    for (name, uses) in group_by_key(limit_uses(windows)) {
+    let mut saved_uses: HashMap<_, _> = group_by_key(limit_uses(saved)).into_iter().collect();
+    for (name, mut uses) in group_by_key(limit_uses(windows)) {
+        let keys: HashSet<_> = uses.iter().map(|used| &used.limit.key).collect();
+        let of_saved = saved_uses.remove(name).unwrap_or_default().into_iter();
+        uses.extend(of_saved.filter(|used| used.limit.required.is_some() && keys.contains(&used.limit.key)));
+
         let client = uses[0].client;
         if !uses.iter().all(|used| is_editable(used.client) && is_from_files(used.limit, used.query)) {
             continue;
         }
         if let Some(reason) = sizer.why_optional(file_for_limits(client), client) {
-            refusals.push(format!("{name} gets no limits, because {reason}"));
+            refusals.push(LimitRefusal { file: name.into(), reason: reason.to_string() });
             continue;
         }
 
@@ -170,9 +191,10 @@ pub(super) fn find(
                 continue;
             }
 
-            // A client that reads no edited file was changed through another, such as its worker.
+            // A connector does not read the file of its worker.
             let mut changed = others.clone();
             changed.retain(|other| other.before.reads(file) || other.before.role == Role::Connector);
+            // A plain file has no profiles, so the offset of the edit does not matter.
             let names = match Reloader::unloaded_readers(candidate.uses[0].client, sizer, file, 0) {
                 Some(unloaded) => unloaded.into(),
                 None => describe_clients(&changed),
@@ -180,8 +202,8 @@ pub(super) fn find(
             if names.is_empty() {
                 kept.push(candidate);
             } else {
-                refusals
-                    .push(format!("{} gets no limits, because they would also change {names}", file.name()));
+                let reason = format!("they would also change {names}");
+                refusals.push(LimitRefusal { file: file.name().into(), reason });
             }
         }
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
-    limit_edits::LimitPlan,
+    limit_edits::{LimitPlan, LimitRefusal},
     misfit::{Misfit, describe_remedy, describe_timeout, describe_window},
     obstacles::Obstacle,
     pipeline::LocatedPipeline,
@@ -12,7 +12,7 @@ use super::{
     query::Query,
     risk::Risk,
     select::SizedClient,
-    verdict::{CheckedWindow, WindowStatus},
+    verdict::CheckedWindow,
 };
 use crate::{
     analysis::rule::Clause,
@@ -25,7 +25,7 @@ use crate::{
             message::Details,
         },
     },
-    base::{source::Span, version::VersionSet},
+    base::{sort::unique_in_order, source::Span, text::join_and, version::VersionSet},
     engine::lint::load::{inventory::Inventory, loaded::ClientId},
     input::{client::ExactlyOnceSink, document::Entry},
     kafka::{DeliveryGuarantee, Role, key},
@@ -166,27 +166,41 @@ impl SavedClient<'_> {
 
     /// Reports a saved pause that reaches the client's own limits, as they are on the newest such release.
     pub(super) fn reached_limits(&self, plan: &LimitPlan, inventory: &Inventory) -> Option<WindowViolation> {
-        let is_certain = self.window.solutions.iter().any(Solution::gives_up_sooner);
+        // If a limit is known, the finding is only about the known ones.
+        let is_known = self.window.gives_up_sooner();
         let reached = self
             .window
             .solved()
-            .filter(|(_, solution)| solution.gives_up_sooner() == is_certain)
+            .filter(|(_, solution)| !is_known || solution.gives_up_sooner())
             .filter_map(|(query, solution)| Some((query, solution, solution.pause_limits.as_ref()?)));
         let (query, solution, limits) = reached.clone().next_back()?;
-        let counted: Vec<_> = limits.limits.iter().filter(|limit| limit.is_certain || !is_certain).collect();
+        let mut limits = limits.clone();
+        if is_known {
+            limits.keep_certain();
+        }
 
-        let mut details =
-            self.details(limits.describe(solution.answer().inputs.restart), limits.remedy_with_price());
-        if matches!(self.window.status, WindowStatus::CutShort) {
-            details.edits = edits_of_limits(&counted, query, plan, inventory).unwrap_or_default();
+        let is_its_file = |refusal: &&LimitRefusal| {
+            limits.limits.iter().any(|limit| limit.path.as_ref() == Some(&refusal.file))
+        };
+        let remedy = match plan.refusals.iter().find(is_its_file) {
+            Some(refusal) if limits.can_raise() => {
+                let lines = unique_in_order(limits.limits.iter().map(PauseLimit::setting));
+                format!("give only this client {}; {}", join_and(&lines), refusal.describe())
+            }
+            _ => limits.remedy_with_price(),
+        };
+        let mut details = self.details(limits.describe(solution.answer().inputs.restart), remedy);
+        if is_known && self.window.fits_with(None) {
+            details.edits = edits_of_limits(&limits.limits, query, plan, inventory).unwrap_or_default();
+            details.arguments.push((Argument::Meant, limits.lines_by_file()));
         }
 
         let releases = reached.map(|(query, ..)| query.request.client).collect();
         let mut result =
             self.violation(FileRule::PauseReachesClientLimit, query, releases, &details, inventory);
-        result.problems = counted.iter().map(|limit| limit.key.clone()).collect();
+        result.problems = limits.limits.iter().map(|limit| limit.key.clone()).collect();
         result.violation.finding.keys = result.problems.iter().cloned().collect();
-        if !is_certain {
+        if !is_known {
             result.violation.downgrade(DowngradeReason::UncertainLimit);
         }
         Some(result)
@@ -230,7 +244,7 @@ impl SavedClient<'_> {
 
 /// Returns the edits that raise the `limits`, or `None` if the plan leaves one out.
 fn edits_of_limits(
-    limits: &[&PauseLimit],
+    limits: &[PauseLimit],
     query: &Query,
     plan: &LimitPlan,
     inventory: &Inventory,

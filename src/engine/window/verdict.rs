@@ -125,6 +125,11 @@ impl<'a> CheckedWindow<'a> {
         Some(describe_remedy(solution, self.new_timeout(), pipeline))
     }
 
+    /// Whether the pause is known to reach a limit of the client on some release.
+    pub(super) fn gives_up_sooner(&self) -> bool {
+        self.solutions.iter().any(Solution::gives_up_sooner)
+    }
+
     /// Whether the timeout fits on every release, once `new` is written. Only then are higher limits of any use.
     pub(super) fn fits_with(&self, new: Option<Millis>) -> bool {
         !self.solutions.is_empty() && self.solutions.iter().all(|solution| solution.fits_with(new))

@@ -5,13 +5,16 @@ use std::{collections::HashSet, path::PathBuf};
 use super::{options::Sizing, preview::Preview};
 use crate::{
     analysis::finding::Severity,
-    base::{sort::sorted_unique, source::Source},
+    base::{
+        sort::{sorted_unique, unique_in_order},
+        source::Source,
+    },
     engine::{
         lint::{Listing, NoNotices},
         window::{
             CheckedWindow, EditPlan, EditedFiles, Participant, Planner, Query, Selection, SizedClient,
             SizingError,
-            limit_edits::{self, LimitEdit, LimitPlan},
+            limit_edits::{self, LimitEdit, LimitPlan, LimitRefusal},
             select,
         },
     },
@@ -35,6 +38,12 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
+    /// Returns a message for each edit that is not made.
+    pub(crate) fn refusals(&self) -> Vec<String> {
+        let of_limits = self.limits.refusals.iter().map(LimitRefusal::describe);
+        unique_in_order(self.timeouts.refusals.iter().cloned().chain(of_limits))
+    }
+
     /// Returns the files before and after all edits.
     pub(crate) fn files(&self) -> EditedFiles {
         let mut files = self.timeouts.files.clone();
@@ -62,7 +71,7 @@ impl Sizing {
                 fitting.push(window);
             }
         }
-        let limits = self.plan_limits(&fitting, &timeouts, options.profiles)?;
+        let limits = self.plan_limits(&fitting, &timeouts, options)?;
         Ok(Plan { timeouts, limits })
     }
 
@@ -72,8 +81,6 @@ impl Sizing {
         to_fix: &[CheckedWindow<'_>],
         options: PlanOptions<'_>,
     ) -> Result<EditPlan, SizingError> {
-        let PlanOptions { profiles, accepts_risk, replaces_saved_inputs } = options;
-
         // The planner skips the windows that need no edit. Leaving them out here only saves loading their files.
         let queries: Vec<_> = to_fix
             .iter()
@@ -84,17 +91,12 @@ impl Sizing {
             return Ok(EditPlan::default());
         }
 
-        let mut saved = self.saved_windows_of(&queries)?;
-        if replaces_saved_inputs {
-            let name_of = |query: &Query| Some((query.pipeline.as_ref()?.name.clone(), query.owner()?.key()));
-            let sized: HashSet<_> = queries.iter().map(|query| name_of(query)).collect();
-            saved.retain(|client| !sized.contains(&name_of(client.newest())));
-        }
+        let saved = self.saved_windows_to_suit(&queries, options)?;
         let saved: Vec<_> = saved.iter().map(SizedClient::judge).collect();
 
-        let sizer = self.sizer(profiles)?;
+        let sizer = self.sizer(options.profiles)?;
         let planner = Planner::new(&sizer, &Vec::from_iter(to_fix), &saved);
-        let mut plan = planner.plan(to_fix, accepts_risk)?;
+        let mut plan = planner.plan(to_fix, options.accepts_risk)?;
 
         let edited: Vec<_> = plan.files.values().map(|[_, new]| new).collect();
         for (name, rule) in self.harmful_files(&queries, Vec::new(), &edited, Severity::Error)? {
@@ -108,23 +110,48 @@ impl Sizing {
         &self,
         windows: &[&CheckedWindow<'_>],
         timeouts: &EditPlan,
-        profiles: &[String],
+        options: PlanOptions<'_>,
     ) -> Result<LimitPlan, SizingError> {
-        let mut plan = limit_edits::find(&self.sizer(profiles)?, windows, &timeouts.files)?;
+        let mut solutions = windows.iter().flat_map(|window| &window.solutions);
+        if solutions.all(|solution| solution.pause_limits.is_none()) {
+            return Ok(LimitPlan::default());
+        }
 
         let queries: Vec<_> = windows.iter().map(|window| window.newest()).collect();
+        let saved = self.saved_windows_to_suit(&queries, options)?;
+        let saved: Vec<_> = saved.iter().map(SizedClient::judge).collect();
+        let sizer = self.sizer(options.profiles)?;
+        let mut plan = limit_edits::find(&sizer, windows, &Vec::from_iter(&saved), &timeouts.files)?;
+
         let earlier: Vec<_> = timeouts.files.values().map(|[_, new]| new).collect();
         let edited: Vec<_> = plan.edits.iter().map(|edit| &edit.after).collect();
         for (name, rule) in self.harmful_files(&queries, earlier, &edited, Severity::Warning)? {
             plan.edits.retain(|edit| edit.after.name() != name);
-            plan.refusals.push(format!("{name} gets no limits, because they would cause the finding {rule}"));
+            plan.refusals
+                .push(LimitRefusal { file: name, reason: format!("they would cause the finding {rule}") });
         }
         Ok(plan)
     }
 
-    /// Sizes the saved windows of all clients that share a file with these writers, as `check` would.
+    /// Returns the saved windows that an edit for these `queries` must not break.
+    fn saved_windows_to_suit(
+        &self,
+        queries: &[&Query],
+        options: PlanOptions<'_>,
+    ) -> Result<Vec<SizedClient>, SizingError> {
+        let mut saved = self.saved_windows_of(queries)?;
+        if options.replaces_saved_inputs {
+            let name_of = |query: &Query| Some((query.pipeline.as_ref()?.name.clone(), query.owner()?.key()));
+            let sized: HashSet<_> = queries.iter().map(|query| name_of(query)).collect();
+            saved.retain(|client| !sized.contains(&name_of(client.newest())));
+        }
+        Ok(saved)
+    }
+
+    /// Sizes the saved windows of all clients that share a file with these writers or their consumers, as `check` would.
     pub(crate) fn saved_windows_of(&self, queries: &[&Query]) -> Result<Vec<SizedClient>, SizingError> {
-        let sources = queries.iter().filter_map(|query| query.owner()).flat_map(Participant::sources);
+        let clients = queries.iter().flat_map(|query| query.owner().into_iter().chain(query.consumers()));
+        let sources = clients.flat_map(Participant::sources);
         let paths = sorted_unique(sources.map(|source| PathBuf::from(source.name())));
         let flags = Pipeline { client: self.flags.client.clone(), ..Pipeline::default() };
         let without_flags = Self { flags, given: None, ..self.with_paths(Vec::new()) };
