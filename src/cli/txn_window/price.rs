@@ -105,7 +105,7 @@ fn price_of_pause(solution: &Solution, limits: &[&PauseLimit]) -> Vec<String> {
 
     match driver {
         Some(Driver::Streams) => {
-            sentences.push("Streams reprocesses it, so leaving the limits is a fair choice.".into());
+            sentences.push("Streams reprocesses it, so a shorter pause is a fair choice.".into());
         }
         None => sentences
             .push("A consumer's session may allow even less; run again with the application's type.".into()),

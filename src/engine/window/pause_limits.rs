@@ -45,7 +45,7 @@ const SESSION_COST: &str = "A longer session delays recovery from a crash, or an
 const STREAMS_SESSION_COST: &str = "A longer session delays every deployment, and recovery from a crash. To deploy\n\
      without that wait, give each instance its own stable group.instance.id.";
 const STREAMS_RECOVERY: &str =
-    "Changing nothing is a fair choice: Streams reprocesses an aborted transaction.";
+    "A shorter pause is a fair choice: Streams reprocesses an aborted transaction.";
 
 /// The clients of one application, with what is known of its release and its brokers.
 pub(super) struct PausedClients<'a> {

@@ -68,6 +68,12 @@ pub(super) fn timeout_rows(solution: &Solution) -> Vec<SummaryRow> {
 /// Returns the row with the advised timeout, or with the reason why there is none.
 pub(super) fn advice_row(solution: &Solution) -> SummaryRow {
     let mut row = advised_timeout_row(solution);
+    if let Some(limits) = &solution.pause_limits
+        && solution.accepts_timeout()
+        && solution.gives_up_sooner()
+    {
+        row.reason = format!("its limits allow a pause of only {}", limits.longest_pause);
+    }
     row.reason.extend(solution.obstacle.as_deref().map(escaped));
     row
 }
