@@ -161,7 +161,8 @@ fn size_cases(
         terminal.note("to size a timeout from the flags alone, leave out the path");
     }
 
-    if !args.check {
+    // `--fix` exits with 0 only if `--check` would.
+    if !args.check && !args.fix {
         return Ok(status);
     }
     Ok(gate::report_unchecked(args, sizing, &cases, &incomplete, terminal)?.unwrap_or(status))
