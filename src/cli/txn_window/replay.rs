@@ -4,28 +4,99 @@ use std::path::Path;
 
 use strum::VariantArray as _;
 
-use super::{answers::Answers, confirmation, proposal::Proposal};
+use super::{
+    answers::Answers,
+    confirmation,
+    proposal::{Parts, Proposal},
+};
 use crate::{
-    base::{source::slash_path, text::shell_word},
+    base::{
+        source::{Source, slash_path},
+        text::shell_word,
+    },
+    cli::CliError,
+    engine::{
+        lint::NoNotices,
+        window::command::{CaseOptions, Plan, PlanOptions, SaveOutcome, WindowCase},
+    },
     render::txn_window::command::command,
     txn_window::{driver::Driver, inputs::InputName, sources::Origin},
 };
 
+/// The commands that stand for a dialogue.
+pub(super) struct Replay {
+    pub(super) commands: Vec<String>,
+    /// Whether they only give the result, because no flag selects the chosen writer without the others of its file.
+    pub(super) lacks_edits: bool,
+}
+
 /// Returns the commands that write the files which "yes" would. If there is nothing to write, they only give the result.
-pub(super) fn commands(proposal: &Proposal<'_>) -> Vec<String> {
+pub(super) fn of(proposal: &Proposal<'_>) -> Result<Replay, CliError> {
     let Proposal { answers, solution, .. } = *proposal;
     if !answers.query.has_files() {
-        return vec![command(solution.answer())];
+        return Ok(Replay { commands: vec![command(solution.answer())], lacks_edits: false });
     }
 
-    let start = [vec!["ackward txn-window".into()], selection(answers), inputs(answers)].concat().join(" ");
+    let given = &answers.args.files.profile;
+    if solution.answer().needs_other_inputs() || proposal.all_parts() == Parts::default() {
+        return Ok(Replay { commands: commands(proposal, given, false), lacks_edits: false });
+    }
+
+    let chosen = answers.listed.map(|listed| listed.profile.clone()).filter(|profile| !profile.is_empty());
+    for profiles in [given.clone()].into_iter().chain(chosen.map(|profile| vec![profile])) {
+        if writes_the_same(proposal, &profiles)? {
+            return Ok(Replay { commands: commands(proposal, &profiles, true), lacks_edits: false });
+        }
+    }
+    Ok(Replay { commands: commands(proposal, given, false), lacks_edits: true })
+}
+
+/// Whether a command that names the client's file gets the plan of the dialogue. It may also select other writers.
+fn writes_the_same(proposal: &Proposal<'_>, profiles: &[String]) -> Result<bool, CliError> {
+    let answers = proposal.answers;
+    let mut sizing = proposal
+        .saving
+        .as_ref()
+        .map_or(&answers.sizing, |saving| &saving.sizing)
+        .with_paths(answers.named_files());
+    sizing.flags.transaction.get_or_insert_default().set_given(&answers.query.request);
+
+    let mut cases = sizing.cases(CaseOptions { profiles, ..CaseOptions::default() }, &mut NoNotices)?.windows;
+    for query in cases.iter_mut().flat_map(|case| &mut case.queries) {
+        answers.apply_consumers(query);
+    }
+    let windows: Vec<_> = cases.iter().map(WindowCase::judge).collect();
+
+    let options = PlanOptions {
+        profiles,
+        accepts_risk: confirmation::is_unsafe(proposal),
+        replaces_saved_inputs: true,
+    };
+    let new_bytes = |plan: &Plan| -> Vec<_> {
+        plan.files().into_iter().map(|(name, [_, new])| (name, new.bytes().to_vec())).collect()
+    };
+    if new_bytes(&sizing.plan(&windows, options)?) != new_bytes(&proposal.plan) {
+        return Ok(false);
+    }
+
+    let Some(saving) = &proposal.saving else { return Ok(true) };
+    let queries: Vec<_> = cases.iter().map(WindowCase::newest).collect();
+    let saved =
+        sizing.preview_save(&queries, answers.args.files.pipeline.as_deref(), !profiles.is_empty())?;
+    let is_same = |configs: &[Source]| matches!(configs, [config] if config.bytes() == saving.config.bytes());
+    Ok(matches!(saved, SaveOutcome::Done { result, .. } if is_same(&result)))
+}
+
+fn commands(proposal: &Proposal<'_>, profiles: &[String], is_planned: bool) -> Vec<String> {
+    let answers = proposal.answers;
+    let start =
+        [vec!["ackward txn-window".into()], selection(answers, profiles), inputs(answers)].concat().join(" ");
     let with_consumer = |file: Option<&Path>| match file {
         Some(file) => format!("{start} --consumer {}", path_word(file)),
         None => start.clone(),
     };
     let named = answers.args.files.consumer.as_deref();
 
-    let is_planned = !solution.answer().needs_other_inputs();
     let fix = if is_planned { fix_flags(proposal) } else { "" };
     let saving = proposal.saving.as_ref().filter(|_| is_planned);
     let saved = saving.and_then(|saving| saving.sizing.flags.consumer.as_deref());
@@ -55,7 +126,7 @@ fn fix_flags(proposal: &Proposal<'_>) -> &'static str {
 }
 
 /// Returns the arguments that choose the client and the files around it, apart from its consumer.
-fn selection(answers: &Answers<'_>) -> Vec<String> {
+fn selection(answers: &Answers<'_>, profiles: &[String]) -> Vec<String> {
     let files = &answers.args.files;
     let broker = &answers.args.broker;
     let mut words: Vec<_> = answers.named_files().iter().map(|path| path_word(path)).collect();
@@ -83,7 +154,7 @@ fn selection(answers: &Answers<'_>) -> Vec<String> {
     ];
     values
         .extend(broker.broker_set.iter().map(|(key, value)| ("broker-set", Some(format!("{key}={value}")))));
-    values.extend(files.profile.iter().map(|name| ("profile", Some(name.clone()))));
+    values.extend(profiles.iter().map(|name| ("profile", Some(name.clone()))));
     for (flag, value) in values {
         words.extend(value.map(|value| format!("--{flag} {}", shell_word(&value))));
     }

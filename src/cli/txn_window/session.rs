@@ -10,7 +10,8 @@ use super::{
     confirmation::{self, Decision},
     output, prompt,
     proposal::{Parts, Proposal, Written},
-    replay, save,
+    replay::{self, Replay},
+    save,
     terminal_input::Prompter,
 };
 use crate::{
@@ -106,8 +107,13 @@ fn finish(proposal: &Proposal<'_>, parts: Parts, prompter: &mut Prompter<'_>) ->
 
 fn print_commands(proposal: &Proposal<'_>, terminal: &mut Terminal) -> Result<(), CliError> {
     let Proposal { answers, solution, .. } = *proposal;
-    for command in replay::commands(proposal) {
+    let Replay { commands, lacks_edits } = replay::of(proposal)?;
+    for command in commands {
         writeln!(terminal.out(), "{command}")?;
+    }
+    if lacks_edits {
+        terminal.flush()?;
+        terminal.note("that command writes nothing, because its file also has other writers; only the dialogue can choose this one");
     }
     if !save::can_save(&answers.query) && !answers.sizing.isolated && !solution.answer().needs_other_inputs()
     {

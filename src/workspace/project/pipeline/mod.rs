@@ -21,6 +21,7 @@ use crate::{
         driver::Driver,
         inputs::{InputName, PAUSE_ALIAS, times},
         latencies::{Percentile, Unit},
+        millis::ParsedDuration,
         quantity::Quantity,
         request::Request,
         sources::Origin,
@@ -178,6 +179,31 @@ impl Transaction {
                 Quantity::Factor(headroom),
                 origin(InputName::Headroom),
             );
+        }
+    }
+
+    /// Takes the values of a request that come from a flag or from the prompt.
+    #[cfg(feature = "system")]
+    pub(crate) fn set_given(&mut self, request: &Request) {
+        let given = |input| {
+            let winner = request.sources.get(input)?;
+            matches!(winner.origin, Origin::Flag(_) | Origin::Prompt).then_some(winner.value)
+        };
+        let time = |input| match given(input)? {
+            Quantity::Time(millis) => Some(Duration(ParsedDuration { millis, bare: false })),
+            Quantity::Factor(_) => None,
+        };
+
+        self.commit_interval = time(InputName::CommitInterval);
+        self.commit_latency = time(InputName::CommitLatency);
+        self.restart = time(InputName::Restart);
+        self.visibility = time(InputName::Visibility);
+        self.sweep = time(InputName::Sweep);
+        self.broker_max = time(InputName::BrokerMax);
+        self.timeout = time(InputName::Timeout);
+        self.max_poll_interval = time(InputName::MaxPollInterval);
+        if let Some(Quantity::Factor(headroom)) = given(InputName::Headroom) {
+            self.headroom = Some(Factor(headroom));
         }
     }
 
