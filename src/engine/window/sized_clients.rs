@@ -50,8 +50,18 @@ impl Query {
             let is_its_loader = || {
                 input.document.is_loaded_by(&client.document) && self.is_input_among_loaders(input, client)
             };
-            input.key() == client.key() || is_its_loader()
+            input.key() == client.key() || self.is_in_covered_environment(input, client) || is_its_loader()
         })
+    }
+
+    /// Whether `client` is the `input` in another environment, and the window covers the writer in all of its environments.
+    fn is_in_covered_environment(&self, input: &Participant, client: &Participant) -> bool {
+        let Some(writer) = self.writer().map(|writer| &writer.document) else { return false };
+        let first_file = writer.declared().and_then(|declared| declared.own_files().next());
+
+        first_file.is_some_and(|file| file.name() == writer.source().name())
+            && input.document.declared().is_some()
+            && client.stable_id() == input.stable_id()
     }
 
     /// Whether `loader` is the input, of all consumers that load the input's `file`.
