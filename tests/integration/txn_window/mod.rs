@@ -26,6 +26,8 @@ mod hook;
 #[cfg(unix)]
 mod input_consumer;
 mod json_shape;
+#[cfg(unix)]
+mod known_limits;
 mod last_line;
 #[cfg(unix)]
 mod layers;
@@ -38,6 +40,7 @@ mod local_files;
 mod measurements;
 #[cfg(unix)]
 mod obstacles;
+mod other_readers;
 mod overview;
 mod pairing;
 mod pause_limits;
@@ -57,6 +60,7 @@ mod remedies;
 mod repairs;
 #[cfg(unix)]
 mod reports;
+mod routes;
 mod save;
 mod saved;
 #[cfg(unix)]
@@ -68,6 +72,8 @@ mod shared_lines;
 mod sized_law;
 mod streams_binder;
 mod summary;
+#[cfg(unix)]
+mod survival_law;
 #[cfg(unix)]
 mod terminal;
 mod trials;
