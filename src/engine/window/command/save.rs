@@ -178,7 +178,7 @@ impl Sizing {
         name: Option<&str>,
         planned: &[Target],
     ) -> Result<Target, SizingError> {
-        let candidates = window_files.candidates(query)?;
+        let candidates = window_files.candidates(query);
         let project = self.sizer(&[])?.lookup.project(candidates[0].parent().unwrap_or(&self.here))?;
         let declared: Vec<_> = project.layers.iter().flat_map(LocatedPipeline::all_in).collect();
 
@@ -234,7 +234,7 @@ impl Sizing {
 
         // A pipeline that selected the writer keeps its coverage.
         let id =
-            if query.pipeline.is_some() { None } else { window_files.id(query, &file, reused.is_some())? };
+            if query.pipeline.is_some() { None } else { window_files.id(query, &file, reused.is_some()) };
         edit.keys.extend(id.clone().map(|id| ("id", id)));
         edit.keys.extend(self.flags.broker_version.clone().map(|version| ("broker-version", version)));
         Ok(Target { config, writer: file, id, edit, warnings: local.warnings, refusal })

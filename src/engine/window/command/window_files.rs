@@ -1,13 +1,14 @@
 //! Chooses the file and the `id` that a new pipeline names, so that its window covers the sized writers and no others.
 
 use std::{
-    collections::{BTreeMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
     path::{Path, PathBuf},
+    sync::Arc,
 };
 
 use super::options::Sizing;
 use crate::{
-    base::vfs::Disk,
+    base::{sort::sorted_unique, vfs::Disk},
     engine::{
         lint::{Listing, NoNotices, files, is_ignored_by_git, load_clients},
         window::{
@@ -29,6 +30,8 @@ pub(super) struct WindowFiles<'a> {
     covering_only_sized: HashSet<PathBuf>,
     /// The source files whose window would also cover a writer that only refers to them.
     with_referrers: HashSet<PathBuf>,
+    /// The documents whose clients would take their role from a pipeline that names the file.
+    by_role_file: HashMap<PathBuf, Vec<Arc<Document>>>,
 }
 
 impl<'a> WindowFiles<'a> {
@@ -37,9 +40,21 @@ impl<'a> WindowFiles<'a> {
         clients: &[&Query],
         has_profile: bool,
     ) -> Result<Self, SizingError> {
-        let mut window_files =
-            Self { sizing, has_profile, covering_only_sized: HashSet::new(), with_referrers: HashSet::new() };
+        let mut window_files = Self {
+            sizing,
+            has_profile,
+            covering_only_sized: HashSet::new(),
+            with_referrers: HashSet::new(),
+            by_role_file: HashMap::new(),
+        };
+        window_files.find_covered_writers(clients)?;
+        window_files.load_possible_files(clients)?;
+        Ok(window_files)
+    }
 
+    /// Finds out whom a window for a class, or for a file that it loads, would cover.
+    fn find_covered_writers(&mut self, clients: &[&Query]) -> Result<(), SizingError> {
+        let sizing = self.sizing;
         let unsaved = clients.iter().filter(|query| query.pipeline.is_none());
         let sized: HashSet<_> = unsaved.clone().filter_map(|query| query.client_id()).collect();
         let mut classes = HashSet::new();
@@ -51,7 +66,7 @@ impl<'a> WindowFiles<'a> {
         }
         loaded.retain(|file, _| !is_ignored_by_git(file, &sizing.here, &Disk));
         if classes.is_empty() {
-            return Ok(window_files);
+            return Ok(());
         }
 
         // The run has loaded only the clients of its own paths, and other writers may read these files.
@@ -64,20 +79,41 @@ impl<'a> WindowFiles<'a> {
         for (file, located) in loaded.into_keys().zip(&pipelines) {
             let covered = covered_clients(located, &producers);
             if covered.iter().all(|client| sized.contains(&stable_id(&client.listed))) {
-                window_files.covering_only_sized.insert(file);
+                self.covering_only_sized.insert(file);
             }
         }
         for client in producers.all.iter().filter(|client| classes.contains(&client.path)) {
             if has_referrers(client, &producers) {
-                window_files.with_referrers.insert(client.path.clone());
+                self.with_referrers.insert(client.path.clone());
             }
         }
-        Ok(window_files)
+        Ok(())
+    }
+
+    /// Loads every file that a new pipeline may name. A load for each would search the project each time.
+    fn load_possible_files(&mut self, clients: &[&Query]) -> Result<(), SizingError> {
+        let sizing = self.sizing;
+        let own_files = clients.iter().filter_map(|query| query.writer()).map(|writer| self.own_file(writer));
+        let paths = sorted_unique(own_files.chain(self.covering_only_sized.iter().cloned()));
+        let inputs = paths
+            .iter()
+            .map(|path| files::named_input(display_path(path, &sizing.here).as_ref(), &sizing.here));
+        let (loaded, _) = load_clients(sizing.sizer(&[])?.lookup, inputs.collect(), &mut NoNotices)?;
+
+        for (task, document) in loaded {
+            // A declared client is loaded under the file of its environment, but takes the role of its base file.
+            let declared = document.parts_or_self().iter().filter_map(Document::declared);
+            let layers = declared.flat_map(|client| &client.files).map(|layer| layer.file.name());
+            for name in sorted_unique(layers.chain([&*task.input.shown])) {
+                self.by_role_file.entry(sizing.absolute(name)).or_default().push(Arc::clone(&document));
+            }
+        }
+        Ok(())
     }
 
     /// Returns the files that a pipeline could name for the writer of `query`, the best first.
-    pub(super) fn candidates(&self, query: &Query) -> Result<Vec<PathBuf>, SizingError> {
-        let Some(writer) = query.writer() else { return Ok(vec![self.sizing.here.join(FILE_NAME)]) };
+    pub(super) fn candidates(&self, query: &Query) -> Vec<PathBuf> {
+        let Some(writer) = query.writer() else { return vec![self.sizing.here.join(FILE_NAME)] };
         let own_file = self.own_file(writer);
         let loaded = writer.always_loaded_files().rev().map(|file| self.sizing.absolute(file.name()));
 
@@ -85,31 +121,26 @@ impl<'a> WindowFiles<'a> {
         let mut after_own = Vec::new();
         for file in loaded.filter(|file| self.covering_only_sized.contains(file)) {
             // A file outlives the classes that load it, and their ids.
-            if self.role_would_change(writer, &file)? {
+            if self.role_would_change(writer, &file) {
                 after_own.push(file);
             } else {
                 before_own.push(file);
             }
         }
-        Ok([before_own, vec![own_file], after_own].concat())
+        [before_own, vec![own_file], after_own].concat()
     }
 
     /// Returns the `id` that keeps a window for `file` from covering others than the writer of `query`, if it needs one.
     /// `is_listed` says that a pipeline already names the file, and so has given it its role.
-    pub(super) fn id(
-        &self,
-        query: &Query,
-        file: &Path,
-        is_listed: bool,
-    ) -> Result<Option<String>, SizingError> {
-        let Some(writer) = query.writer() else { return Ok(None) };
+    pub(super) fn id(&self, query: &Query, file: &Path, is_listed: bool) -> Option<String> {
+        let writer = query.writer()?;
         if writer.is_in_main_code() && self.covering_only_sized.contains(file) {
-            return Ok(None);
+            return None;
         }
 
         let covers_others = query.is_one_of_several || self.with_referrers.contains(file);
-        let needs_id = covers_others || (!is_listed && self.role_would_change(writer, file)?);
-        Ok(if needs_id { query.client_id() } else { None })
+        let needs_id = covers_others || (!is_listed && self.role_would_change(writer, file));
+        if needs_id { query.client_id() } else { None }
     }
 
     /// Returns the file that a writer is listed under. For a declared client, it is the first own file among the requested
@@ -134,14 +165,12 @@ impl<'a> WindowFiles<'a> {
     /// Whether listing `file` under the writer's role would change the results of `check`. The role can change which
     /// clients are found in the file, or how certain they are. A pipeline with an `id` avoids this, because it sets
     /// no roles.
-    fn role_would_change(&self, writer: &Participant, file: &Path) -> Result<bool, SizingError> {
+    fn role_would_change(&self, writer: &Participant, file: &Path) -> bool {
         let sizing = self.sizing;
         if sizing.flags.writers().any(|(_, path)| sizing.absolute(path) == file) {
-            return Ok(false);
+            return false;
         }
 
-        let input = files::named_input(display_path(file, &sizing.here).as_ref(), &sizing.here);
-        let (loaded, _) = load_clients(sizing.sizer(&[])?.lookup, vec![input.clone()], &mut NoNotices)?;
         let is_inferred = |part: &Document| part.client().is_some_and(|client| client.inference.is_some());
         let changes = |document: &Document| {
             let detected = classify(document);
@@ -150,11 +179,7 @@ impl<'a> WindowFiles<'a> {
                 || document.parts().iter().any(is_inferred)
         };
 
-        // A declared client is loaded under the file of its environment, but takes the role of its base file.
-        let is_declared = |part: &Document| part.declared().is_some();
-        let mut affected = loaded.iter().filter(|(task, document)| {
-            task.input.shown == input.shown || document.parts_or_self().iter().any(is_declared)
-        });
-        Ok(writer.role == Role::MirrorMaker || affected.any(|(_, document)| changes(document)))
+        let mut affected = self.by_role_file.get(file).into_iter().flatten();
+        writer.role == Role::MirrorMaker || affected.any(|document| changes(document))
     }
 }
