@@ -407,7 +407,11 @@ pub enum WindowFormat {
 
 /// Returns a parser for the duration of an input.
 fn duration_of(input: InputName) -> impl Fn(&str) -> Result<ParsedDuration, String> + Clone {
-    move |text| input.require_unit(parse_duration(text).map_err(|error| error.to_string())?)
+    move |text| {
+        let duration = parse_duration(text).map_err(|error| error.to_string())?;
+        let name = Driver::word_for(None, input);
+        input.require_unit(duration).map_err(|advice| format!("the {name} may be in seconds; {advice}"))
+    }
 }
 
 /// Returns a parser that selects an enum variant by name, and shows each variant's message in the help.
