@@ -182,6 +182,7 @@ pub(super) fn find(
         let texts: Vec<_> = candidates.iter().map(|one| &one.edit.after).collect();
         let reach = reloader.reach(&clients, &texts)?;
         let others = reach.other_clients(|client| sized.contains(client));
+        let edited: HashSet<_> = texts.iter().map(|text| text.name().to_owned()).collect();
 
         let count = candidates.len();
         let mut kept = Vec::new();
@@ -191,9 +192,11 @@ pub(super) fn find(
                 continue;
             }
 
-            // A connector does not read the file of its worker.
+            // Any edit may be the cause if a client reads none of the files, as a connector does not read its worker's.
+            let is_indirect =
+                |client: &Participant| client.sources().all(|read| !edited.contains(read.name()));
             let mut changed = others.clone();
-            changed.retain(|other| other.before.reads(file) || other.before.role == Role::Connector);
+            changed.retain(|other| other.before.reads(file) || is_indirect(&other.before));
             // A plain file has no profiles, so the offset of the edit does not matter.
             let names = match Reloader::unloaded_readers(candidate.uses[0].client, sizer, file, 0) {
                 Some(unloaded) => unloaded.into(),
