@@ -166,7 +166,7 @@ pub(super) fn find(
             continue;
         }
         if let Some(reason) = sizer.why_optional(file_for_limits(client), client) {
-            refusals.push(LimitRefusal { file: name.into(), reason: reason.to_string() });
+            refusals.push(LimitRefusal { file: name.into(), reason });
             continue;
         }
 
@@ -175,20 +175,20 @@ pub(super) fn find(
     }
 
     // A reload for each file would take quadratic time. The edits that remain are tried again without the others.
-    let sized = SizedClients::of(windows);
+    let in_windows = SizedClients::of(windows);
     let reloader = Reloader::new(sizer, timeout_edits);
     while !candidates.is_empty() {
         let clients: Vec<_> = candidates.iter().flat_map(|one| &one.uses).map(|used| used.client).collect();
         let texts: Vec<_> = candidates.iter().map(|one| &one.edit.after).collect();
         let reach = reloader.reach(&clients, &texts)?;
-        let others = reach.other_clients(|client| sized.contains(client));
+        let others = reach.other_clients(|client| in_windows.contains(client));
         let edited: HashSet<_> = texts.iter().map(|text| text.name().to_owned()).collect();
 
         let count = candidates.len();
         let mut kept = Vec::new();
         for candidate in candidates {
             let file = &candidate.edit.after;
-            if !candidate.only_raises(&reach, &sized) {
+            if !candidate.only_raises(&reach, &in_windows) {
                 continue;
             }
 

@@ -16,9 +16,7 @@ fn assert_fix(name: &str, diff: &str) {
 
     run_in(
         &project,
-        &format!(
-            ". --commit-interval 190s --commit-latency 12s --pause 20s --visibility 8m --fix --unsafe-fixes"
-        ),
+        ". --commit-interval 190s --commit-latency 12s --pause 20s --visibility 8m --fix --unsafe-fixes",
     )
     .assert_status(0);
     assert_eq!(project.read(name), without('-'));

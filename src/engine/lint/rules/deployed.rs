@@ -36,6 +36,7 @@ use crate::{
 };
 
 /// A producer or an unreadable client, with the worker and broker settings found in other files.
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub(crate) struct DeployedClient {
     pub(crate) id: ClientId,
     pub(crate) listed: ListedClient,
