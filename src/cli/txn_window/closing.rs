@@ -1,13 +1,15 @@
 //! Ends the dialogue with the verdict on the files as they are now, the lines that remain to be set, and the errors and
 //! warnings of the sized clients.
 
+use std::path::Path;
+
 use super::{
     answers::Answers,
     proposal::{Proposal, Written},
     terminal_input::Prompter,
 };
 use crate::{
-    base::sort::unique_in_order,
+    base::{sort::unique_in_order, source::file_name},
     cli::CliError,
     engine::{
         lint::Notices,
@@ -54,7 +56,7 @@ pub(super) fn report(
         && windows.iter().all(|(_, window)| !window.status.rejects_timeout());
     let mut lines: Vec<_> = limits.filter_map(LineToPaste::for_limit).collect();
 
-    let mut sentences = vec![format!("Wrote {}.", join_and(&written.files)), verdict(&windows)];
+    let mut sentences = vec![format!("Wrote {}.", name_files(&written.files)), verdict(&windows)];
     let shown = proposal.lines_to_paste();
     if !lines.is_empty() && lines.iter().all(|line| shown.contains(line)) {
         let step = if is_enough {
@@ -89,6 +91,15 @@ pub(super) fn report(
     notes.extend(unique_in_order(solutions.filter_map(|solution| solution.unknown_limits.clone())));
     plan::write_notes(&notes, style, prompter.terminal.err())?;
     Ok(windows.iter().all(|(_, window)| window.status.passes()))
+}
+
+/// Names the written files. The plan above has their paths, so long ones are cut to their names if those differ.
+fn name_files(paths: &[String]) -> String {
+    const MAX_CHARS: usize = 120;
+    let names = unique_in_order(paths.iter().map(|path| file_name(Path::new(path))));
+
+    let full = join_and(paths);
+    if full.chars().count() > MAX_CHARS && names.len() == paths.len() { join_and(&names) } else { full }
 }
 
 /// Adds only what the screen above does not say.

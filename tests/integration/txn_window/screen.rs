@@ -112,3 +112,21 @@ fn the_plan_after_a_choice_fits_one_screen_with_its_number_line() {
     assert!(screen.iter().any(|row| row.contains("60 s") && row.contains("222 s")), "{text}");
     assert!(text.contains("fitting range: 290 s to 290 s") && text.contains("interval: 30 s "), "{text}");
 }
+
+#[test]
+fn long_paths_do_not_push_the_window_off_the_last_screen() {
+    const DIRECTORY: &str = "services/payments/order-relay/src/main/resources/kafka";
+    let [producer, consumer] = ["producer", "consumer"].map(|role| format!("{DIRECTORY}/{role}.properties"));
+    let project = Project::repository(&[
+        ("ackward.toml", "client = '3.9.1'\n"),
+        (&producer, PRODUCER),
+        (&consumer, &format!("bootstrap.servers=k:9092\n{CONSUMER}")),
+    ]);
+
+    let flags = format!(
+        "{producer} --consumer {consumer} --for loop --commit-interval 30s --commit-latency 12s --visibility 480s"
+    );
+    let text = transcript(&project, &flags, &[(")? ", "180s"), ("change) [", "yes")]);
+    let (_, screen) = text.split_once("\nwindow: ").expect(&text);
+    assert!(screen.contains("Wrote consumer.properties") && screen.lines().count() < 24, "{text}");
+}
