@@ -101,7 +101,9 @@ test("the guarantees equal the command's", async ({ app }) => {
     expect(rows.map((row) => row.split(" ", 2).join(" ")).toSorted()).toEqual(expected.toSorted());
   }
   await app.check(PROPERTIES, SERVERS);
-  await expect(app.card("Guarantees")).toContainText("unknown: no setting shows whether it is a producer or a consumer");
+  await expect(app.card("Guarantees")).toContainText(
+    "unknown: no setting shows whether it is a producer or a consumer",
+  );
 });
 
 test("the strip agrees with the command on every release, and selects one", async ({ app, page }) => {

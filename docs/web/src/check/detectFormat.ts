@@ -8,7 +8,8 @@ const SIGNS: [name: string, sign: RegExp][] = [
   ["kafka.properties", /^[ \t]*[\w.-]+[ \t]*[=:]/m],
 ];
 
-const PYTHON = /^[ \t]*(from [\w.]+ import |import [\w.]+( as \w+)?[ \t]*$|def \w+\()|\b\w*(Producer|Consumer)\(\s*(\{|\w+=)/m;
+const PYTHON =
+  /^[ \t]*(from [\w.]+ import |import [\w.]+( as \w+)?[ \t]*$|def \w+\()|\b\w*(Producer|Consumer)\(\s*(\{|\w+=)/m;
 
 /** Whether a text is Python, which only the command reads. Its settings would be misread as properties. */
 export const isPython = (text: string) => PYTHON.test(text.replaceAll(/^[ \t]*#.*/gm, ""));
