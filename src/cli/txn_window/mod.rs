@@ -154,6 +154,12 @@ fn size_cases(
         status
     } else {
         output::list_clients(args, windows, undecided, reports, terminal)?;
+        if args.check {
+            // These include the saved windows that lack an input.
+            for case in &complete {
+                require_solved(case.judge())?;
+            }
+        }
         let checked: Vec<_> = windows.iter().map(WindowCase::judge).collect();
         gate::exit_status(args, &checked, terminal)?
     };
