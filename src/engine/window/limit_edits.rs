@@ -178,8 +178,9 @@ pub(super) fn find(
     let in_windows = SizedClients::of(windows);
     let reloader = Reloader::new(sizer, timeout_edits);
     while !candidates.is_empty() {
-        let clients: Vec<_> = candidates.iter().flat_map(|one| &one.uses).map(|used| used.client).collect();
-        let texts: Vec<_> = candidates.iter().map(|one| &one.edit.after).collect();
+        let clients: Vec<_> =
+            candidates.iter().flat_map(|candidate| &candidate.uses).map(|used| used.client).collect();
+        let texts: Vec<_> = candidates.iter().map(|candidate| &candidate.edit.after).collect();
         let reach = reloader.reach(&clients, &texts)?;
         let others = reach.other_clients(|client| in_windows.contains(client));
         let edited: HashSet<_> = texts.iter().map(|text| text.name().to_owned()).collect();
@@ -217,7 +218,7 @@ pub(super) fn find(
     }
 
     // The writers' own files come first.
-    candidates.sort_by_key(|one| !one.uses[0].query.reads(one.edit.after.name()));
+    candidates.sort_by_key(|candidate| !candidate.uses[0].query.reads(candidate.edit.after.name()));
     Ok(LimitPlan { edits: without_inherited_lines(&candidates), refusals })
 }
 
@@ -259,7 +260,7 @@ impl Candidate<'_> {
         let loaders: Vec<_> =
             loaders.flat_map(|loader| reach.branches_of(loader)).filter_map(|(_, new)| new).collect();
         let changed =
-            reach.changed.iter().filter(|one| one.before.reads(file) && sized.contains(&one.before));
+            reach.changed.iter().filter(|client| client.before.reads(file) && sized.contains(&client.before));
         let changed: Vec<_> = changed.collect();
 
         let by_key = group_by_key(self.uses.iter().map(|used| (&used.limit.key, used)));
@@ -268,8 +269,11 @@ impl Candidate<'_> {
             let is_lower = |loader: &&Participant| {
                 used.value_for(loader).is_some_and(|new| Some(new) < used.limit.required)
             };
-            let mut values = changed.iter().map(|one| {
-                (one.after.as_ref().and_then(|after| used.value_for(after)), used.value_for(&one.before))
+            let mut values = changed.iter().map(|client| {
+                (
+                    client.after.as_ref().and_then(|after| used.value_for(after)),
+                    used.value_for(&client.before),
+                )
             });
             !loaders.iter().any(is_lower) && values.all(|(new, old)| new >= old)
         })
@@ -284,7 +288,8 @@ impl LimitUse<'_> {
 
 /// Leaves out each line that a client already gets from the edit of an earlier file, as an environment does from its base.
 fn without_inherited_lines(candidates: &[Candidate<'_>]) -> Vec<LimitEdit> {
-    let by_name: HashMap<_, _> = candidates.iter().map(|one| (one.edit.after.name(), &one.edit)).collect();
+    let by_name: HashMap<_, _> =
+        candidates.iter().map(|candidate| (candidate.edit.after.name(), &candidate.edit)).collect();
 
     let mut edits = Vec::new();
     for Candidate { edit, uses } in candidates {
