@@ -98,7 +98,7 @@ fn commands(proposal: &Proposal<'_>, profiles: &[String], is_planned: bool) -> V
     let named = answers.args.files.consumer.as_deref();
 
     let fix = if is_planned { fix_flags(proposal) } else { "" };
-    let saving = proposal.saving.as_ref().filter(|_| is_planned);
+    let saving = if is_planned { proposal.saving.as_ref() } else { None };
     let saved = saving.and_then(|saving| saving.sizing.flags.consumer.as_deref());
 
     // `--consumer` names one file, and `--save` would store it. So a consumer that is not saved needs a command of its own.
