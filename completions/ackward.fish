@@ -845,8 +845,8 @@ zstd-level-unread\t''"
 complete -c ackward -n "__fish_ackward_needs_command" -l broker -d 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l broker-version -d 'The broker release, whose defaults then apply' -r
-complete -c ackward -n "__fish_ackward_needs_command" -l add-suppressions -d 'Add a suppression comment with this reason for each finding' -r
-complete -c ackward -n "__fish_ackward_needs_command" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV' -r
+complete -c ackward -n "__fish_ackward_needs_command" -l add-suppressions -d 'Add a suppression comment with this reason for each finding that fails the run' -r
+complete -c ackward -n "__fish_ackward_needs_command" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
 complete -c ackward -n "__fish_ackward_needs_command" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_needs_command" -l show-settings -d 'Show the options that apply to a file and where each is set, without checking it' -r -F
@@ -1711,8 +1711,8 @@ zstd-level-unread\t''"
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l broker -d 'Broker configuration; - reads the output of kafka-configs.sh --describe --all from standard input' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l broker-set -d 'A broker setting; can be repeated' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l broker-version -d 'The broker release, whose defaults then apply' -r
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l add-suppressions -d 'Add a suppression comment with this reason for each finding' -r
-complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV' -r
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l add-suppressions -d 'Add a suppression comment with this reason for each finding that fails the run' -r
+complete -c ackward -n "__fish_ackward_using_subcommand check" -l diff-base -d 'Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job' -r
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l baseline -d 'Report only findings that are not in this baseline [default: `baseline` in ackward.toml]' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l write-baseline -d 'Save the findings as a baseline [default: that of ackward.toml, or ackward-baseline.json]; with --baseline, only remove fixed findings from it' -r -F
 complete -c ackward -n "__fish_ackward_using_subcommand check" -l show-settings -d 'Show the options that apply to a file and where each is set, without checking it' -r -F

@@ -76,7 +76,7 @@ fn run(cli: Cli, terminal: &mut Terminal) -> Result<Status, CliError> {
     path_arguments::respell(&mut command);
 
     match command {
-        Command::Check(args) => check::run(&args, terminal),
+        Command::Check(mut args) => check::run(&mut args, terminal),
         Command::Effective(args) => effective::run(&args, terminal),
         Command::Guarantees(args) => guarantees::run(&args, terminal),
         Command::Explain(args) => explain::run(&args, terminal),

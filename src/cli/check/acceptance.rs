@@ -92,10 +92,11 @@ fn for_work_tree(mut words: Vec<String>) -> Vec<String> {
     words
 }
 
-/// Puts the revision that was compared into the `typed` arguments, because pre-commit's base is unknown in a shell.
+/// Puts the revision that was compared into the `typed` arguments, because the base of pre-commit or of a CI job is
+/// unknown in a shell.
 fn with_compared_base(args: &CheckArgs, typed: &[String]) -> Vec<String> {
     let mut words = typed.to_vec();
-    let Some(base) = args.comparison.compared_base() else { return words };
+    let Some(base) = args.comparison.diff_base.clone() else { return words };
 
     if let Some(flag) = words.iter().position(|word| word == "--diff-base") {
         words[flag + 1] = base;

@@ -4,13 +4,17 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueHint};
 
-use crate::engine::lint::Baselines;
+use super::auto_base;
+use crate::{
+    cli::{CliError, Terminal, reading::current_dir},
+    engine::lint::Baselines,
+};
 
 // Options that hide existing findings.
 #[derive(Args, Debug, Default)]
 #[command(next_help_heading = "Baseline")]
 pub struct BaselineArgs {
-    /// Report only findings that are new or worse since the merge base with REV
+    /// Report only findings that are new or worse since the merge base with REV; auto takes REV from the CI job
     #[arg(long, value_name = "REV")]
     pub diff_base: Option<String>,
 
@@ -42,14 +46,21 @@ impl BaselineArgs {
         self.tracked || self.staged
     }
 
-    /// Returns the revision to compare with. The base of `pre-commit run --from-ref` replaces `HEAD`, because its changes are
-    /// committed, so `HEAD` has them.
-    pub(super) fn compared_base(&self) -> Option<String> {
-        let revision = self.diff_base.clone()?;
-        match std::env::var("PRE_COMMIT_FROM_REF") {
-            Ok(from) if revision == "HEAD" && !from.is_empty() => Some(from),
-            _ => Some(revision),
+    /// Replaces `diff_base` with the revision that it stands for, or removes it if the event of a CI job has no base.
+    pub(super) fn resolve_base(&mut self, terminal: &mut Terminal) -> Result<(), CliError> {
+        match self.diff_base.as_deref() {
+            Some("auto") => self.diff_base = auto_base::find(&current_dir(), terminal)?,
+            // The changes of `pre-commit run --from-ref` are committed, so `HEAD` has them.
+            Some("HEAD") => {
+                if let Ok(from) = std::env::var("PRE_COMMIT_FROM_REF")
+                    && !from.is_empty()
+                {
+                    self.diff_base = Some(from);
+                }
+            }
+            _ => {}
         }
+        Ok(())
     }
 
     /// Returns the value of `--write-baseline` if it is really a path to check: a directory, or a file

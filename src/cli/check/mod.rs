@@ -2,6 +2,7 @@
 
 mod acceptance;
 mod args;
+mod auto_base;
 mod baseline;
 mod broker;
 mod fix;
@@ -36,7 +37,7 @@ use crate::{
 };
 
 /// Checks the files and writes the findings.
-pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
+pub(super) fn run(args: &mut CheckArgs, terminal: &mut Terminal) -> Result<Status, CliError> {
     terminal.quiet = args.quiet;
     if args.fixes.unsafe_fixes && !args.fixes.fix && !args.fixes.diff {
         terminal.warning("--unsafe-fixes is ignored: it needs --fix or --diff");
@@ -49,6 +50,7 @@ pub(super) fn run(args: &CheckArgs, terminal: &mut Terminal) -> Result<Status, C
 
     // Reject invalid arguments before any file is checked or edited.
     let targets = targets::resolve(args)?;
+    args.comparison.resolve_base(terminal)?;
     if writes_during_check(args) {
         finish_writes_on_signal();
     }
@@ -105,7 +107,7 @@ fn build_check(args: &CheckArgs, files: &ReadingArgs, overrides: Overrides) -> R
         brokers,
         mending: (&args.fixes).into(),
         add_suppressions: args.fixes.add_suppressions.clone(),
-        diff_base: args.comparison.compared_base(),
+        diff_base: args.comparison.diff_base.clone(),
         baselines: (&args.comparison).into(),
     })
 }

@@ -66,9 +66,7 @@ impl Git {
                 .map(|empty| trimmed_output(&empty));
         }
         let revision_error = |message: String| {
-            let shallow = run_git(&self.root, ["rev-parse", "--is-shallow-repository"])
-                .is_ok_and(|output| trimmed_output(&output) == "true");
-            let detail = if shallow {
+            let detail = if self.is_shallow() {
                 "; this clone is shallow: fetch the whole history (fetch-depth: 0)"
             } else {
                 ""
@@ -103,7 +101,24 @@ impl Git {
         self.commit_named(revision).is_some_and(|commit| self.commit_named("HEAD") == Some(commit))
     }
 
-    fn commit_named(&self, revision: &str) -> Option<String> {
+    pub(crate) fn is_shallow(&self) -> bool {
+        run_git(&self.root, ["rev-parse", "--is-shallow-repository"])
+            .is_ok_and(|output| trimmed_output(&output) == "true")
+    }
+
+    /// Whether the commit that is checked out is `revision`, or descends from it.
+    pub(crate) fn is_ancestor_of_head(&self, revision: &str) -> bool {
+        let Some(commit) = self.commit_named(revision) else { return false };
+        run_git(&self.root, ["merge-base", "--is-ancestor", &commit, "HEAD"]).is_ok()
+    }
+
+    /// Returns the branch that `origin/HEAD` names.
+    pub(crate) fn default_branch(&self) -> Option<String> {
+        let target = run_git(&self.root, ["symbolic-ref", "refs/remotes/origin/HEAD"]).ok()?;
+        trimmed_output(&target).strip_prefix("refs/remotes/origin/").map(str::to_owned)
+    }
+
+    pub(crate) fn commit_named(&self, revision: &str) -> Option<String> {
         let arguments =
             ["rev-parse", "--verify", "--quiet", "--end-of-options", &format!("{revision}^{{commit}}")];
         run_git(&self.root, arguments).ok().map(|commit| trimmed_output(&commit))

@@ -1,6 +1,7 @@
 //! Tests of `--diff-base`, as the pre-commit hook runs it.
 
 mod advice;
+mod auto_base;
 mod base_revision;
 mod blame;
 mod changes;
