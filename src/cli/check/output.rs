@@ -25,7 +25,7 @@ use crate::{
             Format,
             exceptions::describe_exceptions,
             verdict::{AllowedSteps, RunVerdict},
-            write_findings, write_for_code_scanning,
+            with_old_findings, write_findings, write_for_code_scanning,
         },
         pluralize, table,
     },
@@ -169,8 +169,15 @@ fn write_format(
     let format = target.format;
     // Statistics count the findings of each rule, so they need them unmerged.
     let shows_statistics = args.statistics && !format.is_machine_readable();
-    let merged = if shows_statistics { None } else { format.merged(&run.report) };
-    let report = merged.as_ref().unwrap_or(&run.report);
+    let closes_missing_alerts = format == Format::Gitlab || (format == Format::Sarif && args.code_scanning);
+    let adapted = if closes_missing_alerts && args.comparison.diff_base.is_some() {
+        Some(with_old_findings(&run.report, &result.review.exceptions))
+    } else if shows_statistics {
+        None
+    } else {
+        format.merged(&run.report)
+    };
+    let report = adapted.as_ref().unwrap_or(&run.report);
     let verdict = verdict(args, run, result, report);
 
     match format {

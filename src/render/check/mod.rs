@@ -17,6 +17,8 @@ pub(super) mod json;
 mod junit;
 pub(super) mod markdown;
 mod merge;
+#[cfg(feature = "system")]
+mod old_findings;
 mod rdjson;
 #[cfg(feature = "system")]
 mod readers_at_risk;
@@ -40,7 +42,9 @@ pub use markdown::escape_markdown;
 pub use style::severity_style;
 pub use summary::summary;
 #[cfg(feature = "system")]
-pub(crate) use {diff::write_patch, sarif::write_for_code_scanning, text::write_findings};
+pub(crate) use {
+    diff::write_patch, old_findings::with_old_findings, sarif::write_for_code_scanning, text::write_findings,
+};
 
 use super::TextStyle;
 use crate::analysis::report::Review;

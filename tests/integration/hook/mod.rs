@@ -26,6 +26,7 @@ mod sparse_checkout;
 mod split_files;
 mod staged;
 mod weaker_lines;
+mod whole_reports;
 mod written_losses;
 
 use crate::project::{Project, Run};
