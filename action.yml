@@ -8,6 +8,9 @@ inputs:
   paths:
     description: Files, directories or glob patterns to check, separated by spaces or line breaks
     default: .
+  working-directory:
+    description: The directory to check in, such as the path of the checkout; paths and sarif-file are relative to it
+    default: .
   client:
     description: The kafka-clients release; by default it comes from ackward.toml or the build files
     default: ''
@@ -115,6 +118,7 @@ runs:
 
     - name: Check
       shell: bash
+      working-directory: ${{ inputs.working-directory }}
       env:
         ACKWARD_PATHS: ${{ inputs.paths }}
         ACKWARD_CLIENT: ${{ inputs.client }}
@@ -123,35 +127,10 @@ runs:
         ACKWARD_RENDER: ${{ inputs.render }}
         ACKWARD_SARIF: ${{ inputs.sarif-file }}
         ACKWARD_ARGS: ${{ inputs.args }}
-        ACKWARD_EVENT: ${{ github.event_name }}
-        ACKWARD_TARGET_BRANCH: ${{ github.base_ref || github.event.pull_request.base.ref }}
-        ACKWARD_QUEUE_BASE: ${{ github.event.merge_group.base_sha }}
-        ACKWARD_BEFORE_PUSH: ${{ github.event.before }}
-        ACKWARD_DEFAULT_BRANCH: ${{ github.event.repository.default_branch }}
       run: |
-        # Succeeds if the revision exists, and the checked-out commit has changes that it lacks.
-        lacks_changes() { common=$(git merge-base "$1" HEAD 2> /dev/null) && [ "$common" != "$(git rev-parse HEAD)" ]; }
-
-        base=$ACKWARD_DIFF_BASE
-        if [ "$base" = auto ]; then
-          base=''
-          case $ACKWARD_EVENT in
-            pull_request*)
-              # Under pull_request_target, the default checkout is the target branch itself.
-              base=origin/$ACKWARD_TARGET_BRANCH
-              [ "$(git rev-parse --quiet --verify "$base")" != "$(git rev-parse HEAD)" ] || base='' ;;
-            merge_group) base=$ACKWARD_QUEUE_BASE ;;
-            push)
-              if lacks_changes "$ACKWARD_BEFORE_PUSH"; then
-                base=$ACKWARD_BEFORE_PUSH
-              elif lacks_changes "origin/$ACKWARD_DEFAULT_BRANCH"; then
-                base=origin/$ACKWARD_DEFAULT_BRANCH
-              fi ;;
-          esac
-          [ -n "$base" ] || echo 'This event has no base, so all findings are reported.'
-        fi
-
-        arguments=(check)
+        # GitHub shows only ten annotations of each severity, so the step summary lists the findings too.
+        arguments=(check --format github --format "markdown=$GITHUB_STEP_SUMMARY")
+        [ -z "$ACKWARD_DIFF_BASE" ] || arguments+=(--diff-base "$ACKWARD_DIFF_BASE")
         [ -z "$ACKWARD_CLIENT" ] || arguments+=(--client "$ACKWARD_CLIENT")
         [ -z "$ACKWARD_FAIL_ON" ] || arguments+=(--fail-on "$ACKWARD_FAIL_ON")
         case $ACKWARD_RENDER in
@@ -164,36 +143,4 @@ runs:
         read -r -d '' -a further <<< "$ACKWARD_ARGS" || true
         # The paths are unquoted to expand patterns. The bash of macOS has no globstar.
         shopt -s globstar 2> /dev/null || true
-        check() { ackward "${arguments[@]}" "$@" "${further[@]}" -- $ACKWARD_PATHS; }
-
-        # GitHub shows only ten annotations of each severity, so the step summary lists the findings too.
-        gate=(--format github --format "markdown=$GITHUB_STEP_SUMMARY")
-        [ -z "$base" ] || gate+=(--diff-base "$base")
-        if [ -z "$base" ] || [ -z "$ACKWARD_SARIF" ]; then
-          check "${gate[@]}"
-          exit
-        fi
-
-        # Code scanning closes every alert that an upload lacks, so the file needs the findings of a plain run too.
-        # The comparison decides the status, and repeats any error of the plain run.
-        plain=$(mktemp "$RUNNER_TEMP/ackward.XXXXXX")
-        check > /dev/null 2>&1 || true
-        mv -- "$ACKWARD_SARIF" "$plain" 2> /dev/null || true
-        status=0
-        check "${gate[@]}" || status=$?
-        [ -s "$plain" ] || exit "$status"
-
-        if [ ! -s "$ACKWARD_SARIF" ]; then
-          cat "$plain" > "$ACKWARD_SARIF"
-        elif merged=$(jq --slurpfile plain "$plain" '
-          def place: [.ruleId, .locations];
-          $plain[0].runs[0] as $all | ($all.results | map(place)) as $known
-          | .runs[0].tool.driver.rules |= ($all.tool.driver.rules + . | unique_by(.id))
-          | .runs[0].results |= ($all.results + map(select(place | IN($known[]) | not)) | map(del(.ruleIndex)))
-        ' < "$ACKWARD_SARIF"); then
-          printf '%s\n' "$merged" > "$ACKWARD_SARIF"
-        else
-          echo '::warning::The SARIF file lacks the findings that only the comparison has. Adding them needs jq.'
-          cat "$plain" > "$ACKWARD_SARIF"
-        fi
-        exit "$status"
+        ackward "${arguments[@]}" "${further[@]}" -- $ACKWARD_PATHS

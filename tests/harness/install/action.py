@@ -1,5 +1,6 @@
 """The steps of action.yml, run by a small model of GitHub's runner and of actions/cache."""
 
+import json
 import re
 import shutil
 import tempfile
@@ -12,10 +13,7 @@ ACTION = yaml.safe_load((TOP / "action.yml").read_text())
 
 
 def expand(text: str, context: dict[str, str]) -> str:
-    def first_set(match: re.Match) -> str:
-        return next(filter(None, (context.get(name) for name in match[1].split(" || "))), "")
-
-    return re.sub(r"\$\{\{ (.*?) \}\}", first_set, text)
+    return re.sub(r"\$\{\{ (.*?) \}\}", lambda match: context.get(match[1], ""), text)
 
 
 def holds(condition: str, context: dict[str, str]) -> bool:
@@ -34,8 +32,8 @@ class Action(Hosted):
         inputs = {name: spec.get("default", "") for name, spec in ACTION["inputs"].items()} | (inputs or {})
         context = {f"inputs.{name}": value for name, value in inputs.items()}
         context |= {"github.action_path": str(path), "github.action_ref": ref, "github.action_repository": ref and REPOSITORY}
-        context |= event or {}
         env = {"RUNNER_TEMP": str(temp), "RUNNER_OS": "Linux", "RUNNER_ARCH": "X64", "GITHUB_SERVER_URL": self.server}
+        env |= event or {}
         env |= {name: str(temp / name) for name in ["GITHUB_OUTPUT", "GITHUB_PATH", "GITHUB_STEP_SUMMARY"]}
         write(temp / "GITHUB_PATH", "")
         status, log = 0, ""
@@ -48,7 +46,8 @@ class Action(Hosted):
                 write(temp / "GITHUB_OUTPUT", "")
                 env["PATH"] = ":".join([*(temp / "GITHUB_PATH").read_text().splitlines(), self.env["PATH"]])
                 step_env = {name: expand(value, context) for name, value in step.get("env", {}).items()}
-                status, output = self.attempt(step["run"], expand(step.get("working-directory", ""), context), env | step_env)
+                directory = self.project / expand(step.get("working-directory", ""), context)
+                status, output = self.attempt(step["run"], directory, env | step_env)
                 log += output
                 outputs = dict(line.split("=", 1) for line in (temp / "GITHUB_OUTPUT").read_text().splitlines())
             context |= {f"steps.{step.get('id')}.outputs.{name}": value for name, value in outputs.items()}
@@ -109,6 +108,13 @@ class Action(Hosted):
             self.commit()
             self.assert_ran(self.uses("main"), "built", builds)
 
+    def test_the_check_runs_in_the_working_directory(self):
+        self.publish()
+        write(self.project / "clean/producer.properties", "acks=all\n")
+        self.expect(self.job(self.clone, inputs={"working-directory": "clean"}), 0)
+        self.expect(self.job(self.clone, inputs={"working-directory": "old", "sarif-file": "ackward.sarif"}), 1, FINDING)
+        self.assertIn("old/producer.properties", (self.project / "old/ackward.sarif").read_text())
+
     def test_the_recipe(self):
         self.publish()
         workflow = yaml.safe_load(recipe("GitHub Actions", "yaml", "pull-requests.md"))
@@ -117,7 +123,9 @@ class Action(Hosted):
         self.shell("git commit -qm change --allow-empty")
         path = self.project / action["uses"]
         inputs = action["with"]
-        event = {"github.event_name": "pull_request", "github.base_ref": "main"}
+        base, head = self.shell("git rev-parse HEAD~1 HEAD").split()
+        write(self.root / "event.json", json.dumps({"pull_request": {"base": {"sha": base}, "head": {"sha": head}}}))
+        event = {"GITHUB_ACTIONS": "true", "GITHUB_EVENT_NAME": "pull_request", "GITHUB_EVENT_PATH": str(self.root / "event.json")}
         # YAML 1.1 reads the key `on` as true.
         self.assertEqual(set(workflow[True]), {"pull_request", "merge_group", "push"})
         self.expect(self.job(path, inputs=inputs, event=event), 0)

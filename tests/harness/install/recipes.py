@@ -22,6 +22,7 @@ class Servers(Hosted):
         job = yaml.safe_load(recipe("GitLab", "yaml"))["ackward"]
         script = "\n".join(job["script"])
         env = {"ACKWARD_URL": self.url, "ACKWARD_REV": self.released}
+        env |= {"GITLAB_CI": "true", "CI_DEFAULT_BRANCH": "main", "CI_COMMIT_BRANCH": "topic"}
         self.shell(script, env=env)
         self.assertIn(FINDING, (self.project / job["artifacts"]["reports"]["codequality"]).read_text())
         self.shell(f"git clean -qfdx -e {job['cache']['paths'][0]}")
@@ -32,7 +33,9 @@ class Servers(Hosted):
     def test_jenkins_fails_on_the_main_checks(self):
         self.start_project()
         write(self.root / "stubs/ackward", binary("installed"))
-        command, report = re.search(r"sh '(.*?)'.*pattern: '(.*?)'", recipe("Jenkins", "groovy"), re.DOTALL).groups()
+        command = " && ".join(re.findall(r"sh '(.*?)'", recipe("Jenkins", "groovy")))
+        report = re.search(r"pattern: '(.*?)'", recipe("Jenkins", "groovy"))[1]
+        self.env |= {"JENKINS_HOME": str(self.root), "BRANCH_NAME": "topic"}
         self.shell(command)
         for release, name, settings in MAIN_CHECKS:
             with self.subTest(settings):
