@@ -5,6 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use super::manager::HookManager;
 use crate::{
     base::{source::slash_path, text::join_and},
     cli::{CliError, Terminal},
@@ -12,9 +13,8 @@ use crate::{
     workspace::git::{Git, display_path},
 };
 
-const HOOKS: [&str; 2] = ["pre-commit", "pre-merge-commit"];
-const COMMAND: &str = "ackward check --staged --diff-base HEAD --quiet";
-const PRE_COMMIT_CONFIG: &str = ".pre-commit-config.yaml";
+pub(super) const HOOKS: [&str; 2] = ["pre-commit", "pre-merge-commit"];
+pub(super) const COMMAND: &str = "ackward check --staged --diff-base HEAD --quiet";
 
 /// The text of a hook before and after the quoted path of the binary. Later versions must still recognise it as theirs.
 const SCRIPT: [&str; 2] = [
@@ -50,11 +50,11 @@ impl<'a> Hooks<'a> {
 
     /// Writes both hooks, and returns their names. If another tool manages the hooks, prints the lines to add and fails.
     pub(super) fn install(&self, terminal: &mut Terminal) -> Result<String, CliError> {
-        if self.git.top().join(PRE_COMMIT_CONFIG).exists() {
-            write!(terminal.out(), "{}", include_str!("pre-commit.yaml"))?;
+        if let Some(HookManager { name, lines, step }) = HookManager::find(self.git.top(), self.working_dir)?
+        {
+            write!(terminal.out(), "{lines}")?;
             return Err(CliError::Unread(format!(
-                "no hook was installed, because pre-commit manages them; merge the lines above into {PRE_COMMIT_CONFIG}, \
-                 unless it has them, and run `pre-commit install`"
+                "no hook was installed, because {name} manages them; {step}"
             )));
         }
         if let Some(reason) = self.why_managed_elsewhere() {

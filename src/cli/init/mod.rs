@@ -1,6 +1,7 @@
 //! `ackward init`: creates `ackward.toml`, and installs the hook.
 
 mod hook;
+mod manager;
 mod release;
 mod survey;
 

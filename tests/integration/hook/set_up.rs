@@ -152,3 +152,28 @@ fn the_manual_has_the_entry_that_is_printed_for_pre_commit() {
         "{entry}"
     );
 }
+
+#[test]
+fn a_hook_manager_is_found_before_it_installs_itself() {
+    let prepare = r#"{ "scripts": { "prepare": "husky" } }"#;
+    for (file, text, place, line) in [
+        ("lefthook.yml", "", "into lefthook.yml", "      run: ackward check --staged"),
+        (".config/lefthook.toml", "", "into .config/lefthook.toml", "[pre-merge-commit.commands.ackward]"),
+        (".lefthook.json", "{}", "into .lefthook.json", r#""run": "ackward check --staged"#),
+        (".husky/commit-msg", "", ".husky/pre-commit and .husky/pre-merge-commit", "--quiet || exit"),
+        ("web/.husky/pre-push", "", "web/.husky/pre-commit", "--quiet || exit"),
+        ("web/package.json", prepare, "web/.husky/pre-commit", "--quiet || exit"),
+    ] {
+        let project = Project::with(&[(file, text)]);
+        project.commit();
+
+        let run = project.run_line(SET_UP);
+        run.assert_status(2);
+        assert!(run.err.contains(place) && run.out.contains(line), "{}{}", run.out, run.err);
+        assert!(!project.path().join(HOOK_FILE).exists(), "{file}");
+    }
+
+    let project = Project::with(&[("package.json", r#"{ "scripts": { "prepare": "tsc" } }"#)]);
+    project.commit();
+    project.run_line(SET_UP).assert_status(0);
+}
