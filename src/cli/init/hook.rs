@@ -1,12 +1,13 @@
 //! Installs git's hooks, unless another tool manages them.
 
 use std::{
-    env, fs, io,
+    env, fs,
     path::{Path, PathBuf},
 };
 
 use super::manager::HookManager;
 use crate::{
+    analysis::fix::{WriteError, write_new},
     base::{source::slash_path, text::join_and},
     cli::{CliError, Terminal},
     engine::lint::{Error, Notices},
@@ -68,7 +69,7 @@ impl<'a> Hooks<'a> {
         let mut names = Vec::new();
         for path in HOOKS.map(|name| self.directory.join(name)) {
             let name = display_path(&path, self.working_dir);
-            write_script(&path).map_err(|error| CliError::Write { path: name.as_str().into(), error })?;
+            write_script(&path).map_err(|error| Error::Mend { path: name.clone(), error })?;
             names.push(name);
         }
 
@@ -106,15 +107,14 @@ fn is_foreign(hook: &Path) -> bool {
     program.is_none_or(|program| program.contains('\n'))
 }
 
-fn write_script(path: &Path) -> io::Result<()> {
+fn write_script(path: &Path) -> Result<(), WriteError> {
     // Git runs hooks with `sh` on Windows too, so the quotes are the same everywhere.
     let program = slash_path(&env::current_exe()?).replace('\'', r"'\''");
     let text = format!("{}'{program}'{}", SCRIPT[0], SCRIPT[1]);
 
-    if !fs::read_to_string(path).is_ok_and(|old| old == text) {
-        path.parent().map_or(Ok(()), fs::create_dir_all)?;
-        fs::write(path, text)?;
-    }
+    path.parent().map_or(Ok(()), fs::create_dir_all)?;
+    // A hook that a failed write has left empty would pass every commit.
+    write_new(path, text.as_bytes())?;
 
     #[cfg(unix)]
     {

@@ -5,7 +5,7 @@ mod manager;
 mod release;
 mod survey;
 
-use std::{fs::File, io::Write, path::Path};
+use std::path::Path;
 
 use clap::Args;
 use hook::Hooks;
@@ -13,7 +13,8 @@ use survey::Survey;
 
 use super::{CliError, Status, Terminal, reading::current_dir};
 use crate::{
-    engine::lint::{Lookup, Notices, Overrides, ReleaseSpec},
+    analysis::fix::create_new,
+    engine::lint::{Error, Lookup, Notices, Overrides, ReleaseSpec},
     render::pluralize,
     workspace::project::{FILE_NAME, init},
 };
@@ -76,9 +77,8 @@ fn create_config(spec: Option<&str>, working_dir: &Path, terminal: &mut Terminal
     let client = spec.map(|spec| release::beyond_builds(spec, &survey)).transpose()?.flatten();
 
     let text = init::text_with_client(&survey.summary(), client.as_deref());
-    let written =
-        File::create_new(working_dir.join(FILE_NAME)).and_then(|mut file| file.write_all(text.as_bytes()));
-    written.map_err(|error| CliError::Write { path: FILE_NAME.into(), error })?;
+    create_new(&working_dir.join(FILE_NAME), text.as_bytes())
+        .map_err(|error| Error::Mend { path: FILE_NAME.into(), error })?;
 
     let detected = survey.describe_releases();
     let release = match (&client, &detected) {

@@ -177,3 +177,17 @@ fn a_hook_manager_is_found_before_it_installs_itself() {
     project.commit();
     project.run_line(SET_UP).assert_status(0);
 }
+
+#[test]
+fn a_failed_write_leaves_no_empty_file() {
+    let project = repository();
+    let without_space = format!("trap '' XFSZ; ulimit -f 0; '{}' {SET_UP}", env!("CARGO_BIN_EXE_ackward"));
+    shell(&project, &without_space).assert_status(2);
+    assert!(!project.path().join("ackward.toml").exists());
+
+    project.run_line(SET_UP).assert_status(0);
+    let of_another_binary = project.read(HOOK_FILE).replacen("program='", "program='/other", 1);
+    project.write(HOOK_FILE, &of_another_binary);
+    shell(&project, &without_space).assert_status(2);
+    assert_eq!(project.read(HOOK_FILE), of_another_binary);
+}
