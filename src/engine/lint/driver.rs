@@ -17,8 +17,11 @@ use super::{
     edit::suppressions,
     pass::run::{Pass, Run},
     request::{
-        applied::ReleaseProblem, file_request::FileRequest, lookup::GateOptions,
-        rendering::built_dependencies::reveal_downloads, work_tree::WorkTreeOptions,
+        applied::ReleaseProblem,
+        file_request::FileRequest,
+        lookup::GateOptions,
+        rendering::built_dependencies::reveal_downloads,
+        work_tree::{WorkTreeOptions, reject_unadded_policy},
     },
     rules::context::Context,
 };
@@ -129,6 +132,9 @@ impl Check {
         let options = [&self.scope.config, &self.brokers.file, &self.baselines.known];
         let named = self.scope.paths.iter().chain(options.into_iter().flatten());
         let mut tracked = work_tree.tracked_files(named.map(|path| self.scope.here.join(path)))?;
+        if gate.reads_index && self.scope.config.is_none() && !self.scope.isolated {
+            reject_unadded_policy(work_tree, &tracked, &self.scope.here)?;
+        }
         if gate.renderer.is_some() {
             reveal_downloads(work_tree, &mut tracked);
         }

@@ -57,6 +57,11 @@ impl Git {
         run_git(&self.root, ["config", "--get", "core.hooksPath"]).is_ok()
     }
 
+    /// Whether git ignores a path, which is relative to the root.
+    pub(crate) fn ignores(&self, path: &str) -> bool {
+        run_git(&self.root, ["check-ignore", "--quiet", "--", path]).is_ok()
+    }
+
     /// Returns the merge base of `revision` and `HEAD`.
     pub(crate) fn base(&self, revision: &str) -> Result<String, GitError> {
         let commit = self.commit_named(revision);

@@ -78,7 +78,7 @@ fn the_hook_prefers_the_path_and_blocks_without_a_binary() {
     assert!(Command::new("cp").arg(binary).arg(&copy).status().unwrap().success());
 
     shell(&project, &format!(r".git/it\'s\ \$HOME {SET_UP}")).assert_status(0);
-    shell(&project, "git commit -qm harmless --allow-empty").assert_status(0);
+    shell(&project, "git add . && git commit -qm harmless").assert_status(0);
 
     fs::remove_file(copy).unwrap();
     assert_blocked(&shell(&project, "git commit -qm harmless --allow-empty"), HOOK_FILE);

@@ -133,8 +133,14 @@ fn it_reports_what_tracked_reports_without_the_unstaged_changes() {
             apply(project, layout, *edit);
         }
         stage_all(project, layout);
+        let policy = project.path().join("ackward.toml");
+        let is_policy_staged = policy.exists();
         for edit in &unstaged {
             apply(project, layout, *edit);
+        }
+        if !is_policy_staged && policy.exists() {
+            project.run_line("check --staged").assert_status(2);
+            fs::remove_file(policy).unwrap();
         }
 
         let of_index = results(project, "--staged");
@@ -220,4 +226,21 @@ fn a_conflict_is_an_error() {
     let run = project.run_line(STAGED_HOOK);
     run.assert_status(2);
     assert!(run.line().contains("producer.properties has a conflict"));
+}
+
+#[test]
+fn a_policy_that_is_not_added_is_an_error_unless_it_is_ignored_or_unused() {
+    let project = Project::with(&[("producer.properties", "enable.idempotence=true\n"), ("other.toml", "")]);
+    project.commit();
+    project.write("ackward.toml", "client = '3.0.0'\n");
+
+    let run = project.run_line("--staged --diff-base HEAD --quiet");
+    run.assert_status(2);
+    assert!(run.line().contains("`git add ackward.toml`"), "{}", run.err);
+
+    for flags in ["--tracked", "--staged --isolated", "--staged --config other.toml"] {
+        project.run_line(flags).assert_status(0);
+    }
+    project.write(".git/info/exclude", "ackward.toml\n");
+    project.run_line("--staged").assert_status(0);
 }

@@ -7,10 +7,14 @@ use std::{
 
 use super::{lookup::Lookup, scope::Overrides};
 use crate::{
-    base::source::normalize_path,
+    base::{
+        source::normalize_path,
+        text::shell_word,
+        vfs::{Disk, FileSystem},
+    },
     engine::lint::Error,
     workspace::{
-        git::{Snapshot, WorkTree},
+        git::{GitError, Snapshot, WorkTree, display_path},
         project::{FILE_NAME, Layer},
     },
 };
@@ -59,4 +63,21 @@ impl WorkTreeOptions<'_> {
         }
         files
     }
+}
+
+/// Fails if the `ackward.toml` at the root is not among the `staged` files, unless git ignores it. `git commit -a` leaves a new
+/// one out, and the hook would then apply another policy than its user expects.
+pub(crate) fn reject_unadded_policy(
+    work_tree: &WorkTree,
+    staged: &Snapshot,
+    here: &Path,
+) -> Result<(), Error> {
+    let policy = work_tree.git.top().join(FILE_NAME);
+    if staged.is_file(&policy) || !Disk.is_file(&policy) || work_tree.git.ignores(FILE_NAME) {
+        return Ok(());
+    }
+
+    let name = display_path(&policy, here);
+    let step = format!("run `git add {}`, and commit it too", shell_word(&name));
+    Err(GitError(format!("{name} is not in this commit, so its settings would not apply; {step}")).into())
 }
