@@ -47,7 +47,8 @@ pub(crate) struct Revision {
     pub(crate) files: Snapshot,
     /// The files and directories that may differ.
     pub(crate) changed: Vec<PathBuf>,
-    pub(crate) has_changed_links: bool,
+    /// Whether the files may differ in a way that `files` does not show: in a link, or in a submodule's staged commit.
+    pub(crate) has_hidden_changes: bool,
     /// Maps old paths to current ones.
     pub(crate) renames: BTreeMap<PathBuf, PathBuf>,
     /// The submodules that lack the recorded commit, as in a shallow clone, each with that commit. They are hidden.
@@ -83,11 +84,11 @@ fn public_address(remote: &str) -> Option<String> {
 impl Revision {
     fn new(root: &Path) -> Self {
         let (changed, renames, missing) = Default::default();
-        Self { files: Snapshot::new(root), changed, has_changed_links: false, renames, missing }
+        Self { files: Snapshot::new(root), changed, has_hidden_changes: false, renames, missing }
     }
 
     fn replace(&mut self, path: PathBuf, entry: Entry) {
-        self.has_changed_links |= matches!(entry, Entry::Link(_));
+        self.has_hidden_changes |= matches!(entry, Entry::Link(_));
         self.files.set(&path, entry);
         self.changed.push(path);
     }
@@ -375,6 +376,14 @@ impl WorkTree {
 
             match in_place.or_else(moved) {
                 Some((path, old)) if old == staged || submodule.has_commit(old) => {
+                    // The submodule's directory may have the old commit, although another one is staged.
+                    if old != staged {
+                        revision
+                            .changed
+                            .extend(submodule.revision(submodule.commit_or_head(staged))?.changed);
+                        revision.has_hidden_changes = true;
+                    }
+
                     let old = submodule.commit_or_head(old);
                     let old_root = old_root.join(path);
                     if old_root == root {

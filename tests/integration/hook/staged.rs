@@ -244,3 +244,25 @@ fn a_policy_that_is_not_added_is_an_error_unless_it_is_ignored_or_unused() {
     project.write(".git/info/exclude", "ackward.toml\n");
     project.run_line("--staged").assert_status(0);
 }
+
+#[test]
+fn the_staged_commit_of_a_submodule_counts_whichever_is_checked_out() {
+    let project = Project::with(&[
+        ("ackward.toml", "client = '3.9.1'\n"),
+        ("settings/producer.properties", "bootstrap.servers=k:9092\nacks=all\n"),
+    ]);
+    let in_submodule = |arguments: &[&str]| project.git(&[&["-C", "settings"], arguments].concat());
+    in_submodule(&["init", "-q"]);
+    in_submodule(&["add", "."]);
+    in_submodule(&["commit", "-qm", "strong"]);
+    project.commit();
+
+    project.write("settings/producer.properties", "bootstrap.servers=k:9092\nacks=1\n");
+    in_submodule(&["commit", "-qam", "weak"]);
+    project.git(&["add", "settings"]);
+    in_submodule(&["checkout", "-q", "HEAD~1"]);
+
+    let run = project.run_line("--staged --diff-base HEAD --format concise");
+    run.assert_status(1);
+    assert!(run.out.contains("guarantee-lost"), "{}", run.out);
+}

@@ -157,7 +157,7 @@ impl<'a> History<'a> {
         let changes_content =
             |path: &PathBuf| old.kind(path).or(now.kind(path)).is_some() && !has_same_content(path);
 
-        revision.has_changed_links
+        revision.has_hidden_changes
             || !self.scope.given.is_empty()
             || lookup.roots.iter().any(|root| old.path_in_repository(root).is_none())
             || revision.changed.iter().any(changes_listing)
