@@ -30,9 +30,9 @@ mod upgrade;
 
 use std::{ffi::OsString, process::ExitCode};
 
-use clap::{ColorChoice, CommandFactory};
+use clap::{ColorChoice, CommandFactory, error::ErrorKind};
 
-use crate::engine::lint::Notices;
+use crate::engine::lint::{Lookup, Notices, Overrides};
 pub use args::Cli;
 use args::{Command, suggest_subcommand};
 pub use error::CliError;
@@ -50,6 +50,9 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
         // `--help` and `--version` also arrive here. They print to standard output and succeed.
         Err(message) => {
             let _ = message.print();
+            if message.kind() == ErrorKind::UnknownArgument {
+                report_unusable_project();
+            }
             return if message.use_stderr() { Status::Failed } else { Status::Clean }.into();
         }
     };
@@ -68,6 +71,15 @@ pub fn main(args: impl IntoIterator<Item = OsString>) -> ExitCode {
             terminal.print_error(&error);
             Status::Failed.into()
         }
+    }
+}
+
+/// Reports why the project of the working directory cannot be loaded. It may require a newer version, which has more flags.
+fn report_unusable_project() {
+    let working_dir = reading::current_dir();
+    let lookup = Lookup::new(&working_dir, None, false, Overrides::default());
+    if let Err(error) = lookup.and_then(|lookup| lookup.project(&working_dir)) {
+        Terminal::new(anstream::ColorChoice::Auto, suggest_subcommand).print_error(&error.into());
     }
 }
 

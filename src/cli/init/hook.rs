@@ -17,21 +17,31 @@ use crate::{
 pub(super) const HOOKS: [&str; 2] = ["pre-commit", "pre-merge-commit"];
 pub(super) const COMMAND: &str = "ackward check --staged --diff-base HEAD --quiet";
 
-/// The text of a hook before and after the quoted path of the binary. Later versions must still recognise it as theirs.
-const SCRIPT: [&str; 2] = [
-    "#!/bin/sh
+/// The text of a hook before the quoted path of the binary. Later versions must still recognise it as theirs.
+const SCRIPT_START: &str = "#!/bin/sh
 # Written by `ackward init --hook`. Delete this file to remove the hook.
 # Editors often have another PATH, so the binary that wrote this file is the fallback.
-program=",
-    r#"
+program=";
+
+const CHOICE_OF_PROGRAM: &str = r#"
 if command -v ackward > /dev/null 2>&1; then
   program=ackward
 elif [ ! -x "$program" ]; then
   printf 'error: ackward was not found; install it, or delete %s\n' "$0" >&2
   exit 1
 fi
-exec "$program" check --staged --diff-base HEAD --quiet
+"#;
+
+/// The last lines of a hook. The first entry is written, and the other one is in the hooks of 0.11.
+const SCRIPT_ENDS: [&str; 2] = [
+    r#""$program" check --staged --diff-base HEAD --quiet && exit
+status=$?
+if [ "$status" = 2 ] && ! "$program" check --staged --help > /dev/null 2>&1; then
+  printf 'error: %s is too old for this hook; upgrade it\n' "$(command -v "$program")" >&2
+fi
+exit "$status"
 "#,
+    "exec \"$program\" check --staged --diff-base HEAD --quiet\n",
 ];
 
 /// The hooks of one repository.
@@ -103,14 +113,18 @@ fn is_foreign(hook: &Path) -> bool {
     }
 
     let text = fs::read_to_string(hook).unwrap_or_default();
-    let program = text.strip_prefix(SCRIPT[0]).and_then(|rest| rest.strip_suffix(SCRIPT[1]));
-    program.is_none_or(|program| program.contains('\n'))
+    let Some((program, end)) =
+        text.strip_prefix(SCRIPT_START).and_then(|rest| rest.split_once(CHOICE_OF_PROGRAM))
+    else {
+        return true;
+    };
+    program.contains('\n') || !SCRIPT_ENDS.contains(&end)
 }
 
 fn write_script(path: &Path) -> Result<(), WriteError> {
     // Git runs hooks with `sh` on Windows too, so the quotes are the same everywhere.
     let program = slash_path(&env::current_exe()?).replace('\'', r"'\''");
-    let text = format!("{}'{program}'{}", SCRIPT[0], SCRIPT[1]);
+    let text = format!("{SCRIPT_START}'{program}'{CHOICE_OF_PROGRAM}{}", SCRIPT_ENDS[0]);
 
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
     // A hook that a failed write has left empty would pass every commit.

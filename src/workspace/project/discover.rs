@@ -102,7 +102,18 @@ impl Projects {
     ) -> Result<Arc<Project>, ProjectError> {
         let config = directory.join(FILE_NAME);
         if !matches!(self.mode, Mode::Isolated) && self.file_system.is_file(&config) {
-            let mut project = Project::read(&*self.file_system, &config, &self.working_dir)?;
+            let mut project = match Project::read(&*self.file_system, &config, &self.working_dir) {
+                Ok(project) => project,
+                Err(error) => {
+                    // An enclosing file may require a newer version, which would explain this error.
+                    if let Some(parent) = directory.parent()
+                        && !self.file_system.is_repository(directory)
+                    {
+                        self.search_cached(parent, cache)?;
+                    }
+                    return Err(error);
+                }
+            };
             let is_root = project.layers[0].config.root.as_ref().is_some_and(|root| root.value)
                 || self.file_system.is_repository(directory);
             if !is_root && let Some(parent) = directory.parent() {

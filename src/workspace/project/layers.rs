@@ -15,6 +15,7 @@ use super::{
     glob_index::GlobIndex,
     globs::Globs,
     pipeline::Pipeline,
+    required_version::check_required_version,
 };
 use crate::{
     analysis::rows::Requirement,
@@ -135,7 +136,6 @@ impl Project {
         }
         let mut notices = Vec::new();
         for layer in &layers {
-            layer.check_required_version()?;
             notices.extend(layer.check_names()?);
         }
         let is_root = layers[0].config.root.as_ref().is_some_and(|root| root.value);
@@ -251,6 +251,9 @@ impl Layer {
             _ => ProjectError::unreadable(&name, &error),
         })?;
         let source = Source::new(name, bytes);
+
+        // This comes first, because the file may have keys that only the required version knows.
+        check_required_version(&source)?;
 
         let mut config = Config::parse(&source)?;
         let directory = path.parent().unwrap_or(working_dir).to_owned();
@@ -381,21 +384,5 @@ impl Layer {
     /// Creates an error that points to a value in this file.
     pub fn error<T>(&self, at: &Spanned<T>, message: String) -> ProjectError {
         ProjectError::at(&self.source, at.span().start, message)
-    }
-
-    /// Returns an error if this version of ackward does not satisfy `required-version`.
-    fn check_required_version(&self) -> Result<(), ProjectError> {
-        let Some(required) = &self.config.required_version else { return Ok(()) };
-        let range = semver::VersionReq::parse(&required.value).map_err(|error| {
-            self.error(required, format!("invalid version range `{}`: {error}", required.value))
-        })?;
-        let current = env!("CARGO_PKG_VERSION");
-        if semver::Version::parse(current).is_ok_and(|current| range.matches(&current)) {
-            return Ok(());
-        }
-        Err(self.error(
-            required,
-            format!("this is ackward {current}, but the configuration requires {}", required.value),
-        ))
     }
 }

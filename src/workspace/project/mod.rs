@@ -15,6 +15,7 @@ pub mod nearest;
 pub mod pipeline;
 mod properties;
 mod release;
+mod required_version;
 mod requirements;
 pub mod selection;
 pub mod settings;

@@ -335,3 +335,20 @@ fn a_byte_order_mark_does_not_move_the_places_in_a_configuration() {
         assert_eq!(run("\u{feff}"), plain);
     }
 }
+
+#[test]
+fn a_required_version_explains_an_unknown_key_or_flag() {
+    let required = "required-version = '>=77.1'\n";
+    let producer = ("team/producer.properties", "acks=all\n");
+    let with_later_key = format!("{required}later-key = true\n");
+
+    for (policies, arguments) in [
+        (vec![("ackward.toml", &*with_later_key)], "check"),
+        (vec![("ackward.toml", required), ("team/ackward.toml", "later-key = true\n")], "check team"),
+        (vec![("ackward.toml", required)], "check --later-flag"),
+    ] {
+        let run = Project::repository(&[&policies[..], &[producer]].concat()).run_line(arguments);
+        run.assert_status(2);
+        assert!(run.err.contains("requires >=77.1"), "{arguments}: {}", run.err);
+    }
+}

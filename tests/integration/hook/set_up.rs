@@ -191,3 +191,33 @@ fn a_failed_write_leaves_no_empty_file() {
     shell(&project, &without_space).assert_status(2);
     assert_eq!(project.read(HOOK_FILE), of_another_binary);
 }
+
+#[test]
+fn the_hook_names_a_binary_that_is_too_old() {
+    let project = repository();
+    project.run_line(SET_UP).assert_status(0);
+    let with_old_binary = |script: &str| {
+        project.write(".git/old", format!("#!/bin/sh\n{script}\n"));
+        shell(&project, "git add .").assert_status(0);
+        let binary = project.path().join(".git/bin/ackward");
+        let mut copy = Command::new("install");
+        assert!(copy.arg(project.path().join(".git/old")).arg(binary).status().unwrap().success());
+        shell(&project, "git commit -qm any")
+    };
+
+    assert_blocked(&with_old_binary("exit 2"), "bin/ackward is too old");
+    let failed = with_old_binary(r#"[ "$3" = --help ] || exit 2"#);
+    assert!(failed.status == 1 && !failed.err.contains("too old"), "{}", failed.err);
+}
+
+#[test]
+fn a_hook_of_the_first_format_is_replaced() {
+    let project = repository();
+    project.run_line(SET_UP).assert_status(0);
+    let current = project.read(HOOK_FILE);
+    let (start, _) = current.split_once("\"$program\" check").unwrap();
+    project.write(HOOK_FILE, format!("{start}exec \"$program\" check --staged --diff-base HEAD --quiet\n"));
+
+    project.run_line(SET_UP).assert_status(0);
+    assert_eq!(project.read(HOOK_FILE), current);
+}
