@@ -14,7 +14,10 @@ use crate::{
         rule_id,
         version::{Family, Version, VersionSet},
     },
-    input::evidence::mentions,
+    input::{
+        client::{LayerOrigin, LayerValue},
+        evidence::mentions,
+    },
     kafka::{KeyId, Value, key},
     model::{framework::FrameworkKey, resolve::is_fallback},
 };
@@ -101,5 +104,12 @@ fn runs_with(input: &RuleInput<'_>, name: &str, value: &str, release: Version) -
                 .is_ok_and(|value| value == framework_key.default.value());
     };
 
-    input.has_effective_value(key, value, release)
+    input.has_effective_value(key, value, release) || is_default_of_framework(input, name, value)
+}
+
+/// Whether a framework's default gives a key this value. Unread settings may replace it, but they would replace a written one too.
+fn is_default_of_framework(input: &RuleInput<'_>, name: &str, value: &str) -> bool {
+    let Some(client) = input.document.client() else { return false };
+    let Some(setting) = client.settings().rfind(|setting| setting.key == name) else { return false };
+    matches!((&setting.origin, &setting.value), (LayerOrigin::Framework(_), LayerValue::Known(text)) if text == value)
 }
