@@ -77,4 +77,6 @@ pub(crate) use steps::{ClientPart, ConcernedClients, RemainingStep, step_to_comm
 pub(crate) use target::CheckTarget;
 pub use target::File;
 
-pub(crate) use policy::{DowngradeReason, KeyInModule, Violation, calls_line_ignored, keys_assumed_absent};
+pub(crate) use policy::{
+    DowngradeReason, KeyInModule, Violation, calls_line_ignored, is_about_delivery, keys_assumed_absent,
+};

@@ -186,7 +186,7 @@ pub(super) const fn describe_doubt(evidence: EvidenceLevel) -> &'static str {
     }
 }
 
-pub(super) fn is_about_delivery(finding: &Finding) -> bool {
+pub(crate) fn is_about_delivery(finding: &Finding) -> bool {
     let is_delivery_key = |name: &String| {
         let name =
             KeyId::named_in_any_family(name).next().map_or(name.as_str(), |key| key.java_or_self().name());

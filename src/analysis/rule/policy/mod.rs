@@ -24,6 +24,7 @@ use std::collections::HashMap;
 
 pub(in crate::analysis) use self::{evidence::client_evidence_level, profiles::edited_profiles};
 pub(crate) use self::{
+    evidence::is_about_delivery,
     ignored_keys::calls_line_ignored,
     keys::keys_assumed_absent,
     module_text::KeyInModule,

@@ -9,6 +9,7 @@ use crate::{
         finding::{Finding, Outcome, Severity},
         report::{Report, match_in_place},
         rows::ListedClient,
+        rule::{Rule, definition::RuleGroup, is_about_delivery, rule},
     },
     base::sort::group_by_key,
     engine::lint::pass::subjects::Subjects,
@@ -65,7 +66,10 @@ pub(super) fn find_old(
                 || was_hidden_by_quotes(finding, now, earlier, &old.pass)
                 || raises_acks(finding, now, earlier, &old.pass)
                 || subject(now, finding).is_some_and(|subject| {
-                    moved.had_in_other_form(finding, subject) || moved.take(finding, subject)
+                    moved.had_in_other_form(finding, subject)
+                        || moved.take(finding, subject)
+                        || (moved.only_spreads_to_new_clients(finding, subject)
+                            && is_harmless_old_line(finding, now, earlier, &old.pass))
                 })
         })
         .collect()
@@ -151,6 +155,24 @@ fn raises_acks(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) 
             && subject(old, before).map(|subject| &subject.clients) == clients
             && has(before, old, "acks=0")
     })
+}
+
+/// Whether a finding is a warning that costs neither a guarantee nor security, at a line that already had it. The author of a
+/// new client that loads the line is not to blame for it.
+fn is_harmless_old_line(finding: &Finding, now: &Pass, earlier: &[&Finding], old: &Pass) -> bool {
+    let is_costly = finding.severity > Severity::Warning
+        || finding.outcome == Outcome::WeakerGuarantee
+        || is_about_delivery(finding)
+        || Rule::reports_requirement(finding.rule)
+        || rule(finding.rule).is_some_and(|rule| rule.groups.contains(&RuleGroup::Security));
+    if is_costly {
+        return false;
+    }
+
+    let Some(line) = reported_line(finding, now) else { return false };
+    earlier
+        .iter()
+        .any(|before| before.rule == finding.rule && reported_line(before, old).as_ref() == Some(&line))
 }
 
 fn path_of<'a>(finding: &Finding, pass: &'a Pass) -> &'a str {
@@ -271,6 +293,31 @@ impl<'a> MovedFindings<'a> {
             // Settings without a row, such as a file that code loads, have no pair.
             None => had(client),
         })
+    }
+
+    /// Whether some clients of a finding already had its mistake, and the others, of which there is at least one, are new.
+    fn only_spreads_to_new_clients(
+        &self,
+        finding: &Finding,
+        Subject { mistake, clients, .. }: &'a Subject,
+    ) -> bool {
+        let had_mistake = |old: &Predecessor<'a>| {
+            self.severities.get(&(mistake, Owner::Client(&old.row.identity))) >= Some(&finding.severity)
+        };
+
+        let mut has_old_client = false;
+        let mut has_new_client = false;
+        for client in clients {
+            let Some(rows) = self.predecessors.get(&**client) else { return false };
+            if rows.iter().all(|old| old.row.is_anticipated()) {
+                has_new_client = true;
+            } else if rows.iter().all(had_mistake) {
+                has_old_client = true;
+            } else {
+                return false;
+            }
+        }
+        has_old_client && has_new_client
     }
 
     /// Whether a finding is an old one that moved. Every client of the finding must have had the same mistake before.
