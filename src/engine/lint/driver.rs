@@ -99,7 +99,7 @@ impl Check {
         // These come after the edits, so that they appear once and describe the final files.
         pass.emit_final_notices(&request, notices);
 
-        let comparison = self.suppress_existing_findings(&mut pass, &request, notices)?;
+        let comparison = self.suppress_existing_findings(&mut pass, &request, &context, notices)?;
         Ok(self.build_result(pass, comparison, &request, notices))
     }
 
@@ -156,9 +156,9 @@ impl Check {
         }
 
         let recheck = |request: &FileRequest| {
-            self.findings_to_accept(Pass::new(request, context, &mut NoNotices)?, request)
+            self.findings_to_accept(Pass::new(request, context, &mut NoNotices)?, request, context)
         };
-        let to_accept = self.findings_to_accept(pass, request)?;
+        let to_accept = self.findings_to_accept(pass, request, context)?;
         let changed = suppressions::add_suppressions(to_accept, reason, request, recheck, notices)?;
 
         request.lookup = request.lookup.with_overlay(changed.iter());
@@ -166,9 +166,14 @@ impl Check {
     }
 
     /// With a base revision, keeps only the findings that block the change, lost guarantees included.
-    fn findings_to_accept(&self, mut pass: Pass, request: &FileRequest) -> Result<Pass, Error> {
+    fn findings_to_accept(
+        &self,
+        mut pass: Pass,
+        request: &FileRequest,
+        context: &Context,
+    ) -> Result<Pass, Error> {
         let Some(revision) = &self.diff_base else { return Ok(pass) };
-        self.compare_with_base(revision, &mut pass, request, &mut NoNotices)?;
+        diff_base::apply(revision, self, request, context, &mut pass, &mut NoNotices)?;
 
         let findings = std::mem::take(&mut pass.run.report.findings);
         pass.run.report.findings =
@@ -181,12 +186,13 @@ impl Check {
         &self,
         pass: &mut Pass,
         request: &FileRequest,
+        context: &Context,
         notices: &mut dyn Notices,
     ) -> Result<Comparison, Error> {
         let comparison = match &self.diff_base {
             Some(revision) => {
                 self.baselines.record_as_inputs(&request.lookup, &pass.run);
-                self.compare_with_base(revision, pass, request, notices)?
+                diff_base::apply(revision, self, request, context, pass, notices)?
             }
             None => Comparison::default(),
         };
@@ -198,16 +204,6 @@ impl Check {
         };
         pass.apply_baselines(&self.baselines, coverage, request, notices)?;
         Ok(comparison)
-    }
-
-    fn compare_with_base(
-        &self,
-        revision: &str,
-        pass: &mut Pass,
-        request: &FileRequest,
-        notices: &mut dyn Notices,
-    ) -> Result<Comparison, Error> {
-        diff_base::apply(revision, &self.scope, &self.brokers, &self.baselines, request, pass, notices)
     }
 
     /// Builds the result from the last pass: the report, and the facts for its summary and its review.

@@ -26,22 +26,22 @@ use crate::{
     analysis::rows::ListedClient,
     base::text::join_and,
     engine::lint::{
-        Error, NoNotices, Notices,
+        Check, Error, NoNotices, Notices,
         pass::{
             run::{Pass, Run},
             subjects::Subjects,
         },
         request::{brokers::Brokers, file_request::FileRequest, scope::Scope},
+        rules::context::Context,
     },
 };
 
 /// Suppresses the findings that the base revision has too, and reports lost guarantees.
 pub(crate) fn apply(
     revision: &str,
-    scope: &Scope,
-    brokers: &Brokers,
-    baselines: &Baselines,
+    Check { scope, brokers, baselines, .. }: &Check,
     request: &FileRequest,
+    context: &Context,
     pass: &mut Pass,
     notices: &mut dyn Notices,
 ) -> Result<Comparison, Error> {
@@ -84,7 +84,7 @@ pub(crate) fn apply(
 
     let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
-    for (index, change) in findings_of_new_releases(pairs, &lines, pass) {
+    for (index, change) in findings_of_new_releases(pairs, &lines, pass, context) {
         pass.run.report.add_note(index, format!("this finding is new because {change}"));
     }
 

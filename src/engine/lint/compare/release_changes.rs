@@ -4,8 +4,17 @@ use std::collections::HashMap;
 
 use super::changed_lines::ChangedLines;
 use crate::{
-    analysis::{finding::Finding, report::Report, rows::ListedClient},
-    engine::lint::pass::run::Pass,
+    analysis::{
+        finding::{FileId, Finding},
+        report::Report,
+        rows::ListedClient,
+        rule::File,
+    },
+    base::version::VersionSet,
+    engine::lint::{
+        pass::run::{Pass, Run},
+        rules::context::{ClientFindings, Context},
+    },
     input::client::FileSpan,
 };
 
@@ -24,25 +33,61 @@ pub(super) fn describe_replacement(before: &ListedClient, now: &ListedClient) ->
     format!("{assumed}{new} replaces {old}")
 }
 
-/// Returns the description of each change of release, by the index of each finding that it may have caused.
+/// Returns the description of a change of release, by the index of each finding that it causes.
 pub(super) fn findings_of_new_releases(
     pairs: &[[&ListedClient; 2]],
     lines: &ChangedLines<'_>,
     pass: &Pass,
+    context: &Context,
 ) -> Vec<(usize, String)> {
     let was_read = pairs.iter().filter(|[before, _]| !before.releases.is_empty());
     let changes: HashMap<_, _> = was_read
-        .filter_map(|[before, now]| Some((&now.identity, describe_release_change(before, now)?)))
+        .filter_map(|pair @ [before, now]| {
+            Some((&now.identity, (*pair, describe_release_change(before, now)?)))
+        })
         .collect();
 
     let report = &pass.run.report;
-    let change_behind = |finding: &Finding| {
-        let subject = pass.subjects.get(&finding.file)?.get(finding)?;
-        let change = subject.clients.iter().find_map(|client| changes.get(client))?;
-        (!has_new_line(finding, report, lines)).then(|| change.clone())
-    };
-    let findings = report.findings.iter().enumerate();
-    findings.filter_map(|(index, finding)| Some((index, change_behind(finding)?))).collect()
+    let mut trials = ReleaseTrials { run: &pass.run, context, results: HashMap::new() };
+    let mut caused = Vec::new();
+    for (index, finding) in report.findings.iter().enumerate() {
+        let subject = pass.subjects.get(&finding.file).and_then(|in_file| in_file.get(finding));
+        let mut clients = subject.into_iter().flat_map(|subject| &subject.clients);
+        let Some(([before, now], change)) = clients.find_map(|client| changes.get(client)) else { continue };
+        if has_new_line(finding, report, lines) {
+            continue;
+        }
+
+        // If the settings changed too, only a check of them on both releases tells the cause.
+        if before.settings_hash == now.settings_hash
+            || (trials.reports(finding, now, now.releases) && !trials.reports(finding, now, before.releases))
+        {
+            caused.push((index, change.clone()));
+        }
+    }
+    caused
+}
+
+/// Checks the current files on other releases, each at most once.
+struct ReleaseTrials<'a> {
+    run: &'a Run,
+    context: &'a Context,
+    results: HashMap<(&'a str, VersionSet), Option<ClientFindings>>,
+}
+
+impl<'a> ReleaseTrials<'a> {
+    /// Whether the rule of `finding` reports a client on these releases.
+    fn reports(&mut self, finding: &Finding, client: &'a ListedClient, releases: VersionSet) -> bool {
+        let Self { run, context, results } = self;
+        let findings = results.entry((&client.path, releases)).or_insert_with(|| {
+            let index = run.tasks.iter().position(|task| task.input.shown == client.path)?;
+            let task = &run.tasks[index];
+            let document = &run.report.files[index].document;
+            let file = File { id: FileId(index), document, classification: &task.classify(document) };
+            Some(context.findings_by_client(task, &file, releases))
+        });
+        findings.as_ref().is_some_and(|findings| findings.has_rule(client.part, finding.rule))
+    }
 }
 
 fn has_new_line(finding: &Finding, report: &Report, lines: &ChangedLines<'_>) -> bool {

@@ -68,6 +68,11 @@ impl ClientFindings {
         let role = config.role;
         self.0[config.part].iter().filter(move |finding| finding.roles.contains(&role))
     }
+
+    #[cfg(feature = "system")]
+    pub(crate) fn has_rule(&self, part: usize, rule: &str) -> bool {
+        self.0.get(part).is_some_and(|findings| findings.iter().any(|finding| finding.rule == rule))
+    }
 }
 
 impl Context {
