@@ -182,7 +182,13 @@ impl<'a> History<'a> {
 
         let mut checked = self.check_files(files.clone(), &paths, &changed);
         // An invalid configuration in the old commit must not fail this run.
-        if matches!(checked, Err(Error::Project(_))) && self.copy_current(config_files(run), &mut files) {
+        if matches!(checked, Err(Error::Project(_))) {
+            self.copy_current(config_files(run), &mut files);
+            let now = &self.request.lookup.file_system;
+            let is_deleted = |path: &&PathBuf| snapshot.is_file(path) && !now.is_file(path);
+            for config in changed.iter().filter(|path| path.ends_with(FILE_NAME)).filter(is_deleted) {
+                files.insert(config, "");
+            }
             uses_current_config = true;
             checked = self.check_files(files, &paths, &changed);
         }
