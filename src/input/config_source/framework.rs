@@ -125,8 +125,8 @@ impl LaunchContext<'_> {
             Ok(_) | Err(ErrorKind::NotFound) => return loaded.ok(),
             Err(kind) => format!("cannot be read ({kind})"),
         };
-        unreadable
-            .push(Gap::unresolved_import(&path.file_name().unwrap_or_default().to_string_lossy(), &problem));
+        let gap = Gap::unresolved_import(&path.file_name().unwrap_or_default().to_string_lossy(), &problem);
+        unreadable.push(Gap { is_syntax_error: loaded.is_ok(), ..gap });
         loaded.ok()
     }
 }

@@ -29,7 +29,7 @@ pub(crate) struct Gap {
     pub(crate) is_address: bool,
     /// Whether it only says that its file is a template.
     pub(crate) is_whole_template: bool,
-    /// Whether its cause is source code that cannot be parsed.
+    /// Whether its cause is a file that cannot be parsed.
     pub(crate) is_syntax_error: bool,
 }
 

@@ -25,6 +25,7 @@ mod shared_ids;
 mod sparse_checkout;
 mod split_files;
 mod staged;
+mod undecided_entries;
 mod weaker_lines;
 mod whole_reports;
 mod written_losses;

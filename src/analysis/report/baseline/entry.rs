@@ -13,10 +13,10 @@ use crate::{
     analysis::finding::Finding,
     analysis::report::AffectedClients,
     analysis::report::{
-        CheckedClients, Report, SecretsCache,
+        CheckedClients, Report, ReportedFile, SecretsCache,
         keys::{Values, short_digest},
     },
-    base::source::{normalize_path, relative_path},
+    base::source::{Source, normalize_path, relative_path},
     base::vfs::{Disk, FileSystem},
     input::{client::DeclaredInstance, document::Document},
     kafka::{HIDDEN, is_public_setting, redacted},
@@ -83,8 +83,8 @@ pub struct BaselineRoot {
     file_system: Arc<dyn FileSystem>,
     /// The absolute paths of the files and directories that are not checked out, and so are missing but not deleted.
     not_checked_out: HashSet<PathBuf>,
-    /// The names of the files whose release is assumed, because their build file cannot be parsed.
-    with_invalid_build: HashSet<String>,
+    /// The names of the files whose release is assumed, because a build file cannot be parsed or is not checked out.
+    with_unread_build: HashSet<String>,
 }
 
 impl BaselineRoot {
@@ -101,7 +101,7 @@ impl BaselineRoot {
             directory,
             file_system,
             not_checked_out: HashSet::new(),
-            with_invalid_build: HashSet::new(),
+            with_unread_build: HashSet::new(),
         }
     }
 
@@ -111,8 +111,8 @@ impl BaselineRoot {
     }
 
     #[cfg(feature = "system")]
-    pub(crate) fn with_invalid_builds(self, with_invalid_build: HashSet<String>) -> Self {
-        Self { with_invalid_build, ..self }
+    pub(crate) fn with_unread_builds(self, with_unread_build: HashSet<String>) -> Self {
+        Self { with_unread_build, ..self }
     }
 
     /// Returns the path of a file relative to the baseline's directory.
@@ -124,18 +124,14 @@ impl BaselineRoot {
     /// declared clients, or nothing. An entry of a deleted file counts as checked.
     pub(super) fn unchecked_part(&self, report: &Report) -> impl Fn(&Known) -> Option<Known> {
         let reported = self.reported_paths(report);
-        let broken = report.files.iter().filter(|file| {
-            file.document.has_parse_error()
-                || file.document.gaps().iter().any(|gap| gap.is_syntax_error)
-                || self.with_invalid_build.contains(file.source().name())
-        });
-        let unparsed: BTreeSet<_> = broken.map(|file| self.relative_path(file.source().name())).collect();
+        let undecided: BTreeSet<_> =
+            self.undecided_files(report).into_iter().map(|name| self.relative_path(name)).collect();
         let partly_checked: BTreeMap<_, _> = report
             .partly_checked_files()
             .map(|(name, clients)| (self.relative_path(name), clients))
             .collect();
         move |entry| {
-            if unparsed.contains(&entry.path) {
+            if undecided.contains(&entry.path) {
                 return Some(entry.clone());
             }
             let Some(checked) = partly_checked.get(&entry.path) else {
@@ -150,6 +146,27 @@ impl BaselineRoot {
             }
             entry.limited_to(|client| !checked.contains(client))
         }
+    }
+
+    /// Returns the names of the files whose findings may be hidden, because a file that decides one of their clients could not be
+    /// read.
+    fn undecided_files<'a>(&self, report: &'a Report) -> HashSet<&'a str> {
+        let is_broken = |file: &&ReportedFile| {
+            file.document.has_parse_error()
+                || file.document.gaps().iter().any(|gap| gap.is_syntax_error)
+                || self.with_unread_build.contains(file.source().name())
+        };
+        let broken: HashSet<_> =
+            report.files.iter().filter(is_broken).map(|file| file.source().name()).collect();
+
+        let mut undecided = broken.clone();
+        for client in report.files.iter().flat_map(|file| file.document.parts()).filter_map(Document::client)
+        {
+            if client.sources().any(|source| broken.contains(source.name())) {
+                undecided.extend(client.sources().map(Source::name));
+            }
+        }
+        undecided
     }
 
     /// Returns the paths of a report's files, relative to the baseline's directory.

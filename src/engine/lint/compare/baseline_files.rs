@@ -1,6 +1,7 @@
 //! Reads baseline files, and updates one without losing what another run writes at the same time.
 
 use std::{
+    collections::HashSet,
     fs::{self, File},
     io,
     path::{Path, PathBuf},
@@ -14,6 +15,7 @@ use crate::{
     base::text::pluralize,
     base::vfs::{FileSystem, read_unrestricted},
     engine::lint::{Error, Notices, Task},
+    workspace::build_files::is_build_file,
     workspace::git::paths_not_checked_out,
 };
 
@@ -44,15 +46,24 @@ impl BaselineFiles<'_> {
         baseline: &Baseline,
         tasks: &[Arc<Task>],
     ) -> BaselineRoot {
-        let guessed = tasks.iter().filter(|task| task.applied.selection.build.is_invalid);
-        let root = self
-            .baseline_root(path)
-            .with_invalid_builds(guessed.map(|task| task.input.shown.clone()).collect());
+        let root = self.baseline_root(path);
+        let is_guessed = |task: &Arc<Task>| !task.applied.certainty.in_doubt.is_empty();
 
-        if self.file_system.is_on_disk() && baseline.has_missing_files(&root) {
-            return root.with_paths_not_checked_out(paths_not_checked_out(self.working_dir));
-        }
-        root
+        // Asking git takes a process, so a run without a reason for doubt does not.
+        let may_lack_files =
+            baseline.has_missing_files(&root) || (!baseline.is_empty() && tasks.iter().any(is_guessed));
+        let left_out = if self.file_system.is_on_disk() && may_lack_files {
+            paths_not_checked_out(self.working_dir)
+        } else {
+            HashSet::new()
+        };
+
+        let lacks_build = left_out.iter().any(|path| is_build_file(&slash_path(path)));
+        let unread = tasks
+            .iter()
+            .filter(|task| task.applied.selection.build.is_invalid || (lacks_build && is_guessed(task)));
+        root.with_unread_builds(unread.map(|task| task.input.shown.clone()).collect())
+            .with_paths_not_checked_out(left_out)
     }
 
     /// Reads a baseline, or returns `None` if the file does not exist.

@@ -25,8 +25,7 @@ use crate::{
 pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     let path = directory.join(POM);
     let Some(project) = MavenProject::read(&path, files) else {
-        let error = files.scan(&path).ok().and_then(|source| Pom::syntax_error(&source.whole_text()));
-        return error.map(|(line, cause)| Evidence::invalid_xml(&path, line, &cause)).into_iter().collect();
+        return Vec::from_iter(invalid_pom(&path, files));
     };
     let modules = modules_of(&project, directory, files);
     let with_kafka = modules.iter().filter(|module| resolve::may_use_kafka(module, files));
@@ -35,7 +34,27 @@ pub(super) fn read(directory: &Path, files: &Files) -> Vec<Evidence> {
     let releases_of = |group: Vec<&MavenProject>| {
         group.into_iter().flat_map(|project| releases_per_profile(project, files)).collect()
     };
-    Evidence::first_understood(groups.into_iter().map(releases_of))
+    let releases = Evidence::first_understood(groups.into_iter().map(releases_of));
+
+    let is_certain =
+        releases.iter().any(|release| release.says != DeclaredRelease::Unclear && !release.is_guess);
+    if !is_certain && let Some(invalid) = invalid_parent(&project, files) {
+        return vec![invalid];
+    }
+    releases
+}
+
+/// Returns the syntax error of a POM that exists.
+fn invalid_pom(path: &Path, files: &Files) -> Option<Evidence> {
+    let (line, cause) = Pom::syntax_error(&files.scan(path).ok()?.whole_text())?;
+    Some(Evidence::invalid_xml(path, line, &cause))
+}
+
+/// Returns the syntax error that ends the chain of a project's parents. Such a parent would otherwise pass for an external one.
+fn invalid_parent(project: &MavenProject, files: &Files) -> Option<Evidence> {
+    let (child, parent) = project.external_parent()?;
+    let path = normalize_path(child.path.parent()?.join(parent.relative_path.as_ref()?));
+    invalid_pom(&if files.file_system().is_directory(&path) { path.join(POM) } else { path }, files)
 }
 
 /// Returns the modules of the project in a directory, including those of its default profiles, and theirs.
