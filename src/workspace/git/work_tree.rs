@@ -183,6 +183,11 @@ impl WorkTree {
         self.tracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
     }
 
+    /// Returns the absolute paths of the tracked files that a sparse checkout has.
+    pub(crate) fn checked_out_files(&self) -> impl Iterator<Item = PathBuf> {
+        self.tracked.iter().filter(|path| !self.is_left_out(path)).map(|path| self.absolute(path))
+    }
+
     /// Whether git does not track the file or directory at an absolute path.
     pub(crate) fn is_untracked(&self, path: &Path) -> bool {
         path.strip_prefix(self.git.top())

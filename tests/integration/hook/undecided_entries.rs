@@ -18,7 +18,7 @@ fn with_baseline(files: &[(&str, &str)]) -> Project {
     project
 }
 
-fn on_the_release_with_the_bug() -> Project {
+pub(super) fn on_the_release_with_the_bug() -> Project {
     with_baseline(&[
         ("parent/pom.xml", PARENT),
         ("orders/pom.xml", CHILD),

@@ -1,19 +1,22 @@
 //! Opens the repository for `--tracked` and `--staged`.
 
 use std::{
+    collections::HashSet,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
-use super::{lookup::Lookup, scope::Overrides};
+use super::{files::named_input, lookup::Lookup, scope::Overrides};
 use crate::{
     base::{
-        source::normalize_path,
+        source::{file_name, normalize_path, slash_path},
         text::shell_word,
-        vfs::{Disk, FileSystem},
+        vfs::{Disk, FileSystem, Recording},
     },
-    engine::lint::Error,
+    engine::lint::{Error, NoNotices},
+    input::reader::is_candidate,
     workspace::{
+        build_files::is_build_file,
         git::{GitError, Snapshot, WorkTree, display_path},
         project::{FILE_NAME, Layer},
     },
@@ -29,13 +32,16 @@ pub(crate) struct WorkTreeOptions<'a> {
 }
 
 impl WorkTreeOptions<'_> {
-    /// Opens the repository. Its snapshots have the policy files and baselines that a sparse checkout leaves out.
+    /// Opens the repository. Its snapshots have the policy files, baselines and build files that a sparse checkout
+    /// leaves out, if the other files need them.
     pub(crate) fn open(&self) -> Result<WorkTree, Error> {
         let mut work_tree =
             if self.reads_index { WorkTree::staged_at(self.here)? } else { WorkTree::at(self.here)? };
 
         if let Some(all_files) = work_tree.with_left_out_files()? {
-            for file in self.policy_files(&work_tree, all_files) {
+            let all_files: Arc<dyn FileSystem> = Arc::new(all_files);
+            let policy_files = self.policy_files(&work_tree, Arc::clone(&all_files));
+            for file in policy_files.into_iter().chain(self.build_files(&work_tree, all_files)) {
                 work_tree.include(&file);
             }
         }
@@ -43,12 +49,12 @@ impl WorkTreeOptions<'_> {
     }
 
     /// Returns the absolute paths of the configuration files and baselines of the directories that are checked out.
-    fn policy_files(&self, work_tree: &WorkTree, all_files: Snapshot) -> Vec<PathBuf> {
+    fn policy_files(&self, work_tree: &WorkTree, all_files: Arc<dyn FileSystem>) -> Vec<PathBuf> {
         let named = [self.config, self.baseline].into_iter().flatten();
         let mut files: Vec<_> = named.map(|path| normalize_path(self.here.join(path))).collect();
 
         // The check itself reports an invalid configuration.
-        let lookup = Lookup::new_in(Arc::new(all_files), self.here, self.config, false, Overrides::default());
+        let lookup = Lookup::new_in(all_files, self.here, self.config, false, Overrides::default());
         let Ok(lookup) = lookup else { return files };
 
         let directories =
@@ -62,6 +68,22 @@ impl WorkTreeOptions<'_> {
             files.extend(project.baseline().map(Path::to_owned));
         }
         files
+    }
+
+    /// Returns the absolute paths of the build files that decide the release of a file that is checked out.
+    fn build_files(&self, work_tree: &WorkTree, all_files: Arc<dyn FileSystem>) -> Vec<PathBuf> {
+        let recording = Arc::new(Recording::new(all_files));
+        let lookup = Lookup::new_in(recording.clone(), self.here, self.config, false, Overrides::default());
+        let Ok(lookup) = lookup else { return Vec::new() };
+
+        // The files of one directory have the same build.
+        let mut directories = HashSet::new();
+        for file in work_tree.checked_out_files().filter(|file| is_candidate(file_name(file))) {
+            if directories.insert(file.with_file_name("")) {
+                drop(lookup.settings_for(&named_input(&file, self.here), &mut NoNotices));
+            }
+        }
+        Vec::from_iter(recording.paths_where(|path| is_build_file(&slash_path(path))))
     }
 }
 
