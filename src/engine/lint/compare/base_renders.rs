@@ -3,13 +3,11 @@
 use std::{
     collections::{BTreeMap, HashSet},
     path::{Path, PathBuf},
-    sync::Arc,
 };
 
 use super::base_pass::{BasePass, History};
 use crate::{
     analysis::finding::Finding,
-    analysis::report::ReportedFile,
     analysis::{
         finding::FileId,
         report::NotChecked,
@@ -22,7 +20,6 @@ use crate::{
     },
     base::source::{file_name, normalize_path},
     engine::lint::pass::run::Run,
-    engine::lint::request::task::Task,
     engine::lint::{
         Notices,
         pass::run::Pass,
@@ -108,7 +105,7 @@ impl UncomparedRenders {
     /// Reports each of these charts and overlays as a gap. A gap that hides an edit is also a finding.
     pub(crate) fn report(self, request: &FileRequest, pass: &mut Pass, notices: &mut dyn Notices) {
         for (manifest, Uncompared { reason, is_unlisted, hides_edit }) in self.manifests {
-            let mut tasks = pass.run.tasks.iter().chain(pass.unread.iter().map(|(task, _)| task));
+            let mut tasks = pass.run.tasks.iter().chain(pass.unread.iter().map(|unread| &unread.task));
             let Some(task) = tasks.find(|task| task.input.path(&request.lookup.here) == manifest).cloned()
             else {
                 continue;
@@ -126,7 +123,7 @@ impl UncomparedRenders {
                 continue;
             }
 
-            add_unread_file(name, &mut pass.unread, &mut pass.run);
+            pass.list_unread_file(name);
             let index = pass.run.tasks.iter().position(|other| other.input.shown == *name);
             let Some(file) = index.map(FileId) else { continue };
             if request.inputs.iter().any(|input| input.shown == *name) {
@@ -170,14 +167,6 @@ fn deleted_inputs<'a>(base: &Render, now: &Render, old: &'a BasePass) -> impl It
     let files = old.pass.renders.files.values().filter(|file| file.manifest() == base.unit.manifest);
     let inputs = files.flat_map(|file| &file.render.inputs).map(PathBuf::as_path);
     inputs.filter(|path| base.file_system.is_file(path) && !now.file_system.is_file(path))
-}
-
-/// Moves the file named `name` from `unread` to the report, so that a finding can point at it.
-fn add_unread_file(name: &str, unread: &mut Vec<(Arc<Task>, ReportedFile)>, run: &mut Run) {
-    for (task, file) in unread.extract_if(.., |(_, file)| file.source().name() == name) {
-        run.tasks.push(task);
-        run.report.files.push(file);
-    }
 }
 
 fn add_finding(mut finding: Finding, run: &mut Run) {

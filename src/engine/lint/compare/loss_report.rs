@@ -98,12 +98,7 @@ impl<'a> LossReport<'a> {
     /// Returns the id of a file. One that only has unread settings is added to the report first.
     pub(super) fn file(&mut self, name: &str) -> Option<FileId> {
         if !self.ids.contains_key(name) {
-            let Pass { run, unread, .. } = &mut *self.pass;
-            let (task, file) =
-                unread.swap_remove(unread.iter().position(|(_, file)| file.source().name() == name)?);
-            let id = FileId(run.tasks.len());
-            run.tasks.push(task);
-            run.report.files.push(file);
+            let id = self.pass.list_unread_file(name)?;
             self.ids.insert(name.into(), id);
         }
         self.ids.get(name).copied()
@@ -114,7 +109,10 @@ impl<'a> LossReport<'a> {
         let Pass { run, unread, .. } = &*self.pass;
         let listed = self.ids.get(name).map(|id| (&run.tasks[id.0], run.report.file(*id).source()));
         listed.or_else(|| {
-            unread.iter().map(|(task, file)| (task, file.source())).find(|(_, source)| source.name() == name)
+            unread
+                .iter()
+                .map(|unread| (&unread.task, unread.file.source()))
+                .find(|(_, source)| source.name() == name)
         })
     }
 

@@ -106,7 +106,7 @@ pub(crate) struct Pass {
     pub(crate) subjects: HashMap<FileId, Subjects>,
     /// Files with unchecked input that are not in the report, kept in case a lost-guarantee finding needs to
     /// point at one.
-    pub(crate) unread: Vec<(Arc<Task>, ReportedFile)>,
+    pub(crate) unread: Vec<UnreadFile>,
     /// The weak values that no row shows. Empty unless the run has a base revision.
     pub(crate) weak_values: Vec<WeakValue>,
     pub(crate) fits: WindowFits,
@@ -125,6 +125,13 @@ pub(crate) struct Pass {
     pairing_notes: Vec<String>,
     skipped: SkippedInputs,
     errors: Vec<(Input, Error)>,
+}
+
+/// A file that the report does not list yet.
+pub(crate) struct UnreadFile {
+    pub(crate) task: Arc<Task>,
+    pub(crate) file: ReportedFile,
+    is_requested: bool,
 }
 
 impl Pass {
@@ -199,6 +206,21 @@ impl Pass {
         pass.requirement_warnings = empty_selections::report(&inventory, request, context, report, tasks)?;
         pass.run.report.sort();
         Ok(pass)
+    }
+
+    /// Moves a file from `unread` to the report, so that a finding can point at it.
+    #[cfg(feature = "system")]
+    pub(crate) fn list_unread_file(&mut self, name: &str) -> Option<FileId> {
+        let index = self.unread.iter().position(|unread| unread.file.source().name() == name)?;
+        let UnreadFile { task, file, is_requested } = self.unread.swap_remove(index);
+
+        let id = FileId(self.run.tasks.len());
+        self.run.tasks.push(task);
+        self.run.report.files.push(file);
+        if is_requested {
+            self.requested.insert(id);
+        }
+        Some(id)
     }
 
     /// Returns the path and the kind of each gap.
@@ -304,7 +326,7 @@ impl Pass {
                 if file.has_clients() && release.from != ReleaseOrigin::File && !self.owners.contains(&id) {
                     self.owners.push(id);
                 }
-            } else if !self.unread.iter().any(|(task, _)| Arc::ptr_eq(task, &manifest.task)) {
+            } else if !self.unread.iter().any(|unread| Arc::ptr_eq(&unread.task, &manifest.task)) {
                 self.keep_unread(manifest);
             }
         }
@@ -358,7 +380,7 @@ impl Pass {
         let mut names: HashSet<_> = self.weak_values.iter().map(|value| value.file.clone()).collect();
         let lines = self.clients.iter().flat_map(|row| &row.lines.weak);
         names.extend(lines.map(|line| line.at.source.name().to_owned()));
-        for (task, _) in &self.unread {
+        for UnreadFile { task, .. } in &self.unread {
             names.remove(&task.input.shown);
         }
 
@@ -378,7 +400,8 @@ impl Pass {
             clients: file.task.applied.clients,
             client_because: Arc::clone(&file.task.applied.client_because),
         };
-        self.unread.push((Arc::clone(&file.task), listed));
+        let is_requested = file.interest == Interest::Requested;
+        self.unread.push(UnreadFile { task: Arc::clone(&file.task), file: listed, is_requested });
     }
 
     /// Records why a requested file is not in the report.

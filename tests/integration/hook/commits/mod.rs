@@ -5,10 +5,11 @@ use std::{fmt::Write as _, fs, path::Path};
 use rayon::prelude::*;
 
 use super::{CLIENT, DELETED, staged};
-use crate::generated::assert_generated;
+use crate::{generated::assert_generated, project::Project};
 
 const ROW: &str = "\n=== ";
 const COMMAND: &str = "$ ackward ";
+const HOOK: &str = "check --staged --diff-base HEAD --quiet";
 
 /// The files and commands of one row, or those that all rows of a table share.
 #[derive(Clone, Default)]
@@ -42,13 +43,28 @@ impl<'a> Commit<'a> {
         self
     }
 
-    /// Stages the change, and returns each command with its output and exit status.
-    fn transcript(&self) -> String {
+    fn stage(&self) -> Project {
         fn borrowed<'a>(files: &'a [(&str, String)]) -> Vec<(&'a str, &'a str)> {
             files.iter().map(|(path, text)| (*path, text.as_str())).collect()
         }
-        let project = staged(&borrowed(&self.before), &borrowed(&self.after));
+        staged(&borrowed(&self.before), &borrowed(&self.after))
+    }
 
+    /// If the hook blocks this commit and prints a command, follows that advice. Returns the output if it does not help.
+    fn failure_of_way_out(&self) -> Option<String> {
+        let project = self.stage();
+        let blocked = project.run_line(HOOK);
+        let command = blocked.out.lines().last()?.strip_prefix("  ackward ")?;
+
+        let accepted = project.run_line(&command.replace("\"REASON\"", "intended"));
+        project.git(&["add", "."]);
+        let again = project.run_line(HOOK);
+        (again.status != 0).then(|| format!("{command}\n{}{}{}", accepted.err, again.out, again.err))
+    }
+
+    /// Stages the change, and returns each command with its output and exit status.
+    fn transcript(&self) -> String {
+        let project = self.stage();
         let mut transcript = String::new();
         for arguments in &self.commands {
             let run = project.run_line(arguments);
@@ -91,6 +107,17 @@ fn check_table(name: &str) {
     let rows: Vec<_> = rows.split(ROW).collect();
     let actual: Vec<_> = rows.par_iter().map(|row| with_actual_output(row, &shared)).collect();
     assert_generated(path, &format!("{heading}{ROW}{}", actual.join(ROW)));
+
+    let describe_failure = |row: &&str| {
+        let failure = shared.clone().with_sections(row).failure_of_way_out()?;
+        Some(format!("{}\n{failure}", row.lines().next()?))
+    };
+    let failures: Vec<_> = rows.par_iter().filter_map(describe_failure).collect();
+    assert!(
+        failures.is_empty(),
+        "the printed command does not let these commits pass:\n\n{}",
+        failures.join("\n")
+    );
 }
 
 #[test]
