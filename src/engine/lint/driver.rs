@@ -202,7 +202,7 @@ impl Check {
             None if self.scope.overrides.filters_rules() => Coverage::SomeRules,
             None => Coverage::All,
         };
-        pass.apply_baselines(&self.baselines, coverage, request, notices)?;
+        pass.apply_baselines(&self.baselines, coverage, comparison.base_lookup(), request, notices)?;
         Ok(comparison)
     }
 

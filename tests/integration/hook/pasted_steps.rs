@@ -38,3 +38,25 @@ fn the_closing_command_accepts_a_loss() {
         run_hook(&project, "").assert_status(0);
     }
 }
+
+#[test]
+fn an_entry_for_a_loss_excuses_only_the_change_that_adds_it() {
+    let strong = "bootstrap.servers=k:9092\n";
+    let weak = "bootstrap.servers=k:9092\nenable.idempotence=false\n";
+    let policy = ("ackward.toml", "client = '3.9.1'\nbaseline = 'known.json'\n");
+    let empty = ("known.json", r#"{ "version": 1, "findings": [] }"#);
+    let project = staged(&[policy, empty, ("producer.properties", strong)], &[]);
+
+    for _ in 0..2 {
+        project.write("producer.properties", weak);
+        let blocked = run_hook(&project, "--show-suppressed");
+        blocked.assert_status(1);
+        assert!(!blocked.out.contains("baseline"), "{}", blocked.out);
+
+        run_hook(&project, "--write-baseline").assert_status(0);
+        run_hook(&project, "").assert_status(0);
+        project.commit();
+        project.write("producer.properties", strong);
+        project.commit();
+    }
+}

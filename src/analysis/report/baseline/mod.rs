@@ -6,7 +6,7 @@ mod entry;
 mod matching;
 
 use std::{
-    collections::{BTreeMap, HashMap, HashSet},
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
     io::{self, Write},
 };
 
@@ -20,6 +20,7 @@ use crate::{
     analysis::finding::Finding,
     analysis::rule::Rule,
     analysis::suppress::{Suppressed, SuppressedBy},
+    base::rule_id,
     base::source::{Source, decode},
 };
 
@@ -158,7 +159,22 @@ impl Baseline {
 
         let mut stale = self.compare(report, base, |_| true).stale;
         stale.retain(|entry| is_replaced(entry) || !base.file_exists(entry));
+
+        // A loss that happens again is accepted only by a higher count than the base revision has.
+        let current: BTreeSet<_> = baseline_entries(report, base).into_iter().collect();
+        stale.retain(|entry| entry.rule != rule_id::GUARANTEE_LOST || !current.contains(entry));
         stale
+    }
+
+    /// Removes the entries for losses that the baseline of a base revision has too. Each excused only the change that added it.
+    #[cfg(feature = "system")]
+    pub(crate) fn without_losses_of(mut self, earlier: &Self) -> Self {
+        for (entry, count) in
+            self.entries.iter_mut().filter(|(entry, _)| entry.rule == rule_id::GUARANTEE_LOST)
+        {
+            *count = count.saturating_sub(earlier.entries.get(entry).copied().unwrap_or_default());
+        }
+        self.without(&[])
     }
 
     /// Whether the file of any entry is missing.

@@ -58,11 +58,12 @@ impl Coverage {
 }
 
 impl Pass {
-    /// Suppresses the findings that a baseline has.
+    /// Suppresses the findings that a baseline has. `base` is the revision that the run was compared with.
     pub(crate) fn apply_baselines(
         &mut self,
         baselines: &Baselines,
         coverage: Coverage,
+        base: Option<&Lookup>,
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> Result<(), Error> {
@@ -80,7 +81,7 @@ impl Pass {
         let result = if baselines.write && !is_adding {
             baselines.rewrite(lookup, coverage, run, notices)
         } else {
-            baselines.suppress_known(lookup, coverage, run, notices)
+            baselines.suppress_known(lookup, base, coverage, run, notices)
         };
         run.report.findings.retain(|finding| !unaffected.contains(finding));
         run.report.suppressed.retain(|suppressed| !unaffected.contains(&suppressed.finding));
@@ -141,6 +142,7 @@ impl Baselines {
     fn suppress_known(
         &self,
         lookup: &Lookup,
+        base: Option<&Lookup>,
         coverage: Coverage,
         run: &mut Run,
         notices: &mut dyn Notices,
@@ -170,7 +172,7 @@ impl Baselines {
         // baseline covers it too.
         let mut covered = restore_old_findings(&mut run.report);
         for path in &baselines {
-            let baseline = match files.read(path)? {
+            let baseline = match files.read_in_force(path, base)? {
                 Some(baseline) => baseline,
                 None if self.write => continue,
                 None if self.known.is_some() => return Err(not_found_error(path)),
@@ -247,7 +249,12 @@ impl Baselines {
     ///
     /// The report marks the findings that the base revision already had as suppressed by a baseline too. To tell the
     /// two kinds apart, this matches the baseline files again.
-    pub(crate) fn exceptions(&self, lookup: &Lookup, run: &mut Run) -> Vec<Suppressed> {
+    pub(crate) fn exceptions(
+        &self,
+        lookup: &Lookup,
+        base: Option<&Lookup>,
+        run: &mut Run,
+    ) -> Vec<Suppressed> {
         let files = BaselineFiles { file_system: Arc::clone(&lookup.file_system), working_dir: &lookup.here };
         let paths = self.paths_to_read(lookup, run);
         let report = &mut run.report;
@@ -262,7 +269,7 @@ impl Baselines {
         let reported = std::mem::replace(&mut report.findings, with_hidden);
         for path in paths {
             // The base revision may have no valid baseline.
-            let Ok(Some(baseline)) = files.read(&path) else { continue };
+            let Ok(Some(baseline)) = files.read_in_force(&path, base) else { continue };
             let start = report.suppressed.len();
             baseline.apply(report, &files.baseline_root(&path), |_| false);
             exceptions.extend(report.suppressed.drain(start..));

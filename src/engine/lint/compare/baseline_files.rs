@@ -14,7 +14,7 @@ use crate::{
     base::source::{Source, normalize_path, slash_path},
     base::text::pluralize,
     base::vfs::{FileSystem, read_unrestricted},
-    engine::lint::{Error, Notices, Task},
+    engine::lint::{Error, Lookup, Notices, Task},
     workspace::build_files::is_build_file,
     workspace::git::paths_not_checked_out,
 };
@@ -74,6 +74,22 @@ impl BaselineFiles<'_> {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(Error::Read { path: display_name, error }),
         }
+    }
+
+    /// Reads the entries that count in a comparison with the revision `base`, or all of them without one.
+    pub(super) fn read_in_force(
+        &self,
+        path: &Path,
+        base: Option<&Lookup>,
+    ) -> Result<Option<Baseline>, Error> {
+        let Some(baseline) = self.read(path)? else { return Ok(None) };
+        let Some(base) = base else { return Ok(Some(baseline)) };
+
+        // The base revision may have no valid baseline.
+        let of_base =
+            BaselineFiles { file_system: Arc::clone(&base.file_system), working_dir: self.working_dir };
+        let earlier = of_base.read(path).ok().flatten().unwrap_or_default();
+        Ok(Some(baseline.without_losses_of(&earlier)))
     }
 
     /// Waits until no other run updates the baseline at `path`.

@@ -21,7 +21,7 @@ use crate::{
     base::sort::sorted_unique,
     base::source::normalize_path,
     base::text::yes_no_unknown,
-    engine::lint::{pass::run::Pass, request::file_request::FileRequest},
+    engine::lint::{Lookup, pass::run::Pass, request::file_request::FileRequest},
     kafka::Role,
     workspace::git::{display_path_in, repository_root_in},
 };
@@ -32,8 +32,15 @@ pub(crate) struct Comparison {
     pub(crate) changed: Vec<ChangedClient>,
     pub(crate) notices: Vec<GateNotice>,
     pub(crate) uncovered: Uncovered,
-    /// The checks of the base and, in a merge, of the other parent. Empty if no input differs.
+    /// The checks of the other parent of a merge, and then of the base. Empty if no input differs.
     pub(crate) bases: Vec<BasePass>,
+}
+
+impl Comparison {
+    /// Returns the files and the settings of the base.
+    pub(crate) fn base_lookup(&self) -> Option<&Lookup> {
+        self.bases.last().map(|base| &base.request.lookup)
+    }
 }
 
 /// Returns the review of a run, and the gaps that no base revision has.
@@ -43,8 +50,8 @@ pub(crate) fn review(
     request: &FileRequest,
     pass: &mut Pass,
 ) -> (Review, Vec<NotChecked>) {
+    let exceptions = baselines.exceptions(&request.lookup, comparison.base_lookup(), &mut pass.run);
     let Comparison { changed, notices: of_clients, mut bases, .. } = comparison;
-    let exceptions = baselines.exceptions(&request.lookup, &mut pass.run);
     let report = &pass.run.report;
 
     // An exception, a gap or a weakened policy is new only if it is new to each base.
@@ -53,7 +60,7 @@ pub(crate) fn review(
     let mut is_new_gap = vec![!bases.is_empty(); report.not_checked.len()];
     let mut weakened = Vec::new();
     for base in &mut bases {
-        let old_exceptions = baselines.exceptions(&base.request.lookup, &mut base.pass.run);
+        let old_exceptions = baselines.exceptions(&base.request.lookup, None, &mut base.pass.run);
         let old = &base.pass.run.report;
         let renamed = renamed_files(base, report);
 

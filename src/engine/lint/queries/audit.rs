@@ -51,7 +51,7 @@ impl Audit {
         // A baseline that cannot be applied is only a warning: it affects the exceptions, but not the list of
         // clients.
         if let Err(error) =
-            pass.apply_baselines(&Baselines::default(), Coverage::SomeRules, &request, &mut NoNotices)
+            pass.apply_baselines(&Baselines::default(), Coverage::SomeRules, None, &request, &mut NoNotices)
         {
             warnings.push(format!("the baseline was not applied: {error}"));
         }
