@@ -28,7 +28,7 @@ pub struct FixArgs {
     #[arg(long)]
     pub diff: bool,
 
-    /// Add a suppression comment with this reason for each finding
+    /// Add a suppression comment with this reason for each finding that fails the run
     #[arg(long, value_name = "REASON", num_args = 0..=1, require_equals = true)]
     #[arg(default_missing_value = DEFAULT_REASON, conflicts_with_all = ["fix", "diff"])]
     pub add_suppressions: Option<String>,

@@ -73,7 +73,7 @@ pub struct Check {
     pub brokers: Brokers,
     /// Which fixes to apply, and whether to write them.
     pub mending: FixOptions,
-    /// If set, adds a suppression comment with this reason for each finding.
+    /// If set, adds a suppression comment with this reason for each finding that fails the run.
     #[cfg(feature = "system")]
     pub add_suppressions: Option<String>,
     /// If set, reports only findings that are new or worse since the merge base with this git revision.

@@ -99,7 +99,8 @@ impl Check {
         // These come after the edits, so that they appear once and describe the final files.
         pass.emit_final_notices(&request, notices);
 
-        let comparison = self.suppress_existing_findings(&mut pass, &request, &context, notices)?;
+        let comparison = self.compare_with_base(&mut pass, &request, &context, notices)?;
+        pass.apply_baselines(&self.baselines, self.coverage(), comparison.base_lookup(), &request, notices)?;
         Ok(self.build_result(pass, comparison, &request, notices))
     }
 
@@ -165,15 +166,19 @@ impl Check {
         Pass::new(request, context, notices)
     }
 
-    /// With a base revision, keeps only the findings that block the change, lost guarantees included.
+    /// Keeps only the findings that fail the run. With a base revision, those are the ones that block the change.
     fn findings_to_accept(
         &self,
         mut pass: Pass,
         request: &FileRequest,
         context: &Context,
     ) -> Result<Pass, Error> {
-        let Some(revision) = &self.diff_base else { return Ok(pass) };
-        diff_base::apply(revision, self, request, context, &mut pass, &mut NoNotices)?;
+        let comparison = self.compare_with_base(&mut pass, request, context, &mut NoNotices)?;
+        // A baseline that this run writes may not exist yet.
+        if !self.baselines.write {
+            let base = comparison.base_lookup();
+            pass.apply_baselines(&self.baselines, self.coverage(), base, request, &mut NoNotices)?;
+        }
 
         let findings = std::mem::take(&mut pass.run.report.findings);
         pass.run.report.findings =
@@ -181,29 +186,25 @@ impl Check {
         Ok(pass)
     }
 
-    /// Drops the findings that the base revision or the baseline already has.
-    fn suppress_existing_findings(
+    /// Drops the findings that the base revision already has, if there is one, and adds the lost guarantees.
+    fn compare_with_base(
         &self,
         pass: &mut Pass,
         request: &FileRequest,
         context: &Context,
         notices: &mut dyn Notices,
     ) -> Result<Comparison, Error> {
-        let comparison = match &self.diff_base {
-            Some(revision) => {
-                self.baselines.record_as_inputs(&request.lookup, &pass.run);
-                diff_base::apply(revision, self, request, context, pass, notices)?
-            }
-            None => Comparison::default(),
-        };
+        let Some(revision) = &self.diff_base else { return Ok(Comparison::default()) };
+        self.baselines.record_as_inputs(&request.lookup, &pass.run);
+        diff_base::apply(revision, self, request, context, pass, notices)
+    }
 
-        let coverage = match self.diff_base {
+    fn coverage(&self) -> Coverage {
+        match self.diff_base {
             Some(_) => Coverage::NewFindings,
             None if self.scope.overrides.filters_rules() => Coverage::SomeRules,
             None => Coverage::All,
-        };
-        pass.apply_baselines(&self.baselines, coverage, comparison.base_lookup(), request, notices)?;
-        Ok(comparison)
+        }
     }
 
     /// Builds the result from the last pass: the report, and the facts for its summary and its review.

@@ -73,13 +73,16 @@ fn comments_cannot_be_added_to_standard_input() {
 }
 
 #[test]
-fn a_finding_without_a_comment_is_reported_unless_it_is_an_info_that_passes() {
+fn a_finding_without_a_comment_is_reported_if_it_fails_the_run() {
     let connector = r#"{"name":"a","config":{"connector.class":"a.ASinkConnector","topics":"a","consumer.override.max.poll.record":"9"}}"#;
     let note = "sink.json: no comment can be added for 1 finding (JSON has no comments)";
 
-    for (severity, threshold, is_reported) in
-        [("warning", "error", true), ("info", "info", true), ("info", "warning", false)]
-    {
+    for (severity, threshold, is_reported) in [
+        ("warning", "warning", true),
+        ("warning", "error", false),
+        ("info", "info", true),
+        ("info", "warning", false),
+    ] {
         let config = format!("[severity]\nmisspelt-key = '{severity}'\n");
         let project = Project::repository(&[("ackward.toml", &config), ("sink.json", connector)]);
 

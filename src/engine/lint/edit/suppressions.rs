@@ -4,7 +4,7 @@ use std::{collections::HashSet, io, path::Path};
 
 use super::shared_lines::{findings_to_comment, repeat_deciding_lines};
 use crate::{
-    analysis::finding::{Edit, FileId, Finding, Severity},
+    analysis::finding::{Edit, FileId, Finding},
     analysis::fix::{apply_edits, encode_edit_text, verify_comments},
     analysis::report::Report,
     base::sort::group_by_key,
@@ -84,13 +84,10 @@ pub(crate) fn add_suppressions(
     let trial = trial.run.report;
     let remaining: HashSet<_> = trial.findings.iter().map(|finding| finding_key(finding, &trial)).collect();
 
-    // An info that passes needs no exception, and the report may not even show it.
-    let needs_exception = |finding: &&Finding| finding.severity > Severity::Info || run.is_failed_by(finding);
     let mut changed = Vec::new();
     for mut plan in plans {
         let source = plan.document.source();
-        let unsuppressed = plan.take_unsuppressed_findings(&remaining);
-        let count = unsuppressed.iter().filter(needs_exception).count();
+        let count = plan.take_unsuppressed_findings(&remaining).len();
 
         // Plan again, for only the findings that the comments suppressed in the trial run.
         let verified = plan.edits;
