@@ -129,6 +129,22 @@ impl Report {
         table.shortfall(finding)
     }
 
+    /// Returns the guarantees and settings that the finding of a requirement is about.
+    pub(crate) fn demands(&self, finding: &Finding) -> Vec<&'static str> {
+        self.shortfall(finding).map(|shortfall| shortfall.demands().to_vec()).unwrap_or_default()
+    }
+
+    /// Reports findings although a comment names them, each with a note that says why the comment does not count.
+    pub(crate) fn reinstate(&mut self, findings: Vec<Finding>, note: &str) {
+        for finding in findings {
+            self.findings.push(finding);
+            self.change_advice(self.findings.len() - 1, |advice| {
+                advice.clauses.push(Clause::Note(note.into()));
+                advice.exception = None;
+            });
+        }
+    }
+
     /// Returns the place of the gap that lists the override at which a finding is reported.
     pub(super) fn overridden_gap(&self, finding: &Finding) -> Option<Span> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
@@ -184,9 +200,7 @@ impl Report {
         findings: &[Finding],
         reason: &str,
     ) -> Vec<crate::analysis::finding::Edit> {
-        let demands = |finding: &Finding| {
-            self.shortfall(finding).map(|shortfall| shortfall.demands().to_vec()).unwrap_or_default()
-        };
+        let demands = |finding: &Finding| self.demands(finding);
         crate::analysis::suppress::add_with_demands(
             file,
             &self.file(file).document,

@@ -71,7 +71,7 @@ pub(crate) fn add_with_demands(
 pub(crate) fn describe_comment(document: &Document, span: Option<Span>, rules: &[&str]) -> String {
     let source = document.source();
     let line = span.map(|span| source.line_at(span.start));
-    let directive = |verb| format_directive(verb, rules, "REASON");
+    let directive = |verb| format_directive(verb, rules, super::REASON_PLACEHOLDER);
     let above = line.and_then(|line| match document.entry_on(line) {
         entry @ Some(_) => document.with_comment(entry, &directive("ignore")),
         None => comment_above(source, line, &directive("ignore")),

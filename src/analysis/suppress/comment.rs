@@ -104,6 +104,15 @@ pub(crate) fn all_comments(document: &Document) -> Vec<Span> {
     parse_directives(document).into_iter().flatten().map(|directive| directive.span).collect()
 }
 
+/// Returns the comments whose reason is only the placeholder of a help.
+pub(crate) fn placeholder_comments(document: &Document) -> Vec<Span> {
+    let directives = parse_directives(document).into_iter().flatten();
+    directives
+        .filter(|directive| directive.reason.as_deref() == Some(super::REASON_PLACEHOLDER))
+        .map(|directive| directive.span)
+        .collect()
+}
+
 /// Returns the comments that accept a lost guarantee.
 pub(crate) fn loss_comments(document: &Document) -> Vec<Span> {
     if !document.source().contains_any(&[rule_id::GUARANTEE_LOST]) {

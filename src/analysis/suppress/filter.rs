@@ -101,12 +101,13 @@ pub(crate) fn silence_except(
     file: FileId,
     findings: Vec<Finding>,
     ignored: &[Span],
+    demands_of: DemandsOf<'_>,
 ) -> (Vec<Finding>, Vec<Suppressed>) {
     let directives = parse_directives(document)
         .into_iter()
         .flatten()
         .filter(|directive| !ignored.contains(&directive.span));
-    split(findings, DirectiveIndex::new(document, file, directives.collect(), &|_| Vec::new()))
+    split(findings, DirectiveIndex::new(document, file, directives.collect(), demands_of))
 }
 
 fn split(findings: Vec<Finding>, mut index: DirectiveIndex<'_>) -> (Vec<Finding>, Vec<Suppressed>) {

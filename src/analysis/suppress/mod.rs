@@ -17,13 +17,16 @@ mod index;
 
 pub use self::add::add;
 pub(crate) use self::add::{add_with_demands, describe_comment};
-pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comments};
+pub(crate) use self::comment::{all_comments, lines_with_gap_exception, loss_comments, placeholder_comments};
 pub use self::filter::{apply, silence};
 pub(crate) use self::filter::{apply_with_demands, silence_except, silence_with_demands};
 use crate::analysis::finding::Finding;
 
 /// The reason in a generated comment, unless the user gives one.
 pub(crate) const DEFAULT_REASON: &str = "not reviewed yet";
+
+/// The word that a help puts where the user's reason belongs.
+pub(crate) const REASON_PLACEHOLDER: &str = "REASON";
 
 /// A finding that is hidden by a suppression comment or a baseline.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,7 +4,10 @@ use std::path::Path;
 
 use super::args::CheckArgs;
 use crate::{
-    analysis::finding::{Finding, Outcome},
+    analysis::{
+        finding::{Finding, Outcome},
+        suppress::REASON_PLACEHOLDER,
+    },
     base::{
         sort::sorted_unique,
         source::{normalize_path, slash_path},
@@ -48,7 +51,9 @@ pub(super) fn how_to_accept(
         "If this is intended"
     };
     let takes_comment = |finding: &&Finding| {
-        !run.report.suppression_edits(finding.file, std::slice::from_ref(finding), "REASON").is_empty()
+        !run.report
+            .suppression_edits(finding.file, std::slice::from_ref(finding), REASON_PLACEHOLDER)
+            .is_empty()
     };
     if !blocking.iter().all(takes_comment) {
         let rules = join_and(&sorted_unique(blocking.iter().map(|finding| finding.rule)));
@@ -57,7 +62,8 @@ pub(super) fn how_to_accept(
         )];
     }
 
-    let command = command_with(typed, &FIXING_FLAGS, &[], "--add-suppressions=\"REASON\"");
+    let command =
+        command_with(typed, &FIXING_FLAGS, &[], &format!("--add-suppressions=\"{REASON_PLACEHOLDER}\""));
     vec![format!("{condition}, run this and stage its comments:"), command]
 }
 

@@ -6,7 +6,7 @@ use clap::Args;
 use crate::{
     analysis::finding::Finding,
     analysis::fix::FixLevel,
-    analysis::suppress::DEFAULT_REASON,
+    analysis::suppress::{DEFAULT_REASON, REASON_PLACEHOLDER},
     cli::{CliError, Terminal},
     engine::lint::{FixOptions, FixedFile, Notices, Run},
     render::{check::write_patch, pluralize},
@@ -30,8 +30,15 @@ pub struct FixArgs {
 
     /// Add a suppression comment with this reason for each finding that fails the run
     #[arg(long, value_name = "REASON", num_args = 0..=1, require_equals = true)]
-    #[arg(default_missing_value = DEFAULT_REASON, conflicts_with_all = ["fix", "diff"])]
+    #[arg(default_missing_value = DEFAULT_REASON, conflicts_with_all = ["fix", "diff"], value_parser = parse_reason)]
     pub add_suppressions: Option<String>,
+}
+
+fn parse_reason(text: &str) -> Result<String, &'static str> {
+    if text.trim() == REASON_PLACEHOLDER {
+        return Err("replace it with the reason why the findings are acceptable");
+    }
+    Ok(text.into())
 }
 
 impl From<&FixArgs> for FixOptions {

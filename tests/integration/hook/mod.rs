@@ -88,6 +88,6 @@ pub(crate) fn paste_command(project: &Project, flags: &str) {
     let run = run_hook(project, flags);
     run.assert_status(1);
     let command = run.out.lines().last().unwrap().trim().strip_prefix("ackward ").expect(&run.out);
-    project.run_line(&command.replace('"', "")).assert_status(0);
+    project.run_line(&command.replace("REASON", "intended").replace('"', "")).assert_status(0);
     project.git(&["add", "."]);
 }

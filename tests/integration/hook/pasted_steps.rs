@@ -25,6 +25,9 @@ fn a_dictated_comment_is_a_whole_line() {
             let mut lines: Vec<_> = after.lines().collect();
             lines.insert(lines.iter().position(|line| line.trim().starts_with(start)).unwrap(), comment);
             project.write(path, lines.join("\n"));
+            run_hook(&project, flags).assert_status(1);
+
+            project.write(path, lines.join("\n").replace("REASON", "intended"));
             run_hook(&project, flags).assert_status(0);
         }
     }

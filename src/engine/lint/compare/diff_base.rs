@@ -17,6 +17,7 @@ use super::{
     newly_failing::Uncovered,
     old_findings::{find_old, name_new_environments},
     opt_outs::remove_opt_outs,
+    placeholder_reasons::void_new_placeholders,
     release_changes::findings_of_new_releases,
     restored_names::remove_steps_for_restored_names,
     review::Comparison,
@@ -60,29 +61,35 @@ pub(crate) fn apply(
 
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
-    remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report);
-    remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report);
-
-    let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
-    old_findings.suppress(&old, find_old(&old, pass, &BTreeMap::new(), &pairing), &mut pass.run, notices);
-    let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
-    let uncompared = UncomparedRenders::find(&history, &old, pass);
 
     // A merge commit does not introduce the changes that its other parent made since the merge base.
     let merged = if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
     let theirs = merged.as_ref().map(|other| other.pair_with(&pass.clients));
     let mut bases = vec![Base { pass: &old, pairing: &pairing }];
     if let (Some(other), Some(theirs)) = (&merged, &theirs) {
-        let is_old = find_old(&other.parent, pass, &BTreeMap::new(), theirs);
-        old_findings.suppress(&other.parent, is_old, &mut pass.run, notices);
-        removed.retain(|client| !other.has_removed(client));
         bases.push(Base { pass: &other.parent, pairing: theirs });
     }
+    let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
+
+    void_new_placeholders(&mut pass.run.report, &files);
+    remove_opt_outs(pairs, &pass.subjects, &mut pass.run.report);
+    remove_steps_for_restored_names(pairs, &pass.subjects, &mut pass.run.report);
+
+    let mut old_findings = OldFindings { baselines, request, uncovered: Uncovered::default() };
+    for base in &bases {
+        let is_old = find_old(base.pass, pass, &BTreeMap::new(), base.pairing);
+        old_findings.suppress(base.pass, is_old, &mut pass.run, notices);
+    }
+
+    let mut removed = check_removed_applications(&history, &old, pairs, request, notices)?;
+    if let Some(other) = &merged {
+        removed.retain(|client| !other.has_removed(client));
+    }
+    let uncompared = UncomparedRenders::find(&history, &old, pass);
 
     name_new_environments(pairs, &pass.subjects, &mut pass.run.report);
     splits.excuse_early_copies(&pass.subjects, &mut pass.run.report);
 
-    let files: Vec<_> = bases.iter().map(|base| base.files(&history)).collect();
     let lines = ChangedLines { bases: &files, lookup: &request.lookup, diffs: RefCell::default() };
     for (index, change) in findings_of_new_releases(pairs, &lines, pass, context) {
         pass.run.report.add_note(index, format!("this finding is new because {change}"));
@@ -93,6 +100,9 @@ pub(crate) fn apply(
 
     uncompared.report(request, pass, notices);
     let comparison = changes.report(&removed, &old, &lines, request, pass);
+    // The comparison has applied the comments to its own findings.
+    void_new_placeholders(&mut pass.run.report, &files);
+
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
     Ok(Comparison { uncovered: old_findings.uncovered, bases, ..comparison })
 }

@@ -136,7 +136,8 @@ impl<'a> LossReport<'a> {
             let document = &self.pass.run.report.file(*file).document;
             let expired = expired_comments(document.source(), suppress::loss_comments(document), old, &[]);
             let loss = vec![any_loss_in(*file)];
-            let (reported, _) = suppress::silence_except(document, *file, loss, &expired.comments);
+            let (reported, _) =
+                suppress::silence_except(document, *file, loss, &expired.comments, &|_| Vec::new());
             reported.is_empty()
         };
         let own_files = row.declared.iter().flat_map(|client| client.own_files().rev());
@@ -317,7 +318,7 @@ impl<'a> LossReport<'a> {
             group_by_key(self.findings.into_iter().map(|finding| (finding.file, finding)))
                 .into_iter()
                 .collect();
-        let removed: Vec<_> = old.reported().filter(|source| !self.ids.contains_key(source.name())).collect();
+        let removed = old.removed_from(&run.report);
 
         for (index, task) in run.tasks.iter().enumerate() {
             let id = FileId(index);
@@ -351,12 +352,12 @@ impl<'a> LossReport<'a> {
             let (moves, others): (Vec<_>, Vec<_>) =
                 findings.into_iter().partition(|finding| finding.rule == rule_id::CLIENT_RELEASE_UNKNOWN);
             let (mut reported, mut suppressed) =
-                suppress::silence_except(&document, id, others, &expired.comments);
+                suppress::silence_except(&document, id, others, &expired.comments, &|_| Vec::new());
             if !moves.is_empty() {
                 let old_comments =
                     expired_comments(document.source(), suppress::all_comments(&document), old, &removed);
                 let (moves, accepted_moves) =
-                    suppress::silence_except(&document, id, moves, &old_comments.comments);
+                    suppress::silence_except(&document, id, moves, &old_comments.comments, &|_| Vec::new());
                 reported.extend(moves);
                 suppressed.extend(accepted_moves);
             }

@@ -44,6 +44,7 @@
 //!
 //! - `changes` runs steps 4 to 7, together with the checks that need no pair of rows.
 //! - `old_files` and `changed_files` give the texts of both revisions, and `loss_comments` tells which comments are new.
+//! - `placeholder_reasons` voids a new comment whose reason is still `REASON`.
 //! - `observed_peers` lets a service's observed clients speak for its inferred ones.
 //! - `base_renders` sets aside the charts that do not render at the base.
 //! - `opt_outs` removes advice that the hook would block, and `restored_names` a step that the base makes needless.
@@ -80,6 +81,7 @@ mod old_files;
 mod old_findings;
 mod opt_outs;
 mod pipeline_exits;
+mod placeholder_reasons;
 mod release_changes;
 mod replica_changes;
 mod restored_names;

@@ -1,10 +1,16 @@
 //! Looks up what the files of the current check held at the base revision.
 
-use std::{collections::HashMap, path::PathBuf};
+use std::{
+    collections::{HashMap, HashSet},
+    path::PathBuf,
+};
 
 use super::{base_pass::BasePass, split_files::Splits};
 use crate::{
-    analysis::{report::ReportedFile, rows::deciding_lines::SettingLine},
+    analysis::{
+        report::{Report, ReportedFile},
+        rows::deciding_lines::SettingLine,
+    },
     base::{
         sort::sorted_unique,
         source::{Source, normalize_path},
@@ -47,6 +53,13 @@ impl<'a> OldFiles<'a> {
         Some(Source::new(name, self.base.request.lookup.file_system.read(&path).ok()?))
     }
 
+    /// Returns the files of the base revision's report that the current one lacks. A new file may continue one of them.
+    pub(super) fn removed_from(&self, report: &Report) -> Vec<&'a Source> {
+        let current: HashSet<_> = report.files.iter().map(|file| file.source().name()).collect();
+        let old = self.base.pass.run.report.files.iter().map(ReportedFile::source);
+        old.filter(|source| !current.contains(source.name())).collect()
+    }
+
     /// Whether an old line was a setting of a listed client. Texts are compared, because a renamed file has two names.
     pub(super) fn reached_client(&self, at: &FileSpan) -> bool {
         let rows = self.base.pass.clients.iter().filter(|row| !row.is_redundant);
@@ -64,10 +77,5 @@ impl<'a> OldFiles<'a> {
         let moved =
             renamed.filter(|new| !Stage::preferring_production(new).is_early()).map(|new| self.top.join(new));
         sorted_unique(copies.iter().map(|copy| self.path(copy)).chain(moved))
-    }
-
-    /// Returns the files that the base revision's check reported.
-    pub(super) fn reported(&self) -> impl Iterator<Item = &'a Source> + use<'a> {
-        self.base.pass.run.report.files.iter().map(ReportedFile::source)
     }
 }

@@ -132,7 +132,8 @@ pub(super) fn apply_file_settings(
     };
 
     // Severities come last, because the comments may have findings of their own.
-    for finding in findings.reported.iter_mut().chain(&mut findings.unaffected) {
+    let suppressed = findings.suppressed.iter_mut().map(|suppressed| &mut suppressed.finding);
+    for finding in findings.reported.iter_mut().chain(suppressed).chain(&mut findings.unaffected) {
         match settings_by_finding.get(&FindingKey::of(finding)) {
             Some(settings) => settings.adjust(finding),
             None => applied.selection.adjust(finding),

@@ -1,0 +1,40 @@
+//! A comment whose reason is the pasted word `REASON` is void in the change that adds it. A stored one keeps working.
+
+use super::{loss_comments::expired_comments, old_files::OldFiles};
+use crate::{
+    analysis::{
+        finding::Finding,
+        report::Report,
+        suppress::{self, REASON_PLACEHOLDER, Suppressed, SuppressedBy},
+    },
+    base::sort::group_by_key,
+};
+
+/// Reports the findings that only such a new comment suppresses. `bases` has the files of each base revision.
+pub(super) fn void_new_placeholders(report: &mut Report, bases: &[OldFiles<'_>]) {
+    let has_placeholder = |suppressed: &mut Suppressed| {
+        suppressed.by == SuppressedBy::Comment && suppressed.reason.as_deref() == Some(REASON_PLACEHOLDER)
+    };
+    let findings = report.suppressed.extract_if(.., has_placeholder).map(|suppressed| suppressed.finding);
+    let by_file = group_by_key(findings.map(|finding| (finding.file, finding)));
+    if by_file.is_empty() {
+        return;
+    }
+
+    let removed: Vec<_> = bases.iter().map(|base| base.removed_from(report)).collect();
+    for (file, findings) in by_file {
+        let document = &report.file(file).document;
+        let mut new_comments = suppress::placeholder_comments(document);
+        for (base, removed) in bases.iter().zip(&removed) {
+            let stored = expired_comments(document.source(), new_comments.clone(), base, removed).comments;
+            new_comments.retain(|comment| !stored.contains(comment));
+        }
+
+        let demands = |finding: &Finding| report.demands(finding);
+        let (reported, suppressed) =
+            suppress::silence_except(document, file, findings, &new_comments, &demands);
+        report.suppressed.extend(suppressed);
+        report.reinstate(reported, &format!("replace {REASON_PLACEHOLDER} in its comment with your reason"));
+    }
+    report.sort();
+}
