@@ -13,6 +13,7 @@ use super::{CheckedClients, PartlyCheckedFiles, Report, reach::AffectedClients};
 use crate::{
     analysis::finding::{FileId, Finding, Severity},
     analysis::rule::{Advice, AdviceTable, Clause, shortfall::Shortfall},
+    analysis::suppress::{Suppressed, SuppressedBy},
     base::source::Span,
     input::{
         client::{DeclaredInstance, EvidenceLevel},
@@ -145,6 +146,18 @@ impl Report {
         }
     }
 
+    /// Reports the findings that comments suppress in files whose project forbids that. The report must be sorted afterwards.
+    pub(crate) fn void_forbidden_comments(&mut self) {
+        let is_void = |suppressed: &mut Suppressed| {
+            suppressed.by == SuppressedBy::Comment && !self.files[suppressed.finding.file.0].allows_comments
+        };
+        let findings = self.suppressed.extract_if(.., is_void).map(|suppressed| suppressed.finding).collect();
+        self.reinstate(
+            findings,
+            "its comment excuses nothing, because ackward.toml says `suppression-comments = false`",
+        );
+    }
+
     /// Returns the place of the gap that lists the override at which a finding is reported.
     pub(super) fn overridden_gap(&self, finding: &Finding) -> Option<Span> {
         let table = self.file(finding.file).document.backing::<FindingFacts>()?;
@@ -200,6 +213,10 @@ impl Report {
         findings: &[Finding],
         reason: &str,
     ) -> Vec<crate::analysis::finding::Edit> {
+        if !self.file(file).allows_comments {
+            return Vec::new();
+        }
+
         let demands = |finding: &Finding| self.demands(finding);
         crate::analysis::suppress::add_with_demands(
             file,

@@ -134,6 +134,8 @@ pub struct ReportedFile {
     pub clients: VersionSet,
     /// The reason why the releases in `clients` were chosen.
     pub client_because: Arc<str>,
+    /// Whether the file's project lets suppression comments excuse findings.
+    pub(crate) allows_comments: bool,
 }
 
 impl ReportedFile {
@@ -151,6 +153,7 @@ impl ReportedFile {
             role_because: classification.because.clone(),
             clients: VersionSet::one(release),
             client_because: Arc::clone(client_because),
+            allows_comments: true,
         }
     }
 

@@ -6,6 +6,7 @@ use super::args::CheckArgs;
 use crate::{
     analysis::{
         finding::{Finding, Outcome},
+        report::DEFAULT_FILE,
         suppress::REASON_PLACEHOLDER,
     },
     base::{
@@ -14,7 +15,7 @@ use crate::{
         text::{join_and, shell_word},
     },
     cli::Terminal,
-    engine::lint::{Error, Run},
+    engine::lint::{BaselineStep, Error, Run},
     workspace::git::unstaged_files,
 };
 
@@ -27,7 +28,7 @@ pub(super) fn how_to_accept(
     args: &CheckArgs,
     typed: &[String],
     run: &Run,
-    stale: Option<&Path>,
+    baseline_step: Option<&BaselineStep>,
 ) -> Vec<String> {
     let blocking: Vec<_> = run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
     if args.comparison.diff_base.is_none()
@@ -39,17 +40,16 @@ pub(super) fn how_to_accept(
     }
 
     let typed = &for_work_tree(with_compared_base(args, typed));
-    if let Some(stale) = stale {
-        let lead = format!("To accept these old findings again, run this and stage {}:", slash_path(stale));
-        return vec![lead, write_baseline_command(typed, stale)];
-    }
-
     // A failure to start is never intended, so only a wrong finding should be suppressed.
     let condition = if blocking.iter().any(|finding| finding.outcome == Outcome::RefusesToStart) {
         "If this finding is wrong"
     } else {
         "If this is intended"
     };
+    if let Some(step) = baseline_step {
+        return describe_baseline_step(step, condition, typed);
+    }
+
     let takes_comment = |finding: &&Finding| {
         !run.report
             .suppression_edits(finding.file, std::slice::from_ref(finding), REASON_PLACEHOLDER)
@@ -65,6 +65,22 @@ pub(super) fn how_to_accept(
     let command =
         command_with(typed, &FIXING_FLAGS, &[], &format!("--add-suppressions=\"{REASON_PLACEHOLDER}\""));
     vec![format!("{condition}, run this and stage its comments:"), command]
+}
+
+fn describe_baseline_step(step: &BaselineStep, condition: &str, typed: &[String]) -> Vec<String> {
+    let (lead, path) = match step {
+        BaselineStep::Renew(path) => {
+            (format!("To accept these old findings again, run this and stage {}:", slash_path(path)), path)
+        }
+        BaselineStep::Extend(path) => {
+            (format!("{condition}, run this and stage {}:", slash_path(path)), path)
+        }
+        BaselineStep::Create { path, policy } => {
+            let key = format!("`baseline = \"{DEFAULT_FILE}\"`");
+            (format!("{condition}, add {key} at the top of {policy}, run this, and stage both files:"), path)
+        }
+    };
+    vec![lead, write_baseline_command(typed, path)]
 }
 
 /// Names the files that have a blocking finding and unstaged changes, because the user may have corrected them already.

@@ -76,7 +76,7 @@ pub(super) fn write(
         if args.quiet && args.comparison.diff_base.is_some() {
             write_assumption(args, run, result, terminal)?;
         }
-        for line in how_to_accept(args, &terminal.arguments, run, result.stale_baseline.as_deref()) {
+        for line in how_to_accept(args, &terminal.arguments, run, result.baseline_step.as_ref()) {
             writeln!(terminal.out(), "{}", escaped(&line))?;
         }
     }

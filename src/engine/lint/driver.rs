@@ -3,7 +3,7 @@
 //! The command line, the language server and the library all reach `Check::run_all_steps`. A build without the `system`
 //! feature has no git and writes no files, so it uses the shorter `run_request` in `check.rs`.
 
-use std::{collections::HashSet, path::PathBuf, sync::Arc};
+use std::{collections::HashSet, sync::Arc};
 
 use super::{
     Error, NoNotices, Notices,
@@ -12,6 +12,7 @@ use super::{
     compare::{
         baseline::Coverage,
         diff_base,
+        newly_failing::BaselineStep,
         review::{Comparison, review},
     },
     edit::suppressions,
@@ -54,8 +55,8 @@ pub(crate) struct RunDetails {
     pub(crate) review: Review,
     /// The gaps that the base revision does not have.
     pub(crate) new_gaps: Vec<NotChecked>,
-    /// The baseline that must be written again to accept all findings that block a change.
-    pub(crate) stale_baseline: Option<PathBuf>,
+    /// How a baseline accepts the findings that block a change, if that is their way out.
+    pub(crate) baseline_step: Option<BaselineStep>,
 }
 
 impl Check {
@@ -160,6 +161,7 @@ impl Check {
             self.findings_to_accept(Pass::new(request, context, &mut NoNotices)?, request, context)
         };
         let to_accept = self.findings_to_accept(pass, request, context)?;
+        suppressions::reject_if_forbidden(&to_accept.run, request)?;
         let changed = suppressions::add_suppressions(to_accept, reason, request, recheck, notices)?;
 
         request.lookup = request.lookup.with_overlay(changed.iter());
@@ -215,7 +217,7 @@ impl Check {
         request: &FileRequest,
         notices: &mut dyn Notices,
     ) -> (Run, RunDetails) {
-        let stale_baseline = comparison.uncovered.stale_baseline(&self.baselines, &request.lookup, &pass.run);
+        let baseline_step = comparison.uncovered.baseline_step(&self.baselines, &request.lookup, &pass.run);
         let (review, new_gaps) = review(comparison, &self.baselines, request, &mut pass);
 
         let met_as_written = count_met_as_written(&pass.clients, &pass.evaluations);
@@ -233,7 +235,7 @@ impl Check {
             release_problem,
             review,
             new_gaps,
-            stale_baseline,
+            baseline_step,
         };
         (run, result)
     }

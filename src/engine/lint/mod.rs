@@ -74,4 +74,7 @@ pub(crate) use {
     request::lookup::{GateOptions, Purpose},
 };
 #[cfg(feature = "system")]
-pub(crate) use {driver::RunDetails, queries::audit::Audit, request::applied::ReleaseProblem};
+pub(crate) use {
+    compare::newly_failing::BaselineStep, driver::RunDetails, queries::audit::Audit,
+    request::applied::ReleaseProblem,
+};

@@ -318,7 +318,8 @@ impl Mistake<'_> {
             // No comment makes a client start.
             let can_start = self.rules.iter().all(|rule| rule.outcome != Outcome::RefusesToStart);
             advice.remedy.get_or_insert_with(|| "restore the setting".into());
-            advice.exception = can_start.then(|| self.describe_exception(&merged, report));
+            let takes_comment = can_start && report.file(merged.file).allows_comments;
+            advice.exception = takes_comment.then(|| self.describe_exception(&merged, report));
         }
         advice.write_to(&mut merged);
         merged

@@ -341,6 +341,7 @@ mod tests {
             role_because: String::new(),
             clients: set,
             client_because: "".into(),
+            allows_comments: true,
         };
         Report { files: vec![file], findings: vec![finding], ..Report::default() }
     }

@@ -213,8 +213,15 @@ impl Config {
 }
 
 /// The top-level keys that are parsed separately, because [`Config`] has no fields for them.
-const GATE_KEYS: [&str; 6] =
-    ["baseline", "config-server", "fail-on-unchecked", "properties", "require", "service"];
+const GATE_KEYS: [&str; 7] = [
+    "baseline",
+    "config-server",
+    "fail-on-unchecked",
+    "properties",
+    "require",
+    "service",
+    "suppression-comments",
+];
 
 /// Deserialises part of an `ackward.toml`: all of it for the type that has the [`GATE_KEYS`] if `gate_keys` is
 /// true, or else the keys that [`Config`] has.

@@ -1,5 +1,5 @@
-//! Parses the `ackward.toml` keys that define when a run passes: `[[require]]`, `fail-on-unchecked` and
-//! `baseline`, and the `[[service]]`, `[[properties]]` and `[config-server]` blocks.
+//! Parses the `ackward.toml` keys that define when a run passes: `[[require]]`, `fail-on-unchecked`,
+//! `suppression-comments` and `baseline`, and the `[[service]]`, `[[properties]]` and `[config-server]` blocks.
 //!
 //! They are read separately because all fields of [`Config`](super::Config) are public, so adding one would
 //! be a breaking change.
@@ -42,6 +42,8 @@ pub(super) struct Gate {
     pub(super) baseline: Option<PathBuf>,
     /// Report each file or client that could not be checked as an error of the rule `not-checked`.
     pub(super) fail_on_unchecked: Option<bool>,
+    /// Whether suppression comments excuse findings. A nested or extending file cannot turn them on again.
+    pub(super) suppression_comments: Option<bool>,
     /// Guarantees and settings that clients must have. Requirements are inherited through `extends`.
     pub(super) require: Vec<Spanned<Require>>,
     /// The names, images and variables of services. The first block that matches a file applies.

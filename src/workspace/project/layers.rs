@@ -85,6 +85,7 @@ pub struct Layer {
     pub(crate) properties: Vec<Arc<DeclaredBlock>>,
     config_server: Option<Arc<ConfigServer>>,
     fail_on_unchecked: Option<bool>,
+    pub(super) forbids_comments: bool,
     /// The `id` of each `[[pipeline]]`, in order.
     pipeline_ids: Vec<Option<String>>,
     /// The indexes of the pipelines that list each file, by its absolute path.
@@ -304,6 +305,7 @@ impl Layer {
             requirements,
             config_server,
             fail_on_unchecked: gate.fail_on_unchecked,
+            forbids_comments: gate.suppression_comments == Some(false),
             pipeline_index: index_pipelines(&config.pipelines, &directory),
             pipeline_ids: gate.pipeline.into_iter().map(|pipeline| pipeline.id).collect(),
             baseline: gate.baseline.as_ref().map(|path| normalize_path(directory.join(path))),

@@ -50,6 +50,15 @@ impl Project {
             .collect()
     }
 
+    /// Returns the file that says `suppression-comments = false`. It binds nested projects as a requirement does.
+    pub(crate) fn layer_forbidding_comments(&self) -> Option<&Layer> {
+        self.binding_layers().find(|layer| layer.forbids_comments)
+    }
+
+    pub(crate) fn allows_comments(&self) -> bool {
+        self.layer_forbidding_comments().is_none()
+    }
+
     pub(crate) fn inherits_requirements(&self) -> bool {
         self.binding_ancestors().any(Self::has_requirements)
     }

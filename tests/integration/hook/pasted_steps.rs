@@ -63,3 +63,23 @@ fn an_entry_for_a_loss_excuses_only_the_change_that_adds_it() {
         project.commit();
     }
 }
+
+#[test]
+fn without_comments_and_a_baseline_the_hook_names_both_steps() {
+    let policy = "client = '3.9.1'\nsuppression-comments = false\n";
+    let (path, before, after, _) = &losses()[0];
+    let project = staged(
+        &[("team/ackward.toml", policy), (&format!("team/{path}"), before)],
+        &[(&format!("team/{path}"), after)],
+    );
+
+    let blocked = run_hook(&project, "");
+    let key = "baseline = \"ackward-baseline.json\"";
+    assert!(blocked.out.contains(&format!("add `{key}` at the top of team/ackward.toml")), "{}", blocked.out);
+
+    project.write("team/ackward.toml", format!("{key}\n{policy}"));
+    let command = blocked.out.lines().last().unwrap().strip_prefix("  ackward ").unwrap();
+    project.run_line(command).assert_status(0);
+    project.git(&["add", "."]);
+    run_hook(&project, "").assert_status(0);
+}

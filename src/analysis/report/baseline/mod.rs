@@ -376,6 +376,7 @@ mod tests {
                 role_because: String::new(),
                 clients: VersionSet::ALL,
                 client_because: "".into(),
+                allows_comments: true,
             });
         }
         report

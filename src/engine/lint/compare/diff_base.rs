@@ -101,7 +101,9 @@ pub(crate) fn apply(
     uncompared.report(request, pass, notices);
     let comparison = changes.report(&removed, &old, &lines, request, pass);
     // The comparison has applied the comments to its own findings.
+    pass.run.report.void_forbidden_comments();
     void_new_placeholders(&mut pass.run.report, &files);
+    pass.run.report.sort();
 
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
     Ok(Comparison { uncovered: old_findings.uncovered, bases, ..comparison })

@@ -276,7 +276,7 @@ impl<'a> LossReport<'a> {
         self.lines.extend(finding.span.map(|span| (finding.file, document.source().line_at(span.start))));
 
         let mut advice = Advice::new(finding.help.as_deref().unwrap_or(remedy));
-        if finding.help.is_none() {
+        if finding.help.is_none() && run.report.file(finding.file).allows_comments {
             advice.exception =
                 Some(suppress::describe_comment(document, finding.span, &[rule_id::GUARANTEE_LOST]));
         }
@@ -293,7 +293,9 @@ impl<'a> LossReport<'a> {
         let report = &mut self.pass.run.report;
         let document = &report.file(finding.file).document;
         let mut advice = Advice::of_plain(&finding);
-        advice.exception = Some(suppress::describe_comment(document, finding.span, &[finding.rule]));
+        if report.file(finding.file).allows_comments {
+            advice.exception = Some(suppress::describe_comment(document, finding.span, &[finding.rule]));
+        }
         report.record_facts(finding.file, |facts| facts.advice().set(advice, &mut finding));
         self.push(finding, settings);
     }

@@ -5,14 +5,14 @@
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
-    path::PathBuf,
+    path::{Path, PathBuf},
 };
 
 use super::{base_pass::BasePass, baseline::Baselines};
 use crate::{
     analysis::{
         finding::{FileId, Finding},
-        report::{FindingKey, match_in_place},
+        report::{DEFAULT_FILE, FindingKey, match_in_place},
     },
     base::sort::sorted_unique,
     engine::lint::{pass::run::Run, request::lookup::Lookup},
@@ -31,6 +31,16 @@ enum Effect {
 #[derive(Default)]
 pub(crate) struct Uncovered {
     findings: HashSet<(FileId, FindingKey)>,
+}
+
+/// The baseline that accepts the findings which block a change.
+pub(crate) enum BaselineStep {
+    /// It covered all of them before the change.
+    Renew(PathBuf),
+    /// It exists, and the project forbids comments.
+    Extend(PathBuf),
+    /// The project forbids comments, and its `ackward.toml` has to name a new baseline.
+    Create { path: PathBuf, policy: String },
 }
 
 /// The effects of the findings in a base revision.
@@ -87,29 +97,41 @@ impl Uncovered {
         }
     }
 
-    /// Returns the baseline to write again, if that is the only step that the change needs.
-    pub(crate) fn stale_baseline(
+    /// Returns how a baseline accepts the findings that block a change, if no comment can or needs to.
+    pub(crate) fn baseline_step(
         &self,
         baselines: &Baselines,
         lookup: &Lookup,
         run: &Run,
-    ) -> Option<PathBuf> {
+    ) -> Option<BaselineStep> {
         let blocking: Vec<_> =
             run.report.findings.iter().filter(|finding| run.is_failed_by(finding)).collect();
-        if !blocking.iter().all(|finding| self.findings.contains(&(finding.file, FindingKey::of(finding)))) {
-            return None;
-        }
+        let project_of = |finding: &Finding| &run.tasks[finding.file.0].applied.project;
+        let shown = |path: &Path| PathBuf::from(display_path_in(&*lookup.file_system, path, &lookup.here));
+
         let paths = baselines.paths_to_read(lookup, run);
         let baseline_of = |finding: &&Finding| {
-            let mut projects = run.tasks[finding.file.0].applied.project.enclosing_layers();
-            let configured = projects.find_map(|(project, _)| project.baseline());
-            let shown =
-                configured.map(|path| display_path_in(&*lookup.file_system, path, &lookup.here).into());
-            baselines.known.clone().or(shown).filter(|path| paths.contains(path))
+            let configured =
+                project_of(finding).enclosing_layers().find_map(|(project, _)| project.baseline());
+            baselines.known.clone().or(configured.map(shown)).filter(|path| paths.contains(path))
         };
-        // One command writes one baseline.
-        let [path] = sorted_unique(blocking.iter().map(baseline_of)).try_into().ok()?;
-        path
+
+        if blocking.iter().all(|finding| self.findings.contains(&(finding.file, FindingKey::of(finding)))) {
+            // One command writes one baseline.
+            if let [Some(path)] = &sorted_unique(blocking.iter().map(baseline_of))[..] {
+                return Some(BaselineStep::Renew(path.clone()));
+            }
+        }
+
+        let finding = blocking.iter().find(|finding| !project_of(finding).allows_comments())?;
+        if let Some(path) = baseline_of(finding) {
+            return Some(BaselineStep::Extend(path));
+        }
+        let policy = project_of(finding).layers.first()?;
+        Some(BaselineStep::Create {
+            path: shown(&policy.folder.join(DEFAULT_FILE)),
+            policy: policy.shown.to_string(),
+        })
     }
 }
 

@@ -12,11 +12,15 @@ use crate::{
     base::text::pluralize,
     engine::lint::{
         Error, Notices,
-        pass::{fixed_file::write, run::Pass},
+        pass::{
+            fixed_file::write,
+            run::{Pass, Run},
+        },
         request::{file_request::FileRequest, files::InputSource},
     },
     input::document::Document,
     input::reader,
+    workspace::project::ProjectError,
 };
 
 /// The findings of one file, and the comments that should suppress them.
@@ -126,6 +130,20 @@ pub(crate) fn add_suppressions(
     };
     notices.note(&format!("comments added to {}{hint}", pluralize(changed.len(), "file")));
     Ok([repeated, changed].concat())
+}
+
+/// Fails if the project of the working directory or of a finding forbids comments.
+pub(crate) fn reject_if_forbidden(run: &Run, request: &FileRequest) -> Result<(), Error> {
+    let own_project = request.lookup.project(&request.lookup.here)?;
+    let of_findings = run.report.findings.iter().map(|finding| &run.tasks[finding.file.0].applied.project);
+    let Some(layer) =
+        of_findings.chain([&own_project]).find_map(|project| project.layer_forbidding_comments())
+    else {
+        return Ok(());
+    };
+
+    let message = "comments excuse nothing under `suppression-comments = false`; use --write-baseline".into();
+    Err(ProjectError { place: layer.shown.to_string(), message }.into())
 }
 
 fn are_harmless(document: &Document, edits: &[Edit]) -> bool {

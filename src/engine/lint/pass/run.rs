@@ -204,6 +204,7 @@ impl Pass {
 
         let Run { report, tasks, .. } = &mut pass.run;
         pass.requirement_warnings = empty_selections::report(&inventory, request, context, report, tasks)?;
+        pass.run.report.void_forbidden_comments();
         pass.run.report.sort();
         Ok(pass)
     }
@@ -357,6 +358,7 @@ impl Pass {
             },
             clients: release.clients,
             client_because: release.because,
+            allows_comments: file.task.applied.project.allows_comments(),
         });
         self.run.tasks.push(Arc::clone(&file.task));
 
@@ -399,6 +401,7 @@ impl Pass {
             role_because: file.classification.because.clone(),
             clients: file.task.applied.clients,
             client_because: Arc::clone(&file.task.applied.client_because),
+            allows_comments: file.task.applied.project.allows_comments(),
         };
         let is_requested = file.interest == Interest::Requested;
         self.unread.push(UnreadFile { task: Arc::clone(&file.task), file: listed, is_requested });

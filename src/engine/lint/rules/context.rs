@@ -126,7 +126,11 @@ impl Context {
             add_use_locations(finding, file.document);
         }
 
-        let (mut findings, suppressed) = suppress::apply(file, clients, &options, selected);
+        let (mut findings, suppressed) = if task.applied.project.allows_comments() {
+            suppress::apply(file, clients, &options, selected)
+        } else {
+            (selected, Vec::new())
+        };
         for finding in &mut findings {
             task.applied.selection.adjust(finding);
         }
@@ -158,6 +162,9 @@ impl Context {
             }
         }
 
+        if !task.applied.project.allows_comments() {
+            return ClientFindings(by_part);
+        }
         let unsuppressed = |findings| suppress::silence(file.document, file.id, findings).0;
         ClientFindings(by_part.into_iter().map(unsuppressed).collect())
     }

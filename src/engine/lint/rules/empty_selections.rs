@@ -216,6 +216,7 @@ fn add_finding(
             role_because: "it declares requirements".into(),
             clients: applied.clients,
             client_because: Arc::clone(&applied.client_because),
+            allows_comments: applied.project.allows_comments(),
         });
         tasks.push(Arc::new(Task { input, applied }));
     }

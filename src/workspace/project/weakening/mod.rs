@@ -74,6 +74,10 @@ impl GovernedFile<'_> {
             weakenings.push("`fail-on-unchecked` is no longer set".into());
         }
 
+        if !before.project.allows_comments() && self.project.allows_comments() {
+            weakenings.push("`suppression-comments` is no longer false".into());
+        }
+
         let is_kept = |old: &DeclaredBlock| self.project.properties_blocks().any(|new| new.continues(old));
         if before.project.properties_blocks().any(|old| old.matches(before.path) && !is_kept(old)) {
             weakenings.push("a [[properties]] block is removed or edited".into());
