@@ -47,16 +47,9 @@ impl GovernedFile<'_> {
         let old = before.project.settings(before.path);
         let new = self.project.settings(self.path);
         let mut weakenings = self.dropped_demands(before);
-        for role in
-            before.roles.iter().filter(|role| old.role.value != new.role.value && **role != Role::Shared)
-        {
-            if before
-                .requirements(false)
-                .iter()
-                .any(|requirement| requirement.stops_checking(*role, self.roles))
-            {
-                weakenings.push(format!("a changed `role` removes the {role} client from a requirement"));
-            }
+        if old.role.value != new.role.value {
+            weakenings
+                .extend(before.roles.iter().filter_map(|role| self.describe_removed_role(*role, before)));
         }
 
         weakenings.extend(weaker_rules(&old, &new));
@@ -92,6 +85,23 @@ impl GovernedFile<'_> {
             weakenings.push("`client` no longer names a release, so one is assumed".into());
         }
         weakenings
+    }
+
+    /// Says what a changed `role` removes a client from, if the file no longer has that client.
+    fn describe_removed_role(self, role: Role, before: Self) -> Option<String> {
+        if role == Role::Shared || self.roles.contains(&role) {
+            return None;
+        }
+
+        let is_listed = !matches!(role, Role::Admin | Role::Broker | Role::ShareConsumer);
+        let place = if before.requirements(false).iter().any(|old| old.stops_checking(role, self.roles)) {
+            "a requirement"
+        } else if is_listed {
+            "the comparison"
+        } else {
+            return None;
+        };
+        Some(format!("a changed `role` removes the {role} client from {place}"))
     }
 
     /// Returns the file's requirements. If its service is unknown, `keeps_undecided` says whether those for
