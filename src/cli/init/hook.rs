@@ -5,7 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use super::manager::HookManager;
+use super::manager::{COMMAND, HOOKS, HookManager};
 use crate::{
     analysis::fix::{WriteError, write_new},
     base::{source::slash_path, text::join_and},
@@ -13,9 +13,6 @@ use crate::{
     engine::lint::{Error, Notices},
     workspace::git::{Git, display_path},
 };
-
-pub(super) const HOOKS: [&str; 2] = ["pre-commit", "pre-merge-commit"];
-pub(super) const COMMAND: &str = "ackward check --staged --diff-base HEAD --quiet";
 
 /// The text of a hook before the quoted path of the binary. Later versions must still recognise it as theirs.
 const SCRIPT_START: &str = "#!/bin/sh

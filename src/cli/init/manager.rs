@@ -7,7 +7,6 @@ use std::{
 
 use serde_json::{Map, Value, json};
 
-use super::hook::{COMMAND, HOOKS};
 use crate::{
     base::{
         source::{decode, file_name},
@@ -16,6 +15,9 @@ use crate::{
     engine::lint::Error,
     workspace::git::{display_path, tracked_files},
 };
+
+pub(super) const HOOKS: [&str; 2] = ["pre-commit", "pre-merge-commit"];
+pub(super) const COMMAND: &str = "ackward check --staged --diff-base HEAD --quiet";
 
 /// The paths of lefthook's configuration without their extension. The shared ones come first.
 const LEFTHOOK_FILES: [&str; 6] = [
@@ -80,7 +82,7 @@ fn describe_merge(config: &Path, program: &str, working_dir: &Path) -> String {
 
 fn husky(directory: &Path, working_dir: &Path) -> HookManager {
     let files = join_and(&HOOKS.map(|hook| display_path(&directory.join(hook), working_dir)));
-    // A script's status is that of its last command, and husky may run it in a subdirectory after a `cd`.
+    // A later command may change the directory.
     let step = format!("add the line above to {files}, before their other commands, unless they have it");
     HookManager { name: "husky", lines: format!("{COMMAND} || exit\n"), step }
 }
