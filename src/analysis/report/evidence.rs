@@ -136,13 +136,10 @@ impl Report {
     }
 
     /// Reports findings although a comment names them, each with a note that says why the comment does not count.
-    pub(crate) fn reinstate(&mut self, findings: Vec<Finding>, note: &str) {
+    pub(crate) fn reinstate(&mut self, findings: Vec<Finding>, note: &'static str) {
         for finding in findings {
             self.findings.push(finding);
-            self.change_advice(self.findings.len() - 1, |advice| {
-                advice.clauses.push(Clause::Note(note.into()));
-                advice.exception = None;
-            });
+            self.change_advice(self.findings.len() - 1, |advice| advice.void_comment = Some(note));
         }
     }
 

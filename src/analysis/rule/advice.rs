@@ -18,6 +18,8 @@ pub(crate) struct Advice {
     pub(crate) clauses: Vec<Clause>,
     /// The comment that accepts a lost guarantee, and where it goes.
     pub(crate) exception: Option<String>,
+    /// The reason why an existing comment does not accept the finding. It takes the place of `exception`.
+    pub(crate) void_comment: Option<&'static str>,
     /// The line that the remedy or the opt-out may delete.
     pub(crate) removal: Option<Removal>,
     /// The title of the fix without its steps. It is only kept once the fix has one.
@@ -139,6 +141,7 @@ impl Advice {
     pub(super) fn help(&self) -> Option<String> {
         let remedy = self.remedy.clone().map(|remedy| remedy + self.opt_out.as_deref().unwrap_or_default());
         let exception = self.exception.as_ref().map(|comment| format!("if this is intended, {comment}"));
+        let exception = self.void_comment.map(str::to_owned).or(exception);
 
         let parts = remedy.into_iter().chain(self.clauses.iter().map(Clause::text)).chain(exception);
         parts.reduce(|help, part| format!("{help}; {part}"))

@@ -321,6 +321,7 @@ impl Mistake<'_> {
             let takes_comment = can_start && report.file(merged.file).allows_comments;
             advice.exception = takes_comment.then(|| self.describe_exception(&merged, report));
         }
+        advice.void_comment = findings.iter().find_map(|finding| report.advice(finding).void_comment);
         advice.write_to(&mut merged);
         merged
     }

@@ -1,5 +1,6 @@
 //! The hook blocks only what it can show, with one finding at the line that changed.
 
+use super::with_reason;
 use super::{CLIENT, HOOK, edit, java, outcome, staged};
 use crate::project::{Project, Run};
 
@@ -436,6 +437,7 @@ fn a_weak_patch_is_one_finding_that_its_comment_accepts() {
     assert!(out.lines().count() == 1 && out.contains("(also idempotence-silently-off)"), "{out}");
     let help = project.run_line(HOOK).out;
     let comment = help.lines().map(str::trim).find(|line| line.starts_with("# ackward:")).unwrap();
+    let comment = with_reason(comment);
     let text = patch.replace("        - name: SPRING", &format!("        {comment}\n        - name: SPRING"));
     project.write("k8s/p.yaml", text);
     assert_eq!(project.run_line(HOOK).status, 0, "{help}");
@@ -551,7 +553,7 @@ fn the_closing_line_accepts_only_what_blocks() {
     let project = staged(&[CLIENT, ("consumer.properties", old)], &[("consumer.properties", &new)]);
     let run = project.run_line(&format!("{HOOK} --quiet"));
     let command = run.out.lines().last().unwrap().strip_prefix("  ackward ").unwrap();
-    project.run_line(&command.replace('"', ""));
+    project.run_line(&with_reason(command));
     assert_eq!(project.read("consumer.properties").matches("ackward: ignore").count(), 1);
     assert_eq!([run.status, project.run_line(HOOK).status], [1, 0]);
 

@@ -88,6 +88,11 @@ pub(crate) fn paste_command(project: &Project, flags: &str) {
     let run = run_hook(project, flags);
     run.assert_status(1);
     let command = run.out.lines().last().unwrap().trim().strip_prefix("ackward ").expect(&run.out);
-    project.run_line(&command.replace("REASON", "intended").replace('"', "")).assert_status(0);
+    project.run_line(&with_reason(command)).assert_status(0);
     project.git(&["add", "."]);
+}
+
+/// Replaces the placeholder in a printed command or comment.
+pub(crate) fn with_reason(text: &str) -> String {
+    text.replace("\"REASON\"", "intended").replace("REASON", "intended")
 }

@@ -3,6 +3,7 @@
 use std::fs;
 
 use super::HOOK;
+use super::with_reason;
 use crate::guarantees::spring_service;
 use crate::project::{Project, Run};
 
@@ -142,7 +143,7 @@ fn the_comment_in_the_help_excuses_only_its_own_change() {
     let project = service(STRONG, &[("Dockerfile", &strong)]);
     assert_eq!(losses(&project, &[("Dockerfile", &weak)]).len(), 1);
     let report = project.json(HOOK);
-    let comment = report["findings"][0]["help"].as_str().unwrap().split('`').nth(1).unwrap();
+    let comment = with_reason(report["findings"][0]["help"].as_str().unwrap().split('`').nth(1).unwrap());
     for (text, count) in [(&weak, 0), (&strong, 0), (&weak, 1)] {
         assert_eq!(losses(&project, &[("Dockerfile", &format!("{comment}\n{text}"))]).len(), count);
         if count == 0 {
@@ -193,7 +194,7 @@ fn under_pre_commit_the_printed_command_accepts_the_committed_change() {
 
         let blocked = push().out;
         let command = blocked.lines().find_map(|line| line.strip_prefix("  ackward ")).unwrap();
-        project.run_line(&command.replace(['"', '\''], ""));
+        project.run_line(&with_reason(command).replace('\'', ""));
         assert_eq!(push().status, 0, "{blocked}");
     }
 }
@@ -205,6 +206,7 @@ fn the_comment_in_the_help_names_every_rule_that_reports_the_line() {
     let gate = format!("{HOOK} --require idempotent");
     let help = project.run_line(&gate).out;
     let comment = help.lines().map(str::trim).find(|line| line.starts_with("# ackward")).unwrap();
+    let comment = with_reason(comment);
     project.write(PROPERTIES, format!("{comment}\n{weak}"));
     assert_eq!(project.run_line(&gate).status, 0, "{comment}");
 }

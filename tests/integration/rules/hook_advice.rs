@@ -80,7 +80,7 @@ fn follow_hook(rule: &Rule, example: &Example) -> Result<(), String> {
 /// Adds the comment that a help dictates, where it says. Returns `None` if it dictates none.
 fn add_comment(project: &Project, place: &str, help: &str) -> Option<()> {
     let (comment, position) = help.split_once(IF_INTENDED)?.1.split_once(" REASON ")?;
-    let comment = format!("{comment} REASON");
+    let comment = format!("{comment} intended");
     let mut parts = place.split(':');
     let path = parts.next()?;
     let line = parts.next().filter(|_| position.contains("above")).map_or(1, |line| line.parse().unwrap());

@@ -34,7 +34,7 @@ pub(super) fn void_new_placeholders(report: &mut Report, bases: &[OldFiles<'_>])
         let (reported, suppressed) =
             suppress::silence_except(document, file, findings, &new_comments, &demands);
         report.suppressed.extend(suppressed);
-        report.reinstate(reported, &format!("replace {REASON_PLACEHOLDER} in its comment with your reason"));
+        report.reinstate(reported, "if this is intended, replace REASON in its comment with your reason");
     }
     report.sort();
 }

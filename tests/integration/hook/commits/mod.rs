@@ -56,7 +56,7 @@ impl<'a> Commit<'a> {
         let blocked = project.run_line(HOOK);
         let command = blocked.out.lines().last()?.strip_prefix("  ackward ")?;
 
-        let accepted = project.run_line(&command.replace("\"REASON\"", "intended"));
+        let accepted = project.run_line(&super::with_reason(command));
         project.git(&["add", "."]);
         let again = project.run_line(HOOK);
         (again.status != 0).then(|| format!("{command}\n{}{}{}", accepted.err, again.out, again.err))

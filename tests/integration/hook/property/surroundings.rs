@@ -166,12 +166,13 @@ fn the_comments_that_the_help_dictates_end_their_findings() {
             };
             let (comment, place) =
                 loss.split_once("if this is intended, add `").unwrap().1.split_once('`').unwrap();
+            let comment = crate::hook::with_reason(comment);
             let (path, is_above) = (field("file=").unwrap(), place.starts_with(" above"));
             let text = project.read(path);
             let mut lines: Vec<_> = text.lines().collect();
             lines.insert(
                 if is_above { field("line=").unwrap().parse::<usize>().unwrap() - 1 } else { lines.len() },
-                comment,
+                &comment,
             );
             project.write(path, lines.join("\n") + "\n");
         }
