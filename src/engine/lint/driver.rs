@@ -32,6 +32,7 @@ use crate::{
     analysis::rule::{Evaluation, Proof},
     base::{
         sort::sorted_unique,
+        text::pluralize,
         version::VersionSet,
         vfs::{Disk, FileSystem},
     },
@@ -160,11 +161,34 @@ impl Check {
         let recheck = |request: &FileRequest| {
             self.findings_to_accept(Pass::new(request, context, &mut NoNotices)?, request, context)
         };
-        let to_accept = self.findings_to_accept(pass, request, context)?;
+        let mut to_accept = self.findings_to_accept(pass, request, context)?;
         suppressions::reject_if_forbidden(&to_accept.run, request)?;
-        let changed = suppressions::add_suppressions(to_accept, reason, request, recheck, notices)?;
+        let had_findings = !to_accept.run.report.findings.is_empty();
 
-        request.lookup = request.lookup.with_overlay(changed.iter());
+        // In a comparison, an error that is accepted uncovers the losses that it stood for.
+        let mut changed_files = HashSet::new();
+        let rounds = if self.diff_base.is_some() { 2 } else { 1 };
+        for round in 1..=rounds {
+            let notices: &mut dyn Notices = if round == 1 { notices } else { &mut NoNotices };
+            let changed = suppressions::add_suppressions(to_accept, reason, request, recheck, notices)?;
+            changed_files.extend(changed.iter().map(|source| source.name().to_owned()));
+            request.lookup = request.lookup.with_overlay(changed.iter());
+            if changed.is_empty() || round == rounds {
+                break;
+            }
+
+            to_accept = recheck(request)?;
+            if to_accept.run.report.findings.is_empty() {
+                break;
+            }
+        }
+
+        let hint = if had_findings || self.diff_base.is_some() {
+            ""
+        } else {
+            "; to accept a loss that the hook reports, add --diff-base HEAD"
+        };
+        notices.note(&format!("comments added to {}{hint}", pluralize(changed_files.len(), "file")));
         Pass::new(request, context, notices)
     }
 

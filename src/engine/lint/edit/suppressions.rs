@@ -66,7 +66,6 @@ pub(crate) fn add_suppressions(
         Plan { id, document, findings, edits, is_verified }
     };
     let mut plans: Vec<Plan<'_>> = by_file.into_iter().map(plan).collect();
-    let plans_were_empty = run.report.findings.is_empty();
 
     // A trial run shows which comments work.
     let try_plans = |plans: &[Plan<'_>]| {
@@ -122,13 +121,6 @@ pub(crate) fn add_suppressions(
         }
     }
 
-    let is_compared = request.recordings.is_some();
-    let hint = if plans_were_empty && !is_compared {
-        "; to accept a loss that the hook reports, add --diff-base HEAD"
-    } else {
-        ""
-    };
-    notices.note(&format!("comments added to {}{hint}", pluralize(changed.len(), "file")));
     Ok([repeated, changed].concat())
 }
 
