@@ -256,6 +256,8 @@ fn the_staged_commit_of_a_submodule_counts_whichever_is_checked_out() {
     in_submodule(&["add", "."]);
     in_submodule(&["commit", "-qm", "strong"]);
     project.commit();
+    // The submodule names no release, so that of the repository around it applies.
+    project.run_line("--staged").assert_status(0);
 
     project.write("settings/producer.properties", "bootstrap.servers=k:9092\nacks=1\n");
     in_submodule(&["commit", "-qam", "weak"]);

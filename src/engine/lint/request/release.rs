@@ -22,7 +22,7 @@ use crate::{
     model::effective::Era,
     workspace::{
         build_files::{DeclaredRelease, Detected, vendor_release},
-        git::display_path_in,
+        git::{display_path_in, repository_root_in},
         project::{Project, ProjectError, SettingSource, Settings, Sourced},
     },
 };
@@ -44,7 +44,8 @@ impl Lookup {
     /// 1. `--client`, an override or a pipeline.
     /// 2. `client`, together with any other release that the file's own build is known to use.
     /// 3. The file's own build.
-    /// 4. The newest release, as an assumption.
+    /// 4. For a file in a submodule, `client` of the repository around it.
+    /// 5. The newest release, as an assumption.
     pub(crate) fn decide_release(
         &self,
         settings: &Settings,
@@ -69,6 +70,10 @@ impl Lookup {
             named
         } else if let Some(build) = own_build() {
             self.improve_guess(self.release_of_build(&build), project, clues)
+        } else if let Some(client) = self.release_of_superproject(project)
+            && let Some(named) = self.named_release(&client, notices)?
+        {
+            named
         } else {
             let newest = DecidedRelease::assumed(ReleaseSpec::newest_known(), ReleaseOrigin::Nobody);
             self.improve_guess(newest, project, clues)
@@ -79,6 +84,16 @@ impl Lookup {
             release.certainty = ReleaseCertainty::default();
         }
         Ok(release)
+    }
+
+    /// Returns `client` of the repository in which the run started, if `project` is in one of its submodules.
+    fn release_of_superproject(&self, project: &Project) -> Option<Sourced<String>> {
+        let own_root = repository_root_in(&*self.file_system, &self.here);
+        let above = project.top.parent().filter(|above| above.starts_with(own_root))?;
+        if !self.file_system.is_repository(own_root) || !self.file_system.is_repository(&project.top) {
+            return None;
+        }
+        Some(self.project(above).ok()?.general_settings().client)
     }
 
     /// Detects the release from the build files that enclose `file`.
