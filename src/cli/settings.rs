@@ -254,8 +254,8 @@ fn option_rows(applied: &FileSettings) -> Vec<[String; 3]> {
     let complete = if settings.complete.value { "yes" } else { "no; code may add settings" };
     row("complete", complete.into(), settings.complete.by.to_string());
     row("fail-on", settings.fail_on.value.name().into(), settings.fail_on.by.to_string());
-    if let Some(layer) = applied.project.layer_forbidding_comments() {
-        row("suppression-comments", "false".into(), layer.shown.to_string());
+    if let Some(project) = applied.project.forbidding_comments() {
+        row("suppression-comments", "false".into(), project.layers[0].shown.to_string());
     }
     for pipeline in &settings.pipelines {
         row("pipeline", pipeline.value.clone(), pipeline.by.to_string());

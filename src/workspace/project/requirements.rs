@@ -50,13 +50,20 @@ impl Project {
             .collect()
     }
 
-    /// Returns the file that says `suppression-comments = false`. It binds nested projects as a requirement does.
-    pub(crate) fn layer_forbidding_comments(&self) -> Option<&Layer> {
-        self.binding_layers().find(|layer| layer.forbids_comments)
+    /// Returns the outermost project that says `suppression-comments = false`. It binds nested ones as a requirement does.
+    pub(crate) fn forbidding_comments(&self) -> Option<&Self> {
+        let projects = [self].into_iter().chain(self.binding_ancestors());
+        projects.filter(|project| project.layers.iter().any(|layer| layer.forbids_comments)).last()
     }
 
     pub(crate) fn allows_comments(&self) -> bool {
-        self.layer_forbidding_comments().is_none()
+        self.forbidding_comments().is_none()
+    }
+
+    /// Returns the absolute paths of the baselines that apply. A project that forbids comments lends nested ones its baseline,
+    /// because that is where their exceptions go.
+    pub(crate) fn baselines(&self) -> impl Iterator<Item = &Path> {
+        self.baseline().into_iter().chain(self.forbidding_comments().and_then(Self::baseline))
     }
 
     pub(crate) fn inherits_requirements(&self) -> bool {

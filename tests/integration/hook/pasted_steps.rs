@@ -83,3 +83,27 @@ fn without_comments_and_a_baseline_the_hook_names_both_steps() {
     project.git(&["add", "."]);
     run_hook(&project, "").assert_status(0);
 }
+
+#[test]
+fn the_baseline_of_a_policy_without_comments_applies_to_nested_projects() {
+    let (_, before, after, _) = &losses()[0];
+    let empty = r#"{ "version": 1, "findings": [] }"#;
+    let project = staged(
+        &[
+            ("ackward.toml", "client = '3.9.1'\nsuppression-comments = false\nbaseline = 'known.json'\n"),
+            ("known.json", empty),
+            ("a/ackward.toml", ""),
+            ("a/producer.properties", before),
+            ("b/ackward.toml", "baseline = 'own.json'\n"),
+            ("b/own.json", empty),
+            ("b/producer.properties", before),
+        ],
+        &[("a/producer.properties", after), ("b/producer.properties", after)],
+    );
+
+    paste_command(&project, "");
+    run_hook(&project, "").assert_status(0);
+    for directory in ["a", "b"] {
+        project.run_line(directory).assert_status(0);
+    }
+}

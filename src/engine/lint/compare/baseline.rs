@@ -408,7 +408,7 @@ fn files_for_writing(lookup: &Lookup) -> Arc<dyn FileSystem> {
 
 /// Returns the baselines that the run's `ackward.toml` files name.
 fn configured_paths(lookup: &Lookup, run: &Run) -> Vec<PathBuf> {
-    let paths = sorted_unique(run.tasks.iter().filter_map(|task| task.applied.project.baseline()));
+    let paths = sorted_unique(run.tasks.iter().flat_map(|task| task.applied.project.baselines()));
     paths.into_iter().map(|path| display_path_in(&*lookup.file_system, path, &lookup.here).into()).collect()
 }
 

@@ -123,11 +123,11 @@ impl Uncovered {
             }
         }
 
-        let finding = blocking.iter().find(|finding| !project_of(finding).allows_comments())?;
-        if let Some(path) = baseline_of(finding) {
+        let project = blocking.iter().find_map(|finding| project_of(finding).forbidding_comments())?;
+        if let Some(path) = baselines.known.clone().or(project.baseline().map(shown)) {
             return Some(BaselineStep::Extend(path));
         }
-        let policy = project_of(finding).layers.first()?;
+        let policy = project.layers.first()?;
         Some(BaselineStep::Create {
             path: shown(&policy.folder.join(DEFAULT_FILE)),
             policy: policy.shown.to_string(),

@@ -128,14 +128,13 @@ pub(crate) fn add_suppressions(
 pub(crate) fn reject_if_forbidden(run: &Run, request: &FileRequest) -> Result<(), Error> {
     let own_project = request.lookup.project(&request.lookup.here)?;
     let of_findings = run.report.findings.iter().map(|finding| &run.tasks[finding.file.0].applied.project);
-    let Some(layer) =
-        of_findings.chain([&own_project]).find_map(|project| project.layer_forbidding_comments())
+    let Some(project) = of_findings.chain([&own_project]).find_map(|project| project.forbidding_comments())
     else {
         return Ok(());
     };
 
     let message = "comments excuse nothing under `suppression-comments = false`; use --write-baseline".into();
-    Err(ProjectError { place: layer.shown.to_string(), message }.into())
+    Err(ProjectError { place: project.layers[0].shown.to_string(), message }.into())
 }
 
 fn are_harmless(document: &Document, edits: &[Edit]) -> bool {

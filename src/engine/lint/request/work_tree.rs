@@ -65,7 +65,7 @@ impl WorkTreeOptions<'_> {
                 continue;
             };
             files.extend(project.layers.iter().map(Layer::path));
-            files.extend(project.baseline().map(Path::to_owned));
+            files.extend(project.baselines().map(Path::to_owned));
         }
         files
     }
