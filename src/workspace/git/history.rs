@@ -57,9 +57,14 @@ impl Git {
         run_git(&self.root, ["config", "--get", "core.hooksPath"]).is_ok()
     }
 
-    /// Whether git ignores a path, which is relative to the root.
-    pub(crate) fn ignores(&self, path: &str) -> bool {
-        run_git(&self.root, ["check-ignore", "--quiet", "--", path]).is_ok()
+    /// Whether git ignores the file at an absolute path.
+    pub(crate) fn ignores(&self, file: &Path) -> bool {
+        let relative = file.strip_prefix(&self.root).unwrap_or(file);
+        run_git(
+            &self.root,
+            [OsStr::new("check-ignore"), "--quiet".as_ref(), "--".as_ref(), relative.as_ref()],
+        )
+        .is_ok()
     }
 
     /// Returns the merge base of `revision` and `HEAD`.

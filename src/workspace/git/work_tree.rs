@@ -183,6 +183,11 @@ impl WorkTree {
         self.tracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
     }
 
+    /// Returns the absolute paths of the untracked files with this name, in the directories that have tracked files.
+    pub(crate) fn untracked_files_named(&self, name: &str) -> impl Iterator<Item = PathBuf> {
+        self.untracked.iter().filter(move |path| path.ends_with(name)).map(|path| self.absolute(path))
+    }
+
     /// Returns the absolute paths of the tracked files that a sparse checkout has.
     pub(crate) fn checked_out_files(&self) -> impl Iterator<Item = PathBuf> {
         self.tracked.iter().filter(|path| !self.is_left_out(path)).map(|path| self.absolute(path))

@@ -133,13 +133,13 @@ fn it_reports_what_tracked_reports_without_the_unstaged_changes() {
             apply(project, layout, *edit);
         }
         stage_all(project, layout);
-        let policy = project.path().join("ackward.toml");
-        let is_policy_staged = policy.exists();
+        let policies = ["ackward.toml", "new/ackward.toml"].map(|name| project.path().join(name));
+        let not_staged: Vec<_> = policies.into_iter().filter(|policy| !policy.exists()).collect();
         for edit in &unstaged {
             apply(project, layout, *edit);
         }
-        if !is_policy_staged && policy.exists() {
-            project.run_line("check --staged").assert_status(2);
+        // A policy that is not added stops `--staged`, which another test covers.
+        for policy in not_staged.iter().filter(|policy| policy.exists()) {
             fs::remove_file(policy).unwrap();
         }
 
@@ -190,13 +190,13 @@ fn flags_that_write_are_rejected() {
 }
 
 #[test]
-fn a_policy_that_is_only_intended_to_be_added_does_not_count() {
+fn a_policy_that_is_only_intended_to_be_added_is_an_error() {
     let project =
         staged(&[("ackward.toml", "client = '3.0.0'\n")], &[("orders/producer.properties", STRONG)]);
     project.write("orders/ackward.toml", CLIENT.1);
     project.git(&["add", "--intent-to-add", "orders/ackward.toml"]);
 
-    project.run_line(STAGED_HOOK).assert_status(1);
+    project.run_line(STAGED_HOOK).assert_status(2);
     assert!(project.run_line("--staged --show-settings orders/producer.properties").out.contains("3.0.0"));
 }
 
@@ -243,6 +243,17 @@ fn a_policy_that_is_not_added_is_an_error_unless_it_is_ignored_or_unused() {
     }
     project.write(".git/info/exclude", "ackward.toml\n");
     project.run_line("--staged").assert_status(0);
+}
+
+#[test]
+fn a_nested_policy_must_be_added_once_its_directory_is_tracked() {
+    let project = staged(&[CLIENT], &[]);
+    project.write("orders/ackward.toml", "client = '3.0.0'\n");
+    project.write("orders/producer.properties", "enable.idempotence=true\n");
+    project.run_line("--staged").assert_status(0);
+
+    project.git(&["add", "orders/producer.properties"]);
+    project.run_line("--staged").assert_status(2);
 }
 
 #[test]

@@ -87,17 +87,18 @@ impl WorkTreeOptions<'_> {
     }
 }
 
-/// Fails if the `ackward.toml` at the root is not among the `staged` files, unless git ignores it. `git commit -a` leaves a new
-/// one out, and the hook would then apply another policy than its user expects.
+/// Fails if an `ackward.toml` beside or above the `staged` files is not among them, unless git ignores it. `git commit -a`
+/// leaves a new one out, and the hook would then apply another policy than its user expects.
 pub(crate) fn reject_unadded_policy(
     work_tree: &WorkTree,
     staged: &Snapshot,
     here: &Path,
 ) -> Result<(), Error> {
-    let policy = work_tree.git.top().join(FILE_NAME);
-    if staged.is_file(&policy) || !Disk.is_file(&policy) || work_tree.git.ignores(FILE_NAME) {
-        return Ok(());
-    }
+    // After `git add -N`, a file is tracked, but not committed.
+    let mut policies = work_tree.untracked_files_named(FILE_NAME).chain(work_tree.files_named(FILE_NAME));
+    let is_unadded =
+        |path: &PathBuf| !staged.is_file(path) && Disk.is_file(path) && !work_tree.git.ignores(path);
+    let Some(policy) = policies.find(is_unadded) else { return Ok(()) };
 
     let name = display_path(&policy, here);
     let step = format!("run `git add {}`, and commit it too", shell_word(&name));
