@@ -9,8 +9,9 @@ use serde_json::{Map, Value, json};
 
 use crate::{
     base::{
-        source::{decode, file_name},
+        source::{decode, file_name, normalize_path},
         text::join_and,
+        vfs::{Disk, FileSystem},
     },
     engine::lint::Error,
     workspace::git::{display_path, tracked_files},
@@ -45,7 +46,7 @@ impl HookManager {
         if let Some(manager) = pre_commit(root, working_dir).or_else(|| lefthook(root, working_dir)) {
             return Ok(Some(manager));
         }
-        Ok(husky_directory(root)?.map(|directory| husky(&directory, working_dir)))
+        husky(root, working_dir)
     }
 }
 
@@ -80,36 +81,57 @@ fn describe_merge(config: &Path, program: &str, working_dir: &Path) -> String {
     format!("merge the lines above into {config}, unless it has them, and run `{program} install`")
 }
 
-fn husky(directory: &Path, working_dir: &Path) -> HookManager {
-    let files = join_and(&HOOKS.map(|hook| display_path(&directory.join(hook), working_dir)));
+fn husky(root: &Path, working_dir: &Path) -> Result<Option<HookManager>, Error> {
+    let mut files = tracked_files(root)?;
+    files.extend(Disk.list(root).unwrap_or_default().into_iter().map(|entry| entry.path));
+
+    let place = if let Some(directory) = husky_directory(root, &files) {
+        join_and(&HOOKS.map(|hook| display_path(&directory.join(hook), working_dir)))
+    } else if let Some(config) = files.iter().find(|file| configures_husky_4(file)) {
+        format!("the {} hooks in {}", join_and(&HOOKS), display_path(config, working_dir))
+    } else {
+        return Ok(None);
+    };
+
     // A later command may change the directory.
-    let step = format!("add the line above to {files}, before their other commands, unless they have it");
-    HookManager { name: "husky", lines: format!("{COMMAND} || exit\n"), step }
+    let step = format!("add the line above to {place}, before their other commands, unless they have it");
+    Ok(Some(HookManager { name: "husky", lines: format!("{COMMAND} || exit\n"), step }))
 }
 
 /// Returns the directory of husky's hooks. It may be in any package of the repository, or not exist yet.
-fn husky_directory(root: &Path) -> Result<Option<PathBuf>, Error> {
-    if root.join(HUSKY_DIRECTORY).is_dir() {
-        return Ok(Some(root.join(HUSKY_DIRECTORY)));
+fn husky_directory(root: &Path, files: &[PathBuf]) -> Option<PathBuf> {
+    if let Some(directory) = files.iter().find_map(|file| directory_in_script(&read_package(file)?)) {
+        // Husky runs only at the root of a repository.
+        return Some(normalize_path(root.join(directory)));
     }
-
-    let files = tracked_files(root)?;
-    if let Some(directory) =
-        files.iter().filter_map(|file| file.parent()).find(|path| path.ends_with(HUSKY_DIRECTORY))
-    {
-        return Ok(Some(directory.into()));
-    }
-
-    let manifest = root.join("package.json");
-    let mut manifests = files.iter().filter(|file| file_name(file) == "package.json").chain([&manifest]);
-    Ok(manifests.find(|file| installs_husky(file)).map(|file| file.with_file_name(HUSKY_DIRECTORY)))
+    let mut directories = files.iter().flat_map(|file| file.ancestors().take(2));
+    directories.find(|path| path.starts_with(root) && path.ends_with(HUSKY_DIRECTORY)).map(Path::to_owned)
 }
 
-/// Whether `npm install` runs husky for a package.
-fn installs_husky(manifest: &Path) -> bool {
-    let Ok(bytes) = fs::read(manifest) else { return false };
-    let Ok(package) = serde_json::from_str::<Value>(&decode(&bytes)) else { return false };
-    ["prepare", "postinstall"]
+/// Returns the directory that husky gets if `npm install` runs it for a package.
+fn directory_in_script(package: &Value) -> Option<String> {
+    let scripts =
+        ["prepare", "postinstall"].map(|name| package["scripts"][name].as_str().unwrap_or_default());
+    let command = scripts
         .iter()
-        .any(|script| package["scripts"][script].as_str().is_some_and(|command| command.contains("husky")))
+        .flat_map(|script| script.split(['&', '|', ';']))
+        .find(|part| part.contains("husky"))?;
+
+    let mut arguments = command.split_whitespace().skip_while(|word| *word != "husky").skip(1);
+    Some(arguments.find(|word| *word != "install").unwrap_or(HUSKY_DIRECTORY).into())
+}
+
+/// Whether a file has the hooks of husky 4 or earlier, which has no directory.
+fn configures_husky_4(file: &Path) -> bool {
+    let name = file_name(file);
+    name.starts_with(".huskyrc")
+        || name.starts_with("husky.config.")
+        || read_package(file).is_some_and(|package| package["husky"].is_object())
+}
+
+fn read_package(file: &Path) -> Option<Value> {
+    if file_name(file) != "package.json" {
+        return None;
+    }
+    serde_json::from_str(&decode(&fs::read(file).ok()?)).ok()
 }

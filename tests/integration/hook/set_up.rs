@@ -162,7 +162,15 @@ fn a_hook_manager_is_found_before_it_installs_itself() {
         (".lefthook.json", "{}", "into .lefthook.json", r#""run": "ackward check --staged"#),
         (".husky/commit-msg", "", ".husky/pre-commit and .husky/pre-merge-commit", "--quiet || exit"),
         ("web/.husky/pre-push", "", "web/.husky/pre-commit", "--quiet || exit"),
-        ("web/package.json", prepare, "web/.husky/pre-commit", "--quiet || exit"),
+        ("package.json", prepare, "to .husky/pre-commit", "--quiet || exit"),
+        (
+            "web/package.json",
+            &prepare.replace("husky", "cd .. && husky config/husky"),
+            "to config/husky/pre-commit",
+            "exit",
+        ),
+        ("package.json", r#"{ "husky": { "hooks": {} } }"#, "hooks in package.json", "--quiet || exit"),
+        (".huskyrc.json", "{}", "hooks in .huskyrc.json", "--quiet || exit"),
     ] {
         let project = Project::with(&[(file, text)]);
         project.commit();
