@@ -208,7 +208,9 @@ fn jenkins_builds_have_their_base() {
     assert_compared(&job.jenkins(&topic));
 
     job.project.git(&["update-ref", "refs/remotes/origin/main", "HEAD"]);
-    assert_compared(&job.jenkins(&[("GIT_BRANCH", "origin/main"), previous(&*job.base)]));
+    for name in ["origin/main", "refs/heads/main", "refs/remotes/origin/main"] {
+        assert_compared(&job.jenkins(&[("GIT_BRANCH", name), previous(&*job.base)]));
+    }
 }
 
 #[test]

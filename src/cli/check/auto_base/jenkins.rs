@@ -40,5 +40,9 @@ fn current_branch() -> Result<String, NoBase> {
         return Ok(name);
     }
     let name = required_variable("GIT_BRANCH")?;
-    Ok(name.trim_start_matches("refs/remotes/").trim_start_matches("origin/").into())
+    Ok(name
+        .trim_start_matches("refs/heads/")
+        .trim_start_matches("refs/remotes/")
+        .trim_start_matches("origin/")
+        .into())
 }
