@@ -62,6 +62,11 @@ fn an_entry_for_a_loss_excuses_only_the_change_that_adds_it() {
         project.write("producer.properties", strong);
         project.commit();
     }
+
+    project.git(&["mv", "known.json", "accepted.json"]);
+    project.write("ackward.toml", policy.1.replace("known", "accepted"));
+    project.write("producer.properties", weak);
+    run_hook(&project, "").assert_status(1);
 }
 
 #[test]

@@ -88,7 +88,10 @@ impl BaselineFiles<'_> {
         // The base revision may have no valid baseline.
         let of_base =
             BaselineFiles { file_system: Arc::clone(&base.file_system), working_dir: self.working_dir };
-        let earlier = of_base.read(path).ok().flatten().unwrap_or_default();
+        let project = base.project(self.working_dir).ok();
+        // The change may rename the baseline.
+        let mut paths = [path].into_iter().chain(project.as_ref().and_then(|project| project.baseline()));
+        let earlier = paths.find_map(|path| of_base.read(path).ok()?).unwrap_or_default();
         Ok(Some(baseline.without_losses_of(&earlier)))
     }
 
