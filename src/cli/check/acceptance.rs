@@ -50,6 +50,11 @@ pub(super) fn how_to_accept(
         return describe_baseline_step(step, condition, typed);
     }
 
+    // The help asks to edit that comment. The command would add a second one.
+    if blocking.iter().any(|finding| run.report.advice(finding).void_comment.is_some()) {
+        return Vec::new();
+    }
+
     let takes_comment = |finding: &&Finding| {
         !run.report
             .suppression_edits(finding.file, std::slice::from_ref(finding), REASON_PLACEHOLDER)
