@@ -186,7 +186,7 @@ impl Check {
         let hint = if had_findings || self.diff_base.is_some() {
             ""
         } else {
-            "; to accept a loss that the hook reports, add --diff-base HEAD"
+            ", because no finding fails this run; to accept a loss that the hook reports, add --diff-base HEAD"
         };
         notices.note(&format!("comments added to {}{hint}", pluralize(changed_files.len(), "file")));
         Pass::new(request, context, notices)
