@@ -1,11 +1,12 @@
 //! Builds the layers of one declared client in each of its environments.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
+    collections::{BTreeMap, BTreeSet, HashSet},
     path::Path,
     sync::Arc,
 };
 
+use super::stack::{locate_in_own_files, remove_framework_keys, stack_files};
 use crate::{
     base::{
         sort::sorted_unique,
@@ -21,10 +22,9 @@ use crate::{
         },
     },
     input::{
-        application::{is_framework_key, is_spring_property},
         assembly::{Assembly, Files},
         client::{
-            ClientLayer, DeclaredClient, DeclaredFile, LayerOrigin, LayerSetting, LayeredClient, VaryingKey,
+            ClientLayer, DeclaredClient, DeclaredFile, LayerSetting, LayeredClient, VaryingKey,
             flatten_alone, split_own_name,
         },
         declared::{DeclaredBlock, DeclaredFiles, LoadOrder},
@@ -32,8 +32,8 @@ use crate::{
     },
     kafka::{KeyId, Role, is_known_setting},
     model::classify::{
-        Kind, PrefixedKeys, classify, clients_of_prefixes, may_tune_framework, read_for_role,
-        role_of_own_lines, split_by_prefix,
+        Kind, PrefixedKeys, classify, clients_of_prefixes, may_tune_framework, role_of_own_lines,
+        split_by_prefix,
     },
     workspace::project::Project,
 };
@@ -67,7 +67,9 @@ impl ClientBuilder<'_> {
         let Some(first) = own_files.first().map(|path| &documents[path]) else { return Ok(assembly) };
         let layers = own_files.iter().map(|path| ClientLayer::of(as_intended(&documents[path])));
         let mut merged = LayeredClient::of_files(as_intended(first), layers.collect());
-        self.remove_framework_keys(&mut merged.layers);
+        if self.block.prefixes.is_empty() {
+            remove_framework_keys(&mut merged.layers);
+        }
         merged.metadata.name.insert_str(0, &format!("{} ", client.name.as_deref().unwrap_or_default()));
         let own_lines = flatten_alone(as_intended(first), merged);
         let framework = if may_tune_framework(&own_lines) { framework_of(first, &documents) } else { None };
@@ -112,18 +114,8 @@ impl ClientBuilder<'_> {
         let configured_role = task.applied.role.as_ref().map(|(role, _)| *role);
         let role = if self.block.prefixes.is_empty() { configured_role.or(role) } else { None };
 
-        // Stack the files into one document.
-        let layers = order.files.iter().map(|DeclaredFile { file, is_own }| {
-            let mut layer = ClientLayer::of(&documents[&**file]);
-            if !is_own {
-                read_for_role(&mut layer, role);
-            }
-            layer
-        });
-        let mut whole = LayeredClient::of_files(file, layers.collect());
-        self.remove_framework_keys(&mut whole.layers);
-        link_overrides(&mut whole.layers);
-        let whole = flatten_alone(file, whole);
+        let layers = order.files.iter().map(|DeclaredFile { file, is_own }| (&*documents[&**file], *is_own));
+        let whole = stack_files(layers, file, role, !self.block.prefixes.is_empty());
 
         // Split that document into clients and gaps.
         let mut declared = self.describe(client, order, &task, documents);
@@ -137,11 +129,7 @@ impl ClientBuilder<'_> {
         }
 
         for client in &mut clients {
-            for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
-                setting.locate_in_own_file();
-            }
-            link_overrides(&mut client.layers);
-            client.site.take_if(|site| whole.locate(*site).1 != *site);
+            locate_in_own_files(client, &whole);
             client.depends_on.extend(declared.sources().cloned());
             client.declared = Some(Arc::new(declared.clone()));
         }
@@ -167,24 +155,6 @@ impl ClientBuilder<'_> {
         }
         assembly.clients.extend(clients);
         Ok(())
-    }
-
-    /// Leaves the keys of Spring and Quarkus to their framework, if the client has bare keys. They would otherwise decide
-    /// its kind and its role.
-    fn remove_framework_keys(&self, layers: &mut [ClientLayer]) {
-        let has_bare_key = layers
-            .iter()
-            .flat_map(|layer| &layer.settings)
-            .any(|setting| KeyId::named(&setting.key).is_some());
-        if !has_bare_key || !self.block.prefixes.is_empty() {
-            return;
-        }
-
-        for layer in layers {
-            layer
-                .settings
-                .retain(|setting| !is_framework_key(&setting.key) && !is_spring_property(&setting.key));
-        }
     }
 
     /// Returns the clients that one file with all lines would have, and its gaps.
@@ -355,24 +325,4 @@ fn framework_of(first: &Document, documents: &Documents<'_>) -> Option<Role> {
         LayeredClient::of_files(first, documents.values().map(|file| ClientLayer::of(file)).collect());
     let kind = classify(&flatten_alone(first, merged)).kind;
     if kind.is_client() { None } else { kind.role() }
-}
-
-/// Links each line to the one that it overrides in an earlier layer, because removing it would bring that value back. A
-/// line with a malformed escape is never overridden, because its file does not load.
-fn link_overrides(layers: &mut [ClientLayer]) {
-    let mut earlier: HashMap<&str, Entry<'_>> = HashMap::new();
-    for layer in layers {
-        layer.settings.retain(|setting| earlier.get(&*setting.key).is_none_or(|entry| !entry.is_malformed));
-
-        // Of duplicates, only the last one has to stay.
-        for LayerSetting { key, origin, .. } in layer.settings.iter_mut().rev() {
-            if let (LayerOrigin::File(at), Some(entry)) = (origin, earlier.remove(key.as_str())) {
-                at.overridden.get_or_insert_with(|| Arc::new(entry.into()));
-            }
-        }
-
-        let entries =
-            layer.settings.iter().filter_map(|setting| Some((&*setting.key, setting.location()?.entry())));
-        earlier.extend(entries.clone().chain(entries.filter(|(_, entry)| entry.is_malformed)));
-    }
 }

@@ -31,6 +31,7 @@
 
 mod blocks;
 mod clients;
+pub(super) mod stack;
 mod warnings;
 
 pub(super) use blocks::assemble_declared;
