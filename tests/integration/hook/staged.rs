@@ -261,6 +261,7 @@ fn the_staged_commit_of_a_submodule_counts_whichever_is_checked_out() {
     let project = Project::with(&[
         ("ackward.toml", "client = '3.9.1'\n"),
         ("settings/producer.properties", "bootstrap.servers=k:9092\nacks=all\n"),
+        (".gitmodules", "[submodule \"settings\"]\n\tpath = settings\n\turl = ./settings\n"),
     ]);
     let in_submodule = |arguments: &[&str]| project.git(&[&["-C", "settings"], arguments].concat());
     in_submodule(&["init", "-q"]);

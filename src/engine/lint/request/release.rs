@@ -13,6 +13,7 @@ use super::{
 };
 use crate::{
     analysis::rule::ReleaseCertainty,
+    base::source::slash_path,
     base::{
         source::normalize_path,
         text::and_more,
@@ -90,7 +91,13 @@ impl Lookup {
     fn release_of_superproject(&self, project: &Project) -> Option<Sourced<String>> {
         let own_root = repository_root_in(&*self.file_system, &self.here);
         let above = project.top.parent().filter(|above| above.starts_with(own_root))?;
-        if !self.file_system.is_repository(own_root) || !self.file_system.is_repository(&project.top) {
+        // Any other nested repository is a project of its own.
+        let modules = self.file_system.read(&own_root.join(".gitmodules")).ok()?;
+        let path = slash_path(project.top.strip_prefix(own_root).ok()?);
+        let names_path = |line: &str| {
+            line.split_once('=').is_some_and(|(key, value)| key.trim() == "path" && value.trim() == path)
+        };
+        if !String::from_utf8_lossy(&modules).lines().any(names_path) {
             return None;
         }
         Some(self.project(above).ok()?.general_settings().client)
