@@ -68,7 +68,8 @@ fn the_commands_fix_ignore_and_size() {
 fn the_hook_passes_the_first_commit_and_blocks_weaker_settings() {
     let project = follow(PAGE);
     let script = project.read(".git/hooks/pre-commit");
-    let entry = &script.lines().last().unwrap().replace("exec \"$program\"", "ackward");
+    let call = script.lines().find_map(|line| line.strip_suffix(" && exit")).unwrap();
+    let entry = &call.replace("\"$program\"", "ackward");
     project.git(&["add", "."]);
     assert_status(&project, entry, 0);
     project.git(&["commit", "-qnm", "first"]);

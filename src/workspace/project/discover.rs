@@ -217,13 +217,13 @@ mod tests {
     #[test]
     fn unmet_required_version_is_an_error() {
         let directory = temp_repository(&[
-            ("ackward.toml", "required-version = \">=77\""),
+            ("b/ackward.toml", "required-version = \">=77\""),
             ("a/ackward.toml", "required-version = \"newest\""),
         ]);
         let current = env!("CARGO_PKG_VERSION");
         assert_eq!(
-            layer_paths(directory.path(), "x").unwrap_err(),
-            format!("ackward.toml:1:20: this is ackward {current}, but the configuration requires >=77")
+            layer_paths(directory.path(), "b/x").unwrap_err(),
+            format!("b/ackward.toml:1:20: this is ackward {current}, but the configuration requires >=77")
         );
         assert!(
             layer_paths(directory.path(), "a/x")

@@ -62,7 +62,7 @@ fn a_fix_edits_only_requested_files() {
 #[test]
 fn a_suppression_works_from_every_file_of_the_client() {
     let project = project_with_conflict();
-    output(&project, "--add-suppressions=known");
+    output(&project, "--add-suppressions=known --fail-on info");
     for path in [".", BASE, PROD] {
         assert_eq!(project.json(&format!("check {path}"))["findings"], serde_json::json!([]), "{path}");
     }
