@@ -89,7 +89,9 @@ impl ValueConstraint {
         producer: &ResolvedClient<'_>,
     ) -> GuaranteeStatus {
         let entry = config.settings.last_setting(PROCESSING_GUARANTEE).map(|(_, entry)| entry);
+        let overrides_bases = entry.is_some() && config.document.bases().is_some();
         let is_open = !producer.effective.open_reasons.is_empty()
+            && !overrides_bases
             && config
                 .document
                 .client()

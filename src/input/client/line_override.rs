@@ -12,6 +12,8 @@ pub(crate) struct Override {
     pub(crate) number: Option<i64>,
     /// The key with its value, if that is a number or is known to be weak.
     pub(crate) setting: Option<String>,
+    /// The client's key with the value, as in `producer.acks=1`, if that is a weak literal which is meant for this client.
+    pub(crate) weak_literal: Option<String>,
     /// A sentence that names the cause. It is printed, so it must not quote values.
     pub(crate) reason: String,
     /// The guarantees that the line may take away.

@@ -128,6 +128,7 @@ impl Draft {
             source_map: None,
             backing: None,
             worker: None,
+            bases: None,
             identity: OnceLock::new(),
             shared: OnceLock::new(),
             lookups: Lookups::default(),

@@ -15,6 +15,7 @@
 //! - decline any edit that it cannot make reliably, in which case no fix is offered;
 //! - report syntax problems ([`Grammar::problems`]) and the edits that fix them.
 
+mod bases;
 mod by_line;
 mod change;
 mod draft;
@@ -56,5 +57,6 @@ pub use self::problem::{SyntaxKind, SyntaxProblem};
 pub use self::record::{MAX_OFFSET, Nested, Separator};
 pub(crate) use self::shared::UNKNOWN;
 pub(crate) use self::source_map::SourceMap;
+pub(crate) use self::types::Bases;
 pub use self::types::{Comment, Document, Entry, Grammar, Syntax};
 pub use self::unparsed::unparsed_document;

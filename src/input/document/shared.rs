@@ -129,6 +129,7 @@ impl Document {
             source_map: self.source_map.clone(),
             backing: self.backing.clone(),
             worker: self.worker.clone(),
+            bases: self.bases.clone(),
             identity: self.identity.clone(),
             shared: std::sync::OnceLock::new(),
         }

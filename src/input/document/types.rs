@@ -52,10 +52,22 @@ pub struct Document {
     pub(super) backing: Option<Arc<dyn Any + Send + Sync>>,
     /// The Connect worker that runs this connector, if it is known.
     pub(super) worker: Option<Arc<Document>>,
+    /// The files that may be loaded first, if this is a fragment.
+    pub(super) bases: Option<Arc<Bases>>,
     /// The service and name of the client, which depend on the other files of a run.
     pub(super) identity: OnceLock<Arc<ClientIdentity>>,
     pub(super) shared: OnceLock<Arc<Document>>,
     pub(super) lookups: Lookups,
+}
+
+/// The bases of a plain client file that nothing is known to load.
+pub(crate) struct Bases {
+    /// The files, in the assumed order of loading.
+    pub(crate) files: Vec<Source>,
+    /// Whether the fragment and a base both have an address, so that the fragment may be used instead of that base.
+    pub(crate) may_be_replaced: bool,
+    /// The fragment's file with one part, which has the lines of all files. The fragment's lines keep their spans.
+    pub(crate) stacked: Document,
 }
 
 /// A key and its value, borrowed from a document.

@@ -8,6 +8,7 @@
 //! | Which directories are searched? | `skipped`, `walk` |
 //! | Which module, program and build is a file in? | `modules`, `jvm_modules` |
 //! | What kind of file is it? | `file_type` |
+//! | Which files may be loaded before it? | `bases` |
 //! | Is a file a test? | `source_set`, `test_paths` |
 //! | What does a module depend on? | `dependencies`, from `maven_project` and `gradle_dependencies` |
 //!
@@ -18,6 +19,7 @@
 //! apply them, because an ignored file can still configure an application.
 
 mod artifact;
+mod bases;
 mod build_files;
 mod catalog;
 mod dependencies;
@@ -38,6 +40,7 @@ mod test_paths;
 mod walk;
 
 pub(crate) use artifact::{artifact_name, go_module_path};
+pub(crate) use bases::possible_bases;
 pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
 #[cfg(feature = "tree-sitter")]

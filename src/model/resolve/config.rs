@@ -1,6 +1,7 @@
 //! The configuration of a client or a framework, which can be resolved on any release.
 
 use super::{
+    bases::{self, Evaluations},
     blanks, caveats,
     certainty::{self, AnswerScope},
     client::ResolvedClient,
@@ -13,7 +14,7 @@ use crate::{
     base::version::Version,
     input::{
         client::{LayeredClient, Override},
-        document::Document,
+        document::{Bases, Document},
     },
     kafka::{Role, Value, key},
     model::{
@@ -260,8 +261,34 @@ impl<'a> ClientConfig<'a> {
             }
             _ => Vec::new(),
         };
-        let all_caveats = of_client.chain(of_fragment.iter().flatten()).chain(&of_overrides);
+        let above_bases = document.bases().map(|bases| (bases, self.above(bases)));
+        let evaluations = above_bases.as_ref().and_then(|(bases, above)| {
+            let version = resolved.effective.version;
+            let alone = self.resolve_known_settings(resolved.inner, version).pop()?;
+            Some(Evaluations {
+                bases,
+                alone,
+                above: above.resolve_known_settings(resolved.inner, version).pop()?,
+            })
+        });
+        let of_bases = evaluations.as_ref().map(Evaluations::caveats).unwrap_or_default();
+
+        let all_caveats =
+            of_bases.iter().chain(of_client).chain(of_fragment.iter().flatten()).chain(&of_overrides);
         caveats::apply(&mut resolved.effective, all_caveats);
+        if let Some(evaluations) = evaluations {
+            evaluations.mark_differing_values(&mut resolved.effective);
+            // The base is also the reason of an answer that is unknown without it.
+            resolved.effective.withdrawn.extend(of_bases.iter().map(|caveat| caveat.guarantee));
+            resolved.effective.depends_on_bases = !of_bases.is_empty();
+        }
+    }
+
+    /// Returns the configuration of a fragment that is loaded after its bases.
+    fn above(&self, bases: &'a Bases) -> Self {
+        let mut settings = self.settings.clone();
+        settings.explicit.splice(..0, bases::inherited_settings(bases));
+        Self { settings, ..self.with_changes(&[], &[], "") }.with_changes(&[], &[], "")
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of

@@ -19,6 +19,7 @@ use crate::{
         source::Span,
         text::{join_and, pluralize},
     },
+    input::client::{EvidenceLevel, Inference},
     input::document::describe_environments,
     kafka::{DeliveryGuarantee, DeliveryUse, key},
     model::resolve::FAILS_TO_START,
@@ -161,9 +162,15 @@ fn find_mistakes<'a>(report: &Report, findings: &[&'a Finding]) -> Vec<Mistake<'
 
     // Add each finding of an ordinary rule to the first mistake that it explains.
     for (index, finding) in rule_findings.into_iter().filter(|(index, _)| !by_failure.contains_key(index)) {
+        // A weak override leaves its guarantees only in doubt, but it is the same mistake.
+        let is_of_override = report.evidence(finding) == EvidenceLevel::Inferred(Inference::Override);
+        let explains = |mistake: &&mut Mistake<'_>| {
+            mistake.is_explained_by(finding)
+                || (is_of_override && overlap(mistake.shortfalls[0].0.span, finding.span))
+        };
         for line in [line_of(finding), (finding.file, None)] {
             let mut mistakes = by_line.get_mut(&line).into_iter().flatten();
-            if let Some(mistake) = mistakes.find(|mistake| mistake.is_explained_by(finding)) {
+            if let Some(mistake) = mistakes.find(explains) {
                 mistake.indices.push(index);
                 mistake.rules.push(finding);
                 break;

@@ -560,7 +560,7 @@ fn prod_selects_other_spellings_of_production() {
 #[test]
 fn failed_renders_share_a_note_and_do_not_advise_the_flag() {
     let chart = Repository::chart("fail \"broken\" .Values.level");
-    let text = chart.assert_status("check", 0);
+    let text = chart.assert_status("check --ignore idempotence-silently-off", 0);
     assert_eq!(text.matches("cannot be rendered: `helm template` failed").count(), 1, "{text}");
     assert!(text.contains("chart/Chart.yaml with chart/values-prod.yaml"), "{text}");
     for line in ["check --verbose --require idempotent", "check --format json", "guarantees --verbose"] {

@@ -337,6 +337,7 @@ fn an_import_in_another_file_of_a_listed_client_is_no_client() {
 #[test]
 fn a_gap_fails_only_the_requirements_of_its_role() {
     let project = service(&[("Dockerfile", "ENV SPRING_KAFKA_PRODUCER_ACKS=1\n")]);
+    project.write("ackward.toml", "ignore = ['idempotence-silently-off']\n");
     project.run_line("check --client 3.9.1").assert_status(0);
     project.run_line("check --client 3.9.1 --require read-committed").assert_status(0);
     project.run_line(GATE).assert_status(1);

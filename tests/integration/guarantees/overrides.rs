@@ -125,6 +125,7 @@ fn an_exception_for_the_former_unread_client_covers_its_overrides_and_no_others(
     let stored = r#"{"version": 1, "findings": [{"path": "job.nomad", "rule": "requirement-not-proved", "role": "producer", "keys": {}, "count": 1}]}"#;
     for (text, flag) in [(format!("{comment}\n    {lines}"), ""), (lines.into(), " --baseline known.json")] {
         let project = service(&[("job.nomad", &job("freight", &text)), ("known.json", stored)]);
+        project.write("ackward.toml", "ignore = ['idempotence-silently-off']\n");
         let run = project.run_line(&format!("{GATE}{flag}"));
         assert_eq!(run.status, 0, "{}{}", run.out, run.err);
         project.write("second.nomad", job("freight", lines));
@@ -399,7 +400,7 @@ fn each_of_many_variables_is_found() {
         project.write(&format!("s{number}/run.sh"), format!("export LEVEL_{number}=1\n"));
     }
     let run = project.run_line("check --client 3.9.1 --require acks-all --format concise");
-    assert_eq!(run.out.matches("/run.sh:1").count(), 40, "{}", run.out);
+    assert_eq!(run.out.matches("/run.sh:1:8: warning[requirement-not-proved]").count(), 40, "{}", run.out);
 }
 
 #[test]

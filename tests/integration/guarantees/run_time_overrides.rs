@@ -12,7 +12,10 @@ fn a_system_property_overrides_the_files() {
         sender(&format!("public static void main(String[] all) {{ System.setProperty(\"{key}\", \"1\"); }}"))
     };
     let before = [("pom.xml", &*pom("3.5.6", &[])), SETTINGS, (MAIN, &sender(""))];
-    assert_eq!(outcome(&before, &[(MAIN, &main("spring.kafka.producer.acks"))]), "guarantee-lost App.java:8");
+    assert_eq!(
+        outcome(&before, &[(MAIN, &main("spring.kafka.producer.acks"))]),
+        "guarantee-lost App.java:8, idempotence-silently-off App.java:8"
+    );
     assert_eq!(outcome(&before, &[(MAIN, &main("spring.rabbitmq.retries"))]), "");
 }
 

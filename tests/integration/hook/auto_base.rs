@@ -22,7 +22,11 @@ struct Job {
 
 impl Job {
     fn new() -> Self {
-        let project = Project::with(&[CLIENT, (FILE, STRONG), ("old/producer.properties", "acks=1\n")]);
+        let project = Project::with(&[
+            CLIENT,
+            (FILE, STRONG),
+            ("old/producer.properties", "acks=1\nbootstrap.servers=old:9092\n"),
+        ]);
         project.commit();
         project.git(&["update-ref", "refs/remotes/origin/main", "HEAD"]);
         for (name, text) in [(FILE, LOSS), ("notes.txt", "harmless\n")] {

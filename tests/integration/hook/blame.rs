@@ -9,6 +9,8 @@ const PRODUCER: &str = "bootstrap.servers=k:9092\nlinger.ms=5\n";
 const CONSUMER: &str = "spring.kafka.consumer.group-id=a\n";
 const COMMITTED: &str = "spring.kafka.consumer.isolation-level=read_committed\n";
 
+const WEAK_SCRIPT: &str = "guarantee-lost run.sh:1, idempotence-silently-off run.sh:1";
+
 #[test]
 fn a_startup_error_is_the_only_finding_unless_it_is_ignored() {
     let (path, broken) =
@@ -240,7 +242,7 @@ fn another_override_does_not_hide_a_weak_one() {
     let before = [CLIENT, POM, VARIABLE_ACKS, ("run-dev.sh", weak), ("run-prod.sh", strong)];
     assert_eq!(
         outcome(&before, &[("run-dev.sh", strong), ("run-prod.sh", weak)]),
-        "guarantee-lost run-prod.sh:1"
+        "guarantee-lost run-prod.sh:1, idempotence-silently-off run-prod.sh:1"
     );
     let branches = "if true; then LEVEL=$X; else LEVEL=1; fi\n";
     assert_eq!(outcome(&before[..3], &[("run.sh", branches)]), "guarantee-lost run.sh:1");
@@ -290,9 +292,11 @@ fn a_shared_variable_or_a_misspelt_key_is_one_finding() {
 #[test]
 fn a_weak_value_for_a_placeholder_without_a_default_blocks() {
     let before = [CLIENT, POM, (SPRING, "spring.kafka.producer.acks=${LEVEL}\n"), ("run.sh", "LEVEL=all\n")];
-    assert_eq!(outcome(&before, &[("run.sh", "LEVEL=0\n")]), "guarantee-lost run.sh:1");
+    assert_eq!(outcome(&before, &[("run.sh", "LEVEL=0\n")]), WEAK_SCRIPT);
     assert_eq!(outcome(&before, &[("run.sh", "LEVEL=-1\n")]), "");
-    for (from, to, expected) in [("all", "1", "guarantee-lost main.tf:2"), ("0", "1", "")] {
+    for (from, to, expected) in
+        [("all", "1", "guarantee-lost main.tf:2, idempotence-silently-off main.tf:2"), ("0", "1", "")]
+    {
         let [old, new] =
             [from, to].map(|value| format!("env {{\n  name = \"LEVEL\"\n  value = \"{value}\"\n}}\n"));
         assert_eq!(outcome(&[CLIENT, POM, before[2], ("main.tf", &old)], &[("main.tf", &new)]), expected);
@@ -346,8 +350,9 @@ fn a_scripts_counter_is_only_doubt() {
         ] {
             let script = format!("NAME=0\n{rest}\n").replace("NAME", name);
             let found = outcome(&[CLIENT, POM, (SPRING, &settings)], &[("wait.sh", &script)]);
+            assert_eq!(found.contains("idempotence-silently-off"), blocks, "{script}");
             assert_eq!(
-                found,
+                found.split(", idempotence-silently-off").next().unwrap(),
                 if blocks { "guarantee-lost wait.sh:1" } else { "guarantee-in-doubt" },
                 "{script}"
             );
@@ -361,7 +366,7 @@ fn a_script_need_not_export_a_weak_value() {
     for command in ["logger \"$LEVEL\"", "sed -i \"s/@level@/$LEVEL/\" app.properties"] {
         for value in [0, 1] {
             let script = format!("LEVEL={value}\n{command}\nexec java -jar app.jar\n");
-            assert_eq!(outcome(&before, &[("run.sh", &script)]), "guarantee-lost run.sh:1", "{script}");
+            assert_eq!(outcome(&before, &[("run.sh", &script)]), WEAK_SCRIPT, "{script}");
         }
     }
 }

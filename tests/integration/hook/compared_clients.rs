@@ -161,5 +161,5 @@ fn a_python_variable_that_is_named_like_its_key_has_its_default() {
     let (base, variable) = ([("app.py", &*python("\"all\""))], python("os.getenv(\"ACKS\", \"all\")"));
     assert_eq!(outcome(&base, &[("app.py", &variable)]), "");
     let image = ("Dockerfile", "FROM python\nENV ACKS=1\n");
-    assert!(outcome(&base, &[("app.py", &variable), image]).starts_with("guarantee-lost"));
+    assert!(outcome(&base, &[("app.py", &variable), image]).contains("guarantee-lost"));
 }

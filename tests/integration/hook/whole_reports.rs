@@ -9,7 +9,7 @@ fn the_report_has_the_plain_findings_and_the_losses_but_only_new_ones_fail() {
     let policy = ("ackward.toml", "client = '3.9.1'\nbaseline = 'known.json'\n");
     let project = staged(&[policy, ("known/producer.properties", "acks=1\n")], &[]);
     project.run_line("--write-baseline").assert_status(0);
-    project.write("old/producer.properties", "acks=1\n");
+    project.write("old/producer.properties", "acks=1\nbootstrap.servers=old:9092\n");
     project.write("producer.properties", "bootstrap.servers=k:9092\nacks=all\n");
     project.commit();
 

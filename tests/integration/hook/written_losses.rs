@@ -145,14 +145,17 @@ fn the_comment_in_the_help_excuses_only_its_own_change() {
     let report = project.json(HOOK);
     let comment = with_reason(report["findings"][0]["help"].as_str().unwrap().split('`').nth(1).unwrap());
     for (text, count) in [(&weak, 0), (&strong, 0), (&weak, 1)] {
-        assert_eq!(losses(&project, &[("Dockerfile", &format!("{comment}\n{text}"))]).len(), count);
+        assert_eq!(
+            losses(&project, &[("Dockerfile", &text.replace("ENV", &format!("{comment}\nENV")))]).len(),
+            count
+        );
         if count == 0 {
             project.commit();
         }
     }
     assert_eq!(
         crate::guarantees::findings(&project, "--diff-base HEAD", "suppression-"),
-        ["info suppression-unused Dockerfile:1"]
+        ["info suppression-unused Dockerfile:2"]
     );
     assert_eq!(
         losses(&project, &[("Dockerfile", ""), ("app.Dockerfile", &format!("{comment}\n{weak}"))]).len(),

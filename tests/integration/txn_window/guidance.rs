@@ -38,7 +38,7 @@ fn check_names_the_solver_until_a_window_is_saved_but_not_in_a_hook() {
     project.write("ackward.toml", super::LEDGER_PIPELINE);
     assert!(!project.run_line("check").out.contains("txn-window"));
     project.write("my jobs/job.sql", super::flink_job("", 900_000));
-    project.write("my jobs/producer.properties", "transactional.id=b");
+    project.write("my jobs/producer.properties", "transactional.id=b\nbootstrap.servers=b:9092");
     assert!(
         project
             .run_line("check")

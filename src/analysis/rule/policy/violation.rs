@@ -62,6 +62,10 @@ pub(crate) enum DowngradeReason<'a> {
     SetInProduction { profile: &'a str },
     /// The limits that a pause reaches are only assumed, or those of a consumer that may not be the input.
     UncertainLimit,
+    /// A fragment does not have the finding if it is loaded after its bases.
+    OnlyWithoutBases,
+    /// The finding rests on a setting that the client is not known to get.
+    SecondReading,
 }
 
 impl Violation {
@@ -152,6 +156,14 @@ impl Violation {
                     "the profile {profile} sets it, but a start without a profile lacks it"
                 )));
             }
+            DowngradeReason::OnlyWithoutBases => {
+                finding.fix = None;
+                self.replace_advice(Advice::new(
+                    "if other files are loaded first, declare them in [[properties]]",
+                ));
+                self.corrections.clear();
+            }
+            DowngradeReason::SecondReading => finding.fix = None,
             DowngradeReason::OtherBrokers
             | DowngradeReason::RemovedSetting
             | DowngradeReason::KeyInCode
@@ -178,6 +190,8 @@ impl DowngradeReason<'_> {
             Self::ProtocolInWorkload { .. } => (Severity::Info, "a workload sets the protocol"),
             Self::ProtocolIsFallback => (Severity::Info, "the protocol is a fallback"),
             Self::SetInProduction { .. } => (Severity::Info, "a production profile has the setting"),
+            Self::OnlyWithoutBases => (Severity::Info, "a file that may be loaded first ends the finding"),
+            Self::SecondReading => (Severity::Warning, "the client may not get these settings"),
             Self::UncertainLimit => (Severity::Info, "the client is not known to have these limits"),
         }
     }

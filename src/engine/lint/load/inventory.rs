@@ -163,6 +163,8 @@ impl Inventory {
 
         #[cfg(feature = "tree-sitter")]
         super::stray_keys::remove_stray_consumers(&mut inventory.files, &inventory.cache);
+        let Self { files, loaded_by_code, cache, .. } = &mut inventory;
+        super::fragments::add_bases(files, loaded_by_code, &request.lookup, cache);
         inventory.mark_affected(&bases);
         super::real_clients::link_real_clients(&mut inventory.files, &inventory.cache);
         inventory.links = links::resolve(&assemblies.links, &mut inventory.files, &inventory.by_name);

@@ -5,6 +5,7 @@ pub(super) mod coverage;
 mod declared;
 mod families;
 mod file_settings;
+mod fragments;
 mod includes;
 pub(in crate::engine) mod inventory;
 mod library_of_file;

@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, sync::Arc};
 
-use super::{guessed_release, uncertain_library::allow_for_librdkafka};
+use super::{guessed_release, second_reading, uncertain_library::allow_for_librdkafka};
 use crate::{
     analysis::finding::{FileId, Finding, Related},
     analysis::rule::{
@@ -176,6 +176,15 @@ impl Context {
 
     /// Runs the rules on each client of a file and returns the violations.
     pub(crate) fn violations(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
+        let mut violations = self.violations_as_read(task, file, releases);
+        second_reading::apply(&mut violations, file.document, &|document| {
+            let classification = &task.classify(document);
+            self.violations_as_read(task, &File { id: file.id, document, classification }, releases)
+        });
+        violations
+    }
+
+    fn violations_as_read(&self, task: &Task, file: &File<'_>, releases: VersionSet) -> Vec<Violation> {
         let target = self.target(task, file, releases);
         let options = self.options(task);
         let mut violations = check_each_client(&target, &options);

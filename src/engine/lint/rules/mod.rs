@@ -16,5 +16,6 @@ pub(in crate::engine) mod offset_pairs;
 pub(in crate::engine) mod only_broker;
 pub(super) mod production_profile;
 pub(super) mod project_text;
+mod second_reading;
 pub(super) mod siblings;
 mod uncertain_library;

@@ -293,12 +293,13 @@ impl<'a> Accounting<'a> {
         overrides: &mut Overrides,
     ) -> Standing {
         let Subject::Setting { key, spelling, value, .. } = &evidence.subject else { return UnreadClient };
-        let change = Change { key, value, role: evidence.role };
         let at = FileSpan { source: file.document.source().clone(), span: evidence.span };
         let line = OwnedLine::of(evidence, &at.source, self.cache);
         let owner = &line.owner;
 
         let is_framework_key = spelling.is_of_framework();
+        let is_tied = is_framework_key && matches!(**owner, Owner::Modules(_));
+        let change = Change { key, value, role: evidence.role, is_tied };
         if is_framework_key || overrides.changes(&at, change.key).is_none() {
             let reached =
                 self.clients.iter().filter(|(service, _)| line.reach(service, self.cache).is_reached());

@@ -107,7 +107,20 @@ impl Overrides {
         }
 
         let reason = format!("{} may override {}", at.source.file_name().escape_debug(), change.key);
-        let line = Override { at: at.clone(), key: change.key, number, setting, reason, removes, gap: None };
+        let is_weak_literal = change.is_tied
+            && literal(change.value).is_some_and(|value| Weakening::of(change.key, &value).is_some())
+            && !is_setting_of_a_client(at, files);
+        let weak_literal = is_weak_literal.then(|| format!("{}={}", settings[0].0, settings[0].1));
+        let line = Override {
+            at: at.clone(),
+            key: change.key,
+            number,
+            setting,
+            weak_literal,
+            reason,
+            removes,
+            gap: None,
+        };
         recorded.push((line, settings.into_iter().map(|(key, _)| key).collect()));
     }
 
@@ -152,6 +165,12 @@ impl Overrides {
                 Arc::new(attach(document.shared_copy().copy().with_parts(plain), clients));
         }
     }
+}
+
+/// Whether the rules already check a line, as a setting of the clients of its own file.
+fn is_setting_of_a_client(at: &FileSpan, files: &[LoadedFile]) -> bool {
+    let own_file = files.iter().find(|file| file.document.source().name() == at.source.name());
+    own_file.is_some_and(|file| file.has_clients() && file.document.part_at(at.span.start).is_some())
 }
 
 /// Whether code constructs a client from nothing but its own literals.

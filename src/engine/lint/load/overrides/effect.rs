@@ -21,6 +21,8 @@ pub(in super::super) struct Change<'a> {
     /// The text from the start of the value.
     pub(in super::super) value: &'a str,
     pub(in super::super) role: Option<Role>,
+    /// Whether the line is in the client's own module or chart, or names it, and sets a name that the client reads.
+    pub(in super::super) is_tied: bool,
 }
 
 pub(in super::super) fn is_timeout(key: &str) -> bool {

@@ -148,14 +148,14 @@ impl NameSearch<'_> {
     ) {
         let Self { files, cache, .. } = *self;
         let search = ProjectSearch::around(&self.module, cache);
-        let mut add = |at: &FileSpan, value: &str| {
-            overrides.add(self.id, at, Change { key, value, role: None }, files, cache);
+        let mut add = |at: &FileSpan, value: &str, is_tied: bool| {
+            overrides.add(self.id, at, Change { key, value, role: None, is_tied }, files, cache);
         };
 
         if *route == Route::Default
             && let Some(at) = cache.project().varying_assignment(name)
         {
-            add(&at, "");
+            add(&at, "", false);
         }
 
         let is_chart_value = matches!(route, Route::ChartValue | Route::RenderedValue(..));
@@ -173,9 +173,11 @@ impl NameSearch<'_> {
                 _ => Some(&*line.value),
             };
             let Some(value) = value else { continue };
+            // Code may load any file at run time, so no line of one is known to be for this client.
+            let is_tied = (is_chart_value || reach == Reach::Owner) && *route != Route::LoadedFile;
             if !is_foreign {
-                for (at, value) in suppliers(&line.at, Change { key, value, role: None }, cache) {
-                    add(&at, &value);
+                for (at, value) in suppliers(&line.at, Change { key, value, role: None, is_tied }, cache) {
+                    add(&at, &value, is_tied);
                 }
             }
 
@@ -193,7 +195,7 @@ impl NameSearch<'_> {
             if *route == Route::Default
                 && let Some(patch) = search.positional_patch(&line.at, cache)
             {
-                add(&patch, "");
+                add(&patch, "", false);
             }
 
             // A container that runs the module has its own clients, which get the variable.
@@ -204,7 +206,7 @@ impl NameSearch<'_> {
             let is_unapplied_weak_value =
                 weakening.is_some() && (line.value.starts_with("{{") || lacks_image());
             if !is_linked || is_unapplied_weak_value {
-                add(&line.at, value);
+                add(&line.at, value, is_tied);
             }
         }
     }
@@ -301,7 +303,13 @@ impl NameSearch<'_> {
                     && self.reach(source, evidence.span, &evidence.section).is_reached()
                 {
                     let at = FileSpan { source: source.clone(), span: evidence.span };
-                    overrides.add(self.id, &at, Change { key, value, role: evidence.role }, files, cache);
+                    overrides.add(
+                        self.id,
+                        &at,
+                        Change { key, value, role: evidence.role, is_tied: false },
+                        files,
+                        cache,
+                    );
                 }
             }
         }
