@@ -97,6 +97,8 @@ pub(crate) struct ListedClient {
     pub(crate) project_facts: ProjectFacts,
     /// The files and environments that a `[[properties]]` block gives the client.
     pub(crate) declared: Option<Arc<DeclaredClient>>,
+    /// The names of a fragment's bases, if they would change one of its answers.
+    pub(crate) deciding_bases: Vec<String>,
     pub(crate) lines: DecidingLines,
     /// The value of `auto.offset.reset` as written.
     pub(crate) offset_reset: Option<String>,
@@ -167,6 +169,7 @@ impl ListedClient {
             group: None,
             own_ids: Vec::new(),
             declared: None,
+            deciding_bases: Vec::new(),
             guarantees: Vec::new(),
             merged_guarantees: Vec::new(),
             outside_sources: Vec::new(),

@@ -222,6 +222,9 @@ impl<'a> ResolvablePart<'a> {
             row.keys.push(self.key(Some(client)));
             row.placeholder_defaults = placeholder_defaults(document);
             row.declared = document.client().and_then(|client| client.declared.clone());
+            if client.effective.depends_on_bases {
+                row.deciding_bases = document.base_names();
+            }
             row.project_facts = ProjectFacts::of(document);
             if detail == RowDetail::Full {
                 row.add_full_detail(client, written.as_ref());

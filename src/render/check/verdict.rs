@@ -1,6 +1,10 @@
 //! The closing summary of the text output: the findings, the clients checked, and anything omitted.
 
-use std::{borrow::Cow, collections::HashSet, path::Path};
+use std::{
+    borrow::Cow,
+    collections::{BTreeMap, HashSet},
+    path::Path,
+};
 
 use super::{
     client_counts::describe_roles,
@@ -23,7 +27,7 @@ use crate::{
         version::VersionSet,
     },
     engine::lint::{ReadersAtRisk, ReleaseProblem},
-    input::client::EvidenceLevel,
+    input::client::{EvidenceLevel, Inference},
     kafka::Role,
     model::{classify::Kind, effective::Era},
     render::{TextStyle, escaped, guarantees::distinct_clients, join_and, pluralize},
@@ -88,7 +92,8 @@ impl RunVerdict<'_> {
 
         let role = role.map(|text| format!("The {text}."));
         let wrap = |text: String| style.fill(&text, "", "  ");
-        let repairs: Vec<_> = self.fix_hint().into_iter().chain(self.exclusion_hint()).collect();
+        let repairs: Vec<_> =
+            [self.layers_hint(), self.fix_hint(), self.exclusion_hint()].into_iter().flatten().collect();
         let names_role = repairs.is_empty() || self.is_verbose;
         let incomplete = self.is_incomplete.then(|| "The check is incomplete because of errors.".into());
         let omissions: Vec<_> =
@@ -240,6 +245,32 @@ impl RunVerdict<'_> {
             return Some(format!("{assumed}{scope}{problem}"));
         }
         Some(format!("{assumed}{scope}{problem}; set it with --client or `client` in ackward.toml"))
+    }
+
+    /// Asks for a block, if the result of a fragment depends on its bases. Only the user knows their order.
+    fn layers_hint(&self) -> Option<String> {
+        let mut fragments = BTreeMap::new();
+        for row in self.clients.iter().filter(|row| !row.deciding_bases.is_empty()) {
+            fragments.insert(row.path.as_str(), row.deciding_bases.clone());
+        }
+        for finding in &self.report.findings {
+            if self.report.evidence(finding) == EvidenceLevel::Inferred(Inference::UndeclaredBases) {
+                let document = &self.report.file(finding.file).document;
+                fragments.insert(document.source().name(), document.base_names());
+            }
+        }
+
+        // The fragment with the most bases shows best what the block needs.
+        let (path, bases) = fragments.iter().rev().max_by_key(|(_, bases)| bases.len())?;
+        let others = match fragments.len() - 1 {
+            0 => String::new(),
+            count => format!(" The same holds for {}.", pluralize(count, "other file")),
+        };
+        Some(format!(
+            "The result for {} depends on whether it is loaded after {}.{others} Declare the order with [[properties]] in ackward.toml.",
+            escaped(path),
+            escaped(&join_and(bases)),
+        ))
     }
 
     fn exclusion_hint(&self) -> Option<String> {

@@ -4,6 +4,7 @@ mod baseline_law;
 mod edits;
 mod environments;
 mod exceptions;
+mod fragments;
 mod gate_laws;
 mod generator;
 mod hook;
