@@ -202,7 +202,10 @@ fn write_omitted_count(omitted: &[&Setting<'_>], out: &mut dyn Write) -> io::Res
     if omitted.is_empty() {
         return Ok(());
     }
-    let state =
-        if omitted.iter().any(|setting| setting.is_unread()) { "are unknown" } else { "at their defaults" };
+    let state = match omitted.iter().filter(|setting| setting.is_unread()).count() {
+        0 => "at their defaults".into(),
+        unknown if unknown == omitted.len() => "are unknown".into(),
+        unknown => format!("at their defaults, except {unknown} unknown"),
+    };
     writeln!(out, " ({} more {state}: --all)", omitted.len())
 }
