@@ -1,6 +1,6 @@
 //! Builds the comments that suppress findings.
 
-use super::comment::{DemandsOf, LINE_RULES, is_suppression_rule, split_demand};
+use super::comment::{DemandsOf, is_suppression_rule, split_demand};
 use crate::{
     analysis::finding::{Edit, FileId, Finding},
     base::sort::{group_by_key, sorted_unique},
@@ -32,9 +32,6 @@ pub(crate) fn add_with_demands(
     {
         let line = finding.span.map(|span| document.source().line_at(span.start));
         let entry = line.and_then(|line| document.entry_on(line));
-        if line.is_some() && entry.is_none() && !LINE_RULES.contains(&finding.rule) {
-            continue;
-        }
         let line = entry.map(|entry| document.first_joined_line(entry.line)).or(line);
 
         let demands = demands_of(finding);
@@ -96,6 +93,9 @@ pub(crate) fn describe_comment(document: &Document, span: Option<Span>, rules: &
 }
 
 fn code_marker(source: &Source) -> Option<&'static str> {
+    if source.file_name().split('.').any(|part| part == "Dockerfile") {
+        return Some("#");
+    }
     match source.file_name().rsplit_once('.')?.1 {
         "py" => Some("#"),
         "java" | "kt" | "scala" | "go" | "js" | "mjs" | "cjs" | "ts" | "cs" | "rs" => Some("//"),

@@ -56,9 +56,8 @@ pub(super) enum DirectiveError {
     UnclosedList,
 }
 
-/// The rules that report lines without a setting.
-pub(super) const LINE_RULES: [&str; 3] =
-    [rule_id::REQUIREMENT_NOT_PROVED, rule_id::NOT_CHECKED, rule_id::GUARANTEE_LOST];
+/// The rules that report an unread client or an unchecked part.
+const GAP_RULES: [&str; 2] = [rule_id::REQUIREMENT_NOT_PROVED, rule_id::NOT_CHECKED];
 
 /// Parses all directives in a document, in source order.
 pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, MalformedDirective>> {
@@ -67,7 +66,7 @@ pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, Mal
     // No reader lists the comments of a file that was not parsed.
     if document.entries().next().is_none()
         && document.comments().next().is_none()
-        && source.contains_any(&LINE_RULES)
+        && source.contains_any(&["ignore[", "ignore-file["])
     {
         let lines = (1..=usize::MAX).map_while(|line| Some(Comment { span: source.line_span(line)?, line }));
         return lines
@@ -83,10 +82,7 @@ pub(super) fn parse_directives(document: &Document) -> Vec<Result<Directive, Mal
 /// Returns the lines below the comments that accept an unread client or an unchecked part.
 pub(crate) fn lines_with_gap_exception(document: &Document) -> std::collections::HashSet<usize> {
     let line = |directive: Directive| {
-        let accepts_gap = directive
-            .rules
-            .iter()
-            .any(|(_, rule)| rule != rule_id::GUARANTEE_LOST && LINE_RULES.contains(&split_demand(rule).0));
+        let accepts_gap = directive.rules.iter().any(|(_, rule)| GAP_RULES.contains(&split_demand(rule).0));
         if !accepts_gap {
             return None;
         }
@@ -174,11 +170,11 @@ fn parse_directive(
         return malformed(DirectiveError::NoRule);
     }
 
+    // A finding can be on a line that no reader parsed, such as an override in a script.
     let line_scope = || {
-        if !rules.iter().any(|(_, rule)| LINE_RULES.contains(&split_demand(rule).0)) {
-            return None;
-        }
-        (comment.line..usize::MAX).find(|line| !is_comment_line(source, *line)).map(DirectiveScope::Line)
+        let line = (comment.line..usize::MAX).find(|line| !is_comment_line(source, *line))?;
+        let is_blank = source.text(source.line_span(line)?).trim().is_empty();
+        (!is_blank).then_some(DirectiveScope::Line(line))
     };
     let scope = file_scope
         .or_else(|| document.entry_of(index?).map(DirectiveScope::Entry))
