@@ -12,6 +12,7 @@ use crate::{
     base::version::{Version, VersionSet},
     engine::upgrade::ClientUpgrade,
     kafka::Role,
+    model::resolve::ClientRef,
     render::{effective::role_name, format_releases, join_and, pluralize},
 };
 
@@ -101,12 +102,12 @@ impl<'a> Block<'a> {
             report.clients.iter().partition(|client| client.was_refused_already());
         let (failing, others): (Vec<_>, Vec<_>) =
             working.into_iter().partition(|client| failing.contains(&std::ptr::from_ref(*client).addr()));
-        let weaker = others.iter().filter(|client| client.changes.is_worse()).count();
+        let weaker: Vec<_> = others.into_iter().filter(|client| client.changes.is_worse()).collect();
 
         let clauses = [
-            (failing.len(), "will not start"),
-            (weaker, "will have a weaker guarantee"),
-            (broken.len(), "cannot start on either release"),
+            (count_clients(&failing), "will not start"),
+            (count_clients(&weaker), "will have a weaker guarantee"),
+            (count_clients(&broken), "cannot start on either release"),
         ]
         .into_iter()
         .filter(|(count, _)| *count > 0)
@@ -191,22 +192,35 @@ impl<'a> Block<'a> {
 
         let noun = role.map_or_else(|| "client".into(), role_name);
         let starting = if failing.is_empty() { "" } else { " that start now" };
-        let count = match (exceptions.is_empty(), peers.len()) {
+        let count = match (exceptions.is_empty(), count_clients(&peers)) {
+            (true, 1) => format!("the {noun} in all environments"),
             (true, 2) => format!("both {noun}s"),
             (true, total) => format!("all {}", pluralize(total, &noun)),
-            (false, total) => format!("{} of {}", self.clients.len(), pluralize(total, &noun)),
+            (false, total) => format!("{} of {}", count_clients(&self.clients), pluralize(total, &noun)),
         };
         let exceptions = exceptions.into_iter().map(|row| format!("except {row}"));
         std::iter::once(format!("{count}{starting}")).chain(exceptions).collect()
     }
 }
 
+/// Counts the clients. Each has an entry for every environment with settings of its own.
+fn count_clients(clients: &[&ClientUpgrade<'_>]) -> usize {
+    let mut ids = BTreeSet::new();
+    let is_new = |client: &&&ClientUpgrade<'_>| {
+        let ClientRef { document, role, inner, .. } = client.given;
+        let id = document.identity().id(Some(role), inner.map(|inner| inner.qualified_name()));
+        id.is_empty() || ids.insert(id)
+    };
+    clients.iter().filter(is_new).count()
+}
+
 /// Formats a list of clients from one file, such as `a producer`,
 /// `a consumer (profile prod) and main-consumer` or `all 5 clients`.
 fn client_names(clients: &[&ClientUpgrade<'_>], report: &UpgradeReport<'_>) -> String {
     let in_file = || report.clients.iter().filter(|client| client.file == clients[0].file).count();
-    if clients.len() > 2 && clients.len() == in_file() {
-        return format!("all {} clients", clients.len());
+    let count = count_clients(clients);
+    if count > 2 && clients.len() == in_file() {
+        return format!("all {count} clients");
     }
     let name = |client: &&ClientUpgrade<'_>| {
         let reference = &client.given;
