@@ -48,7 +48,7 @@ pub(crate) use part::yaml_scalar;
 pub(crate) use resources::{
     ResourceRef, VariableSources, defined_resources, env_from_references, mounted_config_map_overrides,
 };
-pub(crate) use transactional_ids::report_shared_ids;
+pub(crate) use transactional_ids::{id_on_shared_brokers, report_shared_ids};
 
 use crate::{
     base::source::{Source, Span},

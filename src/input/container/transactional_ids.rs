@@ -16,17 +16,9 @@ use crate::{
 pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
     let mut first_uses = HashMap::new();
     for client in clients.iter_mut().filter(|client| client.replicas != Some(0)) {
-        let (Some((id, at)), Some((brokers, _)), Some(name)) = (
-            constant_value(client, "transactional.id"),
-            constant_value(client, "bootstrap.servers"),
-            &client.name,
-        ) else {
+        let (Some((id, brokers, at)), Some(name)) = (id_on_shared_brokers(client), &client.name) else {
             continue;
         };
-        // Each container has a loopback address of its own.
-        if brokers.contains("localhost") || brokers.contains("127.0.0.1") {
-            continue;
-        }
         let service = name.split(", ").next().unwrap_or(name);
         let shared = (client.file.name().to_owned(), id.to_owned(), brokers.to_owned());
         let first = first_uses.entry(shared).or_insert_with(|| service.to_owned());
@@ -43,6 +35,15 @@ pub(crate) fn report_shared_ids(clients: &mut [LayeredClient]) {
             }));
         }
     }
+}
+
+/// Returns a client's literal transactional id, its brokers and the id's line, if other services can reach those brokers.
+pub(crate) fn id_on_shared_brokers(client: &LayeredClient) -> Option<(&str, &str, &SettingLocation)> {
+    let (id, at) = constant_value(client, "transactional.id")?;
+    let (brokers, _) = constant_value(client, "bootstrap.servers")?;
+    // Each container or host has a loopback address of its own.
+    let is_loopback = brokers.contains("localhost") || brokers.contains("127.0.0.1");
+    (!is_loopback).then_some((id, brokers, at))
 }
 
 /// Returns the value and location of `key`, if a file sets it to a non-blank value that cannot vary between

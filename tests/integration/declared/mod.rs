@@ -13,6 +13,7 @@ mod layouts;
 mod monorepo;
 mod settings;
 mod settings_law;
+mod shared_ids;
 mod timeouts;
 
 use crate::project::Project;

@@ -8,6 +8,7 @@ use std::{
 
 use super::{
     clients::ClientBuilder,
+    shared_ids::report_shared_ids,
     warnings::{describe_empty_service, find_warnings, reject_unlisted_environments},
 };
 use crate::{
@@ -94,6 +95,7 @@ pub(crate) fn assemble_declared<'a>(
         }
     }
 
+    report_shared_ids(declared_assemblies.iter_mut().flat_map(|assembly| &mut assembly.clients));
     let claimed = declared_assemblies.iter().flat_map(|assembly| &assembly.claimed);
     let names = claimed.map(|file| file.source().name().to_owned()).collect();
     replace_guessed_clients(assemblies, declared_assemblies, files);

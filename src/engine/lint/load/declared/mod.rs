@@ -31,6 +31,7 @@
 
 mod blocks;
 mod clients;
+mod shared_ids;
 pub(super) mod stack;
 mod warnings;
 
