@@ -68,5 +68,5 @@ pub(crate) use script::{Comments, Script, ScriptLiteral};
 pub(crate) use skipped::{SkipReason, is_copy, is_hidden, skip_reason};
 pub(crate) use source_set::{SourceSet, split_words};
 pub(crate) use statements::GradleStatement;
-pub(crate) use test_paths::{is_test_code, is_test_path};
+pub(crate) use test_paths::{is_in_test_environment, is_test_code, is_test_path};
 pub(crate) use walk::{MAX_DIRECTORIES_ELSEWHERE, Walk, directories, subdirectories};

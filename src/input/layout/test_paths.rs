@@ -3,10 +3,17 @@
 //! In a source set, the source set decides. Elsewhere, code and configuration follow different conventions.
 //! `deploy/test/app.properties` describes an environment, but `orders/test/helpers.py` is test code.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::source_set::{SourceSet, has_test_word, split_words};
-use crate::{base::source::file_name, input::assembly::Files};
+use crate::{
+    base::{
+        source::file_name,
+        stage::means_production,
+        vfs::{FileKind, FileSystem},
+    },
+    input::assembly::Files,
+};
 
 /// Directory names that indicate tests at any depth.
 const TEST_DIRECTORIES: [&str; 9] = [
@@ -34,6 +41,30 @@ pub(crate) fn is_test_path(path: &Path) -> bool {
         || directory
             .ancestors()
             .any(|above| is_test_source_set(above) || TEST_DIRECTORIES.contains(&file_name(above)))
+}
+
+/// Whether a file below `root` is in a test directory only because its environment is called `test` or `e2e`. Outside
+/// `src`, such a directory is an environment if one beside it is named for production.
+pub(crate) fn is_in_test_environment(file: &Path, root: &Path, file_system: &dyn FileSystem) -> bool {
+    let Ok(path) = file.strip_prefix(root) else { return false };
+    if !is_test_path(path) || path.iter().any(|name| name == "src") {
+        return false;
+    }
+
+    let has_production = |directory: &Path| {
+        let entries = file_system.list(directory).unwrap_or_default();
+        entries
+            .iter()
+            .any(|entry| entry.kind == FileKind::Directory && means_production(entry.name()) == Some(true))
+    };
+    let mut directory = root.to_owned();
+    let mut without_environments = PathBuf::new();
+    for name in path {
+        let is_environment = (name == "test" || name == "e2e") && has_production(&directory);
+        without_environments.push(if is_environment { "environment".as_ref() } else { name });
+        directory.push(name);
+    }
+    !is_test_path(&without_environments)
 }
 
 /// Whether a directory is `src/test`, or has a name such as `src/integrationTest`.

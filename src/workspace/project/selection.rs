@@ -46,6 +46,8 @@ pub(crate) struct BuildFacts {
     pub(crate) is_invalid: bool,
     /// Whether a Gradle `Test` task runs the file's source set.
     pub(crate) is_run_by_test_task: bool,
+    /// Whether the file's directory is named like tests, but is an environment.
+    pub(crate) is_in_test_environment: bool,
     /// Whether the file's module uses Kafka Streams. It is looked up only if a finding may depend on it.
     pub(crate) uses_streams: bool,
     /// For a declared client, its own file in the deepest module. The build of that module gives the release.

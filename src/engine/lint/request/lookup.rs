@@ -24,6 +24,7 @@ use crate::{
     engine::lint::{Error, Notices, notices::Detail},
     input::assembly::{EditorTexts, Files},
     input::layout::SourceSet,
+    input::layout::is_in_test_environment,
     kafka::Role,
     workspace::build_files::{DeclaredRelease, Detector},
     workspace::project::{Project, Projects, Selection, SettingSource, Settings},
@@ -334,8 +335,10 @@ impl Lookup {
         });
 
         let mut selection = Selection::of(&settings);
-        selection.build.is_run_by_test_task =
-            self.is_run_by_test_task(&normalize_path(self.here.join(files.last)));
+        let path = normalize_path(self.here.join(files.last));
+        selection.build.is_run_by_test_task = self.is_run_by_test_task(&path);
+        selection.build.is_in_test_environment =
+            is_in_test_environment(&path, project.root(&self.here), &*self.file_system);
 
         let mut applied = FileSettings {
             clients: VersionSet::NONE,

@@ -19,6 +19,7 @@ use crate::{
     input::assembly::{ConfigServer, DeclaredService, EditorTexts, Files, FrameworkVersion, ProjectInfo},
     input::client::FileSpan,
     input::document::DeclaredReleases,
+    input::layout::is_in_test_environment,
     input::overlays::varying_mention,
     kafka::{KeyId, Role},
     txn_window::keys::PAUSE_KEYS,
@@ -162,8 +163,10 @@ impl ProjectInfo for Lookup {
         let directory = file.parent().unwrap_or(file);
         self.is_run_by_test_task(file)
             || self.project(directory).is_ok_and(|project| {
-                self.root(directory).is_some_and(|root| project.is_test_file(file, &root))
-                    || project.exclusion(file).is_some()
+                self.root(directory).is_some_and(|root| {
+                    project.is_test_file(file, &root)
+                        && !is_in_test_environment(file, &root, &*self.file_system)
+                }) || project.exclusion(file).is_some()
             })
     }
 }

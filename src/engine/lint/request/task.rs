@@ -89,8 +89,10 @@ impl Task {
     /// Whether the file belongs to tests.
     pub(crate) fn is_test(&self, working_dir: &Path) -> bool {
         let path = normalize_path(self.input.path(working_dir));
-        self.applied.selection.build.is_run_by_test_task
-            || self.applied.project.is_test_file(&path, self.applied.project.root(working_dir))
+        let FileSettings { project, selection, .. } = &*self.applied;
+        selection.build.is_run_by_test_task
+            || (project.is_test_file(&path, project.root(working_dir))
+                && !selection.build.is_in_test_environment)
     }
 
     /// Returns the stage that the file's path names. Directories above its repository do not count.
