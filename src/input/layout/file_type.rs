@@ -33,8 +33,13 @@ const SUPPORTED: &[&str] = &[
 const PNPM_LOCK_FILE: &str = "pnpm-lock.yaml";
 
 /// Suffixes of templates and samples, as in `producer.properties.j2`.
-const TEMPLATES: &[&str] =
-    &["template", "tmpl", "tpl", "j2", "erb", "mustache", "in", "dist", "sample", "example", "default"];
+const TEMPLATES: &[&str] = &[
+    "template", "tmpl", "tpl", "j2", "erb", "epp", "ftl", "mustache", "in", "dist", "sample", "example",
+    "default",
+];
+
+/// Those of [`TEMPLATES`] that a person fills in.
+const FORMS: [&str; 4] = ["dist", "example", "sample", "template"];
 
 const SCRIPTS: &[&str] = &["bash", "bat", "cmd", "http", "ksh", "ps1", "sh", "zsh"];
 
