@@ -52,11 +52,14 @@ fn has_marked_placeholder(value: &str) -> bool {
         || is_format_string(value)
 }
 
-/// Whether the whole value is one placeholder, such as `@x@`, `__X__`, `[placeholder]` or `$X`.
+/// Whether the whole value is one placeholder, such as `@x@`, `__x__`, `_X_`, `[placeholder]` or `$X`.
 fn is_whole_placeholder(value: &str) -> bool {
     match value.as_bytes().first() {
         Some(mark @ (b'@' | b'%' | b':' | b'#')) => is_delimited_name(value, char::from(*mark)),
-        Some(b'_') => is_delimited_name(value, '_') && value.starts_with("__") && value.ends_with("__"),
+        Some(b'_') => {
+            let is_doubled = value.starts_with("__") && value.ends_with("__");
+            is_delimited_name(value, '_') && (is_doubled || is_constant_name(value))
+        }
         Some(b'[') => is_in_brackets(value) && asks_for_replacement(value),
         Some(b'$') => value.len() > 1 && is_constant_name(&value[1..]),
         _ => false,
@@ -236,6 +239,7 @@ mod tests {
             "{{ max_poll }}",
             "@linger@",
             "%RETRIES%",
+            "_BATCH_SIZE_",
             ":CLIENT_ID:",
             "$RETRIES",
             "{% if x %}",
@@ -269,6 +273,7 @@ mod tests {
             "${",
             "100",
             "BROKERS",
+            "_orders_",
             "{}",
             "a##b",
         ] {
