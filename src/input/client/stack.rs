@@ -342,9 +342,13 @@ impl LayeredClient {
     }
 
     /// Whether a source that the client is known to load may set `key`. An override is not known to reach the client,
-    /// so it excuses no missing setting.
+    /// so it excuses no missing setting. Nor does a file that lacks the key.
     pub(crate) fn may_load(&self, key: &str) -> bool {
-        self.overriding_layers(key).flat_map(|layer| &layer.open).any(|source| !source.is_override)
+        self.overriding_layers(key).flat_map(|layer| &layer.open).any(|source| {
+            let may_have_key =
+                source.written_keys.as_ref().is_none_or(|keys| keys.iter().any(|name| name == key));
+            !source.is_override && may_have_key
+        })
     }
 
     /// Returns the open layers that may determine the value of `key`, the highest first.

@@ -13,6 +13,8 @@ pub(crate) struct UnreadSource {
     pub(crate) is_override: bool,
     /// Whether `--render` would read the source.
     pub(crate) needs_rendering: bool,
+    /// The keys that the source has in the project, if it is a file there. A deployment may still have another copy.
+    pub(crate) written_keys: Option<Vec<String>>,
 }
 
 impl UnreadSource {
@@ -21,7 +23,13 @@ impl UnreadSource {
     }
 
     pub(crate) fn outside_if(is_outside: bool, reason: impl Into<String>) -> Self {
-        Self { reason: reason.into(), is_outside, is_override: false, needs_rendering: false }
+        Self {
+            reason: reason.into(),
+            is_outside,
+            is_override: false,
+            needs_rendering: false,
+            written_keys: None,
+        }
     }
 
     pub(crate) fn unrendered(reason: String) -> Self {

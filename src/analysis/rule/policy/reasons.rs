@@ -118,7 +118,6 @@ fn may_switch_on(switch: Entry<'_>) -> bool {
 /// Whether one of the main checks misses a key in a section that code must pass on key by key, as it does with
 /// `group-id`. That code may set the key itself, or read it under a name of its own.
 pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let is_respelled = |entry: Entry<'_>| !entry.raw_key().ends_with(entry.key);
     let is_open_application_section =
         || Host::of(input.document) == Some(Host::Application) && input.document.has_external_settings();
     let has_respelled_keys = || input.is_prefixed() && input.document.entries().any(is_respelled);
@@ -127,6 +126,18 @@ pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding:
         && input.completeness != Completeness::Complete
         && (is_open_application_section() || has_respelled_keys())
         && depends_on_absent_key(finding, |key| input.sets_key(key))
+}
+
+fn is_respelled(entry: Entry<'_>) -> bool {
+    !entry.raw_key().ends_with(entry.key)
+}
+
+/// Whether the settings are a YAML or JSON map that an application can pass to a client as it is.
+fn is_map_with_kafka_names(document: &Document) -> bool {
+    let is_nested_map =
+        document.client().is_some_and(|client| client.inference == Some(Inference::CustomMap));
+    let is_flat_map = document.source_kind(None) == Some("yaml") && document.client_kind().is_none();
+    (is_nested_map || is_flat_map) && !document.entries().any(is_respelled)
 }
 
 /// Whether an application-defined property has a value, such as `EVERY_REPLICA`, that code probably
@@ -211,8 +222,9 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         || PolicyFlag::ExpectedWithAddresses.applies_to(finding) && input.has_bootstrap_servers();
     let is_expected_here = is_essential || is_expected_with_addresses();
 
-    // An application's own section gets an info instead.
-    let is_reported_section = application_translates_the_section(input, finding);
+    // An application's own section gets an info instead, and a map gets the main checks.
+    let is_reported_section = application_translates_the_section(input, finding)
+        || (is_essential && is_map_with_kafka_names(input.document));
     let may_be_set_externally = || input.document.has_external_settings() && !is_reported_section;
     (!is_expected_here || may_be_set_externally())
         && depends_on_absent_key(finding, |key| input.sets_key(key))

@@ -5,7 +5,7 @@ use crate::{
     input::{
         assembly::Files,
         client::{ClientLayer, LayeredClient, UnreadSource, attach},
-        document::{Document, Syntax},
+        document::{Document, Entry, Syntax},
     },
 };
 
@@ -52,6 +52,23 @@ fn unread_include(part: &Document, file: &Document, files: &Files) -> Option<Cli
         entry.value.split(',').map(str::trim).any(|name| name.ends_with(".properties") && !is_declared(name))
     })?;
 
-    let source = UnreadSource::outside("the file that `include` names is not declared in [[properties]]");
+    let source = UnreadSource {
+        written_keys: included_keys(line, files),
+        ..UnreadSource::outside("the file that `include` names is not declared in [[properties]]")
+    };
     Some(ClientLayer { opened_at: Some(line.into()), ..ClientLayer::open(source) })
+}
+
+/// Returns the keys of the files that `line` includes, or `None` if one of them is missing or includes another.
+fn included_keys(line: Entry<'_>, files: &Files) -> Option<Vec<String>> {
+    let directory = files.path(line.source()).with_file_name("");
+    let mut keys = Vec::new();
+    for name in line.value.split(',').map(str::trim) {
+        let included = files.document(&normalize_path(directory.join(name))).ok()?;
+        if included.last("include").is_some() {
+            return None;
+        }
+        keys.extend(included.entries().map(|entry| entry.key.to_owned()));
+    }
+    Some(keys)
 }
