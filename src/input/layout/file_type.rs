@@ -103,6 +103,12 @@ pub(crate) fn can_configure_client(name: &str) -> bool {
     !matches!(FileType::of(name), FileType::Prose | FileType::Unknown)
 }
 
+/// Whether a file is a form that its user copies and fills in, such as `producer.properties.example`.
+pub(crate) fn is_form(name: &str) -> bool {
+    let is_suffix = |suffix: &str| FORMS.iter().any(|form| suffix.eq_ignore_ascii_case(form));
+    name.rsplit_once('.').is_some_and(|(_, suffix)| is_suffix(suffix))
+}
+
 /// Whether the name is that of a properties file, or of a template for one.
 pub(crate) fn is_properties(name: &str) -> bool {
     FileType::of(name) == FileType::Properties

@@ -45,10 +45,10 @@ pub(crate) use build_files::{BuildFiles, parse_gradle_properties};
 pub(crate) use catalog::Catalog;
 #[cfg(feature = "tree-sitter")]
 pub(crate) use dependencies::runtime_modules;
-pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself};
+pub(crate) use dependencies::{Dependencies, applications_of, may_run_by_itself, modules_sharing_settings};
 pub(crate) use dependency::{Dependency, is_well_known_group};
 pub(crate) use file_type::{
-    FileType, STDIN, can_configure_client, has_dedicated_reader, has_format_extension, is_candidate,
+    FileType, STDIN, can_configure_client, has_dedicated_reader, has_format_extension, is_candidate, is_form,
     is_properties, is_source_code,
 };
 pub(crate) use gradle_dependencies::GradleProject;

@@ -6,6 +6,7 @@ use super::client::ResolvedClient;
 use crate::{
     input::client::BranchVariation,
     input::document::{ClientKind, Entry},
+    input::layout::is_form,
     kafka::{KeyId, is_secret_key, java_trim, key},
     model::effective::is_placeholder_of,
 };
@@ -20,6 +21,9 @@ pub(crate) fn is_intentionally_blank(entry: Entry<'_>, is_complete: bool) -> boo
     if !is_blank(&entry) {
         return false;
     }
+    if is_left_blank_in_form(entry) {
+        return true;
+    }
     let document = entry.document();
     let is_application = document.client_kind().is_some_and(ClientKind::is_application_client);
     // `${JAAS_CONFIG:}` keeps credentials out of the file.
@@ -27,6 +31,11 @@ pub(crate) fn is_intentionally_blank(entry: Entry<'_>, is_complete: bool) -> boo
         return true;
     }
     !is_complete && document.entries().filter(is_blank).nth(BLANKS_IN_A_FORM - 1).is_some()
+}
+
+/// Whether an entry is empty in a file such as `producer.properties.example`. Its value is then unknown.
+pub(super) fn is_left_blank_in_form(entry: Entry<'_>) -> bool {
+    is_blank(&entry) && is_form(entry.source().file_name())
 }
 
 /// Whether a plain client's address is empty because code fills it in, together with the other empty values. `entries`

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use super::blanks::is_left_blank_in_form;
 use crate::{
     base::version::Version,
     input::document::{ClientKind, Document, Entry, FrameworkDefault, UNKNOWN},
@@ -31,7 +32,8 @@ impl<'a> ClientSettings<'a> {
     pub(crate) fn new(view: &View, document: &'a Document) -> Self {
         let explicit = view.seen.iter().map(|visible| {
             let entry = document.entry(visible.entry);
-            RawSetting::from_entry(&entry.key[visible.prefix..], entry.value, visible.entry)
+            let value = if is_left_blank_in_form(entry) { UNKNOWN } else { entry.value };
+            RawSetting::from_entry(&entry.key[visible.prefix..], value, visible.entry)
         });
         Self {
             role: view.role,

@@ -1,5 +1,6 @@
 //! Configuration repositories: config servers, Helm charts and Kustomize overlays.
 
+mod filled_in;
 mod mounted_files;
 #[cfg(unix)]
 mod programs;

@@ -112,6 +112,7 @@ const FILE_POLICY: &[(Reason, Action)] = &[
     (reasons::consumer_joins_no_group, Action::Drop),
     (reasons::absent_key_may_be_set_in_code, Action::DropByDefault),
     (reasons::security_may_be_set_elsewhere, Action::DropByDefault),
+    (reasons::form_may_get_absent_key, Action::Info("the file is a form to fill in")),
     (reasons::only_some_roles_would_fail, Action::Warning("the role is unknown")),
     (reasons::is_scala_client_config, Action::Warning("the file is for a Scala client")),
     (reasons::role_is_a_guess, Action::Lower("the role is a guess")),

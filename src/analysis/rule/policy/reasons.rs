@@ -20,7 +20,10 @@ use crate::{
     base::stage::Stage,
     input::client::{BranchVariation, ExactlyOnceSink, Explicit, Inference, OtherReader},
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
-    input::{evidence::mentions, layout::is_source_code},
+    input::{
+        evidence::mentions,
+        layout::{is_form, is_source_code},
+    },
     kafka::{Client, KeyId, Role, family::lookup, java_trim, key},
     model::effective::is_placeholder_of,
     model::resolve::{are_exclusive, is_fallback, is_intentionally_blank, uses_default},
@@ -227,6 +230,15 @@ pub(super) fn absent_key_may_be_set_in_code(input: &RuleInput<'_>, finding: &Fin
         || (is_essential && is_map_with_kafka_names(input.document));
     let may_be_set_externally = || input.document.has_external_settings() && !is_reported_section;
     (!is_expected_here || may_be_set_externally())
+        && depends_on_absent_key(finding, |key| input.sets_key(key))
+}
+
+/// Whether a finding misses a key in a form, to which its user may add it. The mistakes of the main checks are copied into
+/// every real file.
+pub(super) fn form_may_get_absent_key(input: &RuleInput<'_>, finding: &Finding) -> bool {
+    is_form(input.document.source().file_name())
+        && input.completeness != Completeness::Complete
+        && !PolicyFlag::Essential.applies_to(finding)
         && depends_on_absent_key(finding, |key| input.sets_key(key))
 }
 
