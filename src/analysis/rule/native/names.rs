@@ -28,6 +28,7 @@ use crate::{
         Client, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
         secret_in_key,
     },
+    model::effective::is_placeholder,
     model::framework::FrameworkKey,
 };
 
@@ -340,6 +341,7 @@ fn report_misnamed_key<'c, 'a>(
     intended: Option<KeyId>,
 ) -> FindingBuilder<'c, 'a> {
     let file = cx.file;
+    let intended = intended.map(|key| store_key_for_value(key, entry.trimmed()));
     let Grade { severity, outcome } = grade_misnamed_key(cx, rule, entry, releases, intended);
     let report = cx.report_at(rule, entry).only_on(releases).grade(severity, outcome);
     if rule == FileRule::StreamsKeyInClient {
@@ -355,13 +357,44 @@ fn report_misnamed_key<'c, 'a>(
     }
 
     // A value such as `kafka.serializer.StringEncoder` names a Scala client class, which no new key accepts.
-    let keeps_value = Foreign::named(name)
-        .is_none_or(|foreign| foreign.takes_value && intended.takes_value_in(Family::Java, entry.value))
+    let keeps_value = Foreign::named(name).is_none_or(|foreign| foreign.takes_value)
+        && can_mean(intended, entry)
         && !entry.value.starts_with("kafka.");
     // Renaming cannot finish a file of the Scala client: its serializers and modes have no equivalent.
     let needs_scala = || file.is_scala && file.document.entries().any(|other| is_scala_only(other.key));
     let change = if keeps_value && !needs_scala() { entry.with_key(&renamed) } else { None };
     report.fix(change).renames_to(&renamed)
+}
+
+/// Chooses between the location and the type of a key store or a trust store, whichever the value describes.
+fn store_key_for_value(intended: KeyId, value: &str) -> KeyId {
+    const TYPES: [&str; 6] = ["BCFKS", "JCEKS", "JKS", "PEM", "PKCS11", "PKCS12"];
+    const STORES: [(KeyId, KeyId); 2] = [
+        (key::SSL_KEYSTORE_LOCATION, key::SSL_KEYSTORE_TYPE),
+        (key::SSL_TRUSTSTORE_LOCATION, key::SSL_TRUSTSTORE_TYPE),
+    ];
+
+    for (location, kind) in STORES {
+        if intended == location && TYPES.iter().any(|name| name.eq_ignore_ascii_case(value)) {
+            return kind;
+        }
+        if intended == kind && !is_placeholder(value) && value.contains(['/', '.']) {
+            return location;
+        }
+    }
+    intended
+}
+
+/// Whether an entry's value is one that `key` can have. A rename would otherwise stop a client that starts today.
+fn can_mean(key: KeyId, entry: Entry<'_>) -> bool {
+    let is_accepted_somewhere = || {
+        let mut definitions = Client::ALL.into_iter().flat_map(|client| key.definitions(client));
+        definitions.any(|definition| {
+            let value = Value::parse(definition.kind, entry.value);
+            value.and_then(|mut value| value.validate(definition.validator)).is_ok()
+        })
+    };
+    is_placeholder(entry.value) || (key.takes_value_in(Family::Java, entry.value) && is_accepted_somewhere())
 }
 
 fn is_scala_only(name: &str) -> bool {
