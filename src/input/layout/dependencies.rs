@@ -15,6 +15,7 @@ use super::{
     gradle_dependencies,
     jvm_modules::{JvmModules, modules_named},
     maven_project::{MavenProject, modules_with},
+    modules::build_root,
     modules::search_root,
     names::{MAIN_SOURCES, POM},
     walk::Walk,
@@ -194,6 +195,21 @@ pub(crate) fn applications_of(library: &Path, files: &Files) -> Vec<PathBuf> {
     let candidates = users.iter().cloned().chain([library.to_owned()]);
     let is_included = |module: &PathBuf| index.0.get(module).into_iter().flatten().any(|user| has_code(user));
     candidates.filter(|module| is_packaged(module) || !is_included(module)).collect()
+}
+
+/// Returns the other modules whose code may read the settings of `module`: its dependencies or, if it only packages the
+/// application and has no code, its whole build.
+pub(crate) fn modules_sharing_settings(module: &Path, files: &Files) -> Vec<PathBuf> {
+    let has_sources =
+        |language: &str| files.file_system().is_directory(&module.join("src/main").join(language));
+    match build_root(module, files) {
+        None => Vec::new(),
+        Some(_) if ["java", "kotlin", "scala"].into_iter().any(has_sources) => {
+            Dependencies::transitive(module, files).modules.clone()
+        }
+        Some(root) if root == module => Vec::new(),
+        Some(root) => vec![root.to_owned()],
+    }
 }
 
 /// Whether a JVM module may run without the modules that include it: it is packaged, published or has a main function.

@@ -1,6 +1,6 @@
 //! Searches the rest of a finding's module for code that uses its key, and for a login. The policy weighs the result.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::{
     analysis::rule::{DowngradeReason, KeyInModule, Violation},
@@ -14,7 +14,7 @@ use crate::{
             access::KeyConstant,
             lookups::{FileUses, KeyUse, LOGIN_PROPERTY, LOGIN_SECTION, supplies_login},
         },
-        layout::{STDIN, is_source_code},
+        layout::{STDIN, is_source_code, module_of, modules_sharing_settings},
         ownership::search_module,
     },
 };
@@ -45,8 +45,16 @@ pub(crate) fn stands_despite_lookups(
     })
 }
 
-/// Returns the strongest use of a key in the module of `directory`, and the name of the file that has it.
+/// Returns the strongest use of a key by the code that gets the settings in `directory`, and the file that has it.
 pub(crate) fn find_key_use(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, String)> {
+    let others = module_of(directory, files).map(|module| modules_sharing_settings(module, files));
+    let directories = others.iter().flatten().map(PathBuf::as_path).chain([directory]);
+    directories
+        .filter_map(|directory| find_key_use_in_module(directory, key, files))
+        .max_by_key(|(key_use, _)| *key_use)
+}
+
+fn find_key_use_in_module(directory: &Path, key: &str, files: &Files) -> Option<(KeyUse, String)> {
     /// The two searches have different results for the same word, so each needs a type of its own.
     struct OfConstant(FileUses);
 
