@@ -106,11 +106,7 @@ pub(super) fn has_weak_evidence(tally: &Tally<'_>, kind: Kind, name: &FileName) 
 pub(super) fn consumer_role(tally: &Tally<'_>, name: &FileName) -> Role {
     let by_name = name.has_any_word(&["share", "shareconsumer"]);
     let by_content = tally.has(KeyMark::ShareConsumer) && !tally.has(KeyMark::NotShareConsumer);
-    if by_name || (by_content && name.client() != Some(Client::Consumer)) {
-        Role::ShareConsumer
-    } else {
-        Role::Consumer
-    }
+    if by_name || by_content { Role::ShareConsumer } else { Role::Consumer }
 }
 
 fn infer_from_client_prefixes(tally: &Tally<'_>, prefixed: &[KeyMark]) -> InferredKind {

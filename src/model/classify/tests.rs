@@ -222,7 +222,7 @@ fn file_name_is_used_if_content_is_inconclusive() {
         ("application.yml", "app:\n  kafka:\n    acks: 1", "spring"),
         ("application-dev.yaml", "server:\n  port: 8080", "not-kafka"),
         ("app.properties", "group.id=g\nshare.acquire.mode=record_limit\nsession.timeout.ms=1", "consumer"),
-        ("consumer.properties", "group.id=g\nshare.acquire.mode=record_limit", "consumer"),
+        ("consumer.properties", "group.id=g\nshare.acquire.mode=record_limit", "share-consumer"),
         (
             "share-consumer.properties",
             "group.id=g\nshare.acquire.mode=record_limit\nsession.timeout.ms=1",
