@@ -14,6 +14,7 @@ use crate::{
     base::placeholder,
     base::source::{Encoding, Source, Span, escaped},
     input::document::{Document, Entry, Separator, Syntax, UNKNOWN},
+    input::properties::is_jaas_word,
     input::reader::is_source_code,
     kafka::{
         HIDDEN, KeyId, is_common_word, is_public_setting, is_secret_key, looks_like_name, secret_in_key,
@@ -147,6 +148,7 @@ impl Secrets {
         let is_code = is_source_code(document.source().file_name());
         if !is_code && document.syntax() == Syntax::Properties {
             self.scan_stray_lines(document);
+            self.scan_broken_logins(document);
         }
 
         let mut referenced = HashSet::new();
@@ -218,6 +220,17 @@ impl Secrets {
                     is_secret && (entry.value.is_empty() || entry.value.starts_with("-----BEGIN"));
                 let secret_may_continue = !is_jaas && (is_secret || is_unfinished);
                 follows_secret = secret_may_continue || is_key_material(entry);
+            }
+        }
+    }
+
+    /// Marks the line after a login that ends inside quotes. The parser reads the rest of the password as a key.
+    fn scan_broken_logins(&mut self, document: &Document) {
+        for (entry, next) in document.entries().zip(document.entries().skip(1)) {
+            let is_login = entry.key.contains("jaas") || is_jaas_word(entry.key);
+            let ends_in_quotes = || entry.value.matches('"').count() % 2 == 1;
+            if is_login && ends_in_quotes() && !is_jaas_word(next.key) && KeyId::named(next.key).is_none() {
+                self.add(next.span(), next.key);
             }
         }
     }

@@ -16,6 +16,7 @@ mod sections;
 mod write;
 
 pub use self::decode::Malformed;
+pub(crate) use self::problems::is_jaas_word;
 pub(crate) use self::sections::{has_sections, section_name};
 pub use self::write::{escape_key, escape_value, write_pair};
 use crate::{

@@ -14,6 +14,8 @@ use crate::{
     },
     input::client::Correction,
     input::document::{Document, Entry, SyntaxKind, SyntaxProblem, UNKNOWN},
+    input::properties::is_jaas_word,
+    kafka::HIDDEN,
     kafka::{KeyId, is_secret_key},
 };
 
@@ -55,9 +57,17 @@ fn report(cx: &mut FileContext<'_>, problem: &SyntaxProblem, rule: FileRule, var
     };
 
     let detached: Vec<Entry<'_>> = detached_entries(kind).map(|index| document.entry(index)).collect();
-    let detached_keys: Vec<String> = detached.iter().map(|entry| entry.key.to_owned()).collect();
+    // The line after a secret may start with a piece of it.
+    let is_printable =
+        |name: &str| !key.is_some_and(is_secret_key) || is_jaas_word(name) || file.is_relevant_key(name);
+    let detached_keys: Vec<String> = detached
+        .iter()
+        .map(|entry| if is_printable(entry.key) { entry.key } else { HIDDEN }.to_owned())
+        .collect();
     let affected_key = if whole_file { None } else { key };
-    let keys = affected_key.into_iter().chain(detached.iter().map(|entry| entry.key));
+    let keys = affected_key
+        .into_iter()
+        .chain(detached.iter().map(|entry| entry.key).filter(|name| is_printable(name)));
     let marks_entry =
         matches!(kind, SyntaxKind::QuotedValue | SyntaxKind::InlineComment | SyntaxKind::BrokenJaas { .. });
     let span = match entry {

@@ -188,29 +188,38 @@ fn is_jaas_key(key: &str) -> bool {
     key == "sasl.jaas.config" || key.ends_with(".sasl.jaas.config")
 }
 
+/// The usual options of login modules.
+const JAAS_OPTIONS: [&str; 14] = [
+    "username",
+    "password",
+    "tokenauth",
+    "serviceName",
+    "useKeyTab",
+    "storeKey",
+    "keyTab",
+    "principal",
+    "useTicketCache",
+    "renewTicket",
+    "refreshKrb5Config",
+    "clientId",
+    "clientSecret",
+    "scope",
+];
+
+/// Whether a word is part of the syntax of a JAAS value. Any other word in it may be a piece of a password.
+pub(crate) fn is_jaas_word(word: &str) -> bool {
+    JAAS_OPTIONS.contains(&word) || is_module_or_flag(word)
+}
+
+fn is_module_or_flag(word: &str) -> bool {
+    word.ends_with("LoginModule") || word == "required" || word == ";"
+}
+
 /// Whether an entry looks like the login module, a flag or an option of a JAAS value.
 fn is_jaas_fragment(search: &SyntaxSearch<'_>, entry: Entry<'_>) -> bool {
-    const OPTIONS: [&str; 14] = [
-        "username",
-        "password",
-        "tokenauth",
-        "serviceName",
-        "useKeyTab",
-        "storeKey",
-        "keyTab",
-        "principal",
-        "useTicketCache",
-        "renewTicket",
-        "refreshKrb5Config",
-        "clientId",
-        "clientSecret",
-        "scope",
-    ];
-
     let key = entry.key;
     let value = entry.value.trim_end();
     let has_option_form = entry.separator == Separator::Equals
-        && (OPTIONS.contains(&key) || value.starts_with('"') || value.ends_with(';'));
-    let is_module = key.ends_with("LoginModule") || key == "required" || key == ";";
-    !(search.is_key)(key) && !is_jaas_key(key) && (has_option_form || is_module)
+        && (JAAS_OPTIONS.contains(&key) || value.starts_with('"') || value.ends_with(';'));
+    !(search.is_key)(key) && !is_jaas_key(key) && (has_option_form || is_module_or_flag(key))
 }

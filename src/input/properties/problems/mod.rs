@@ -9,6 +9,7 @@ mod keys;
 mod search;
 mod values;
 
+pub(crate) use self::continuations::is_jaas_word;
 pub(super) use self::fixes::fix_problem;
 use self::search::SyntaxSearch;
 use super::decode;
