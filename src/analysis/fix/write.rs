@@ -53,6 +53,8 @@ pub fn write_over(path: &Path, old: &[u8], new: &[u8]) -> Result<(), WriteError>
     file.as_file().sync_data()?;
     match fs::read(&path)? {
         same if same == old => {}
+        // A symbolic link and its target get the same edit.
+        done if done == new => return Ok(()),
         other if is_utf16(&other) => return Err(WriteError::Utf16),
         _ => return Err(WriteError::Changed),
     }
