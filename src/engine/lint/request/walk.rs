@@ -91,7 +91,10 @@ pub(crate) fn walk(
     listings.extend(tree.listings);
 
     entries.extend(parallel::map(tree.files, |file| classify_entry(file, file_system)).into_iter().flatten());
-    if tree.ignored > 0 && !entries.iter().any(|entry| matches!(entry, WalkEntry::File(_))) {
+    // Outside a repository, nothing shows which of the ignored files belong to the project.
+    let is_in_repository = || root.ancestors().any(|above| file_system.is_repository(above));
+    let has_files = entries.iter().any(|entry| matches!(entry, WalkEntry::File(_)));
+    if tree.ignored > 0 && !(has_files && is_in_repository()) {
         let note = format!(
             "skipped {} that ignore files match; name files to check them",
             pluralize(tree.ignored, "path")
