@@ -98,7 +98,11 @@ pub(super) fn legend(report: &ClientReport) -> Section {
         (Tone::Bad, "no", wanted),
         (Tone::Neutral, "no", unwanted),
         (Tone::Doubt, "unknown", "The files do not decide it."),
-        (Tone::Excepted, "excepted", "The client misses a requirement, and an exception accepts that."),
+        (
+            Tone::Excepted,
+            "excepted, in baseline",
+            "The client misses a requirement. An exception accepts that, or a baseline records it.",
+        ),
     ];
 
     let rows =

@@ -117,7 +117,7 @@ impl<'a> GuaranteesJson<'a> {
             meets_as_written: total.count(PolicyStatus::MeetsAsWritten),
             fails: total.count(PolicyStatus::Fails),
             unproved: total.count(PolicyStatus::Unproved),
-            excepted: total.count(PolicyStatus::Excepted),
+            excepted: total.count(PolicyStatus::Excepted) + total.count(PolicyStatus::InBaseline),
             not_in_scope: total.count(PolicyStatus::NotInScope),
         });
         Self {

@@ -12,3 +12,4 @@ mod rendered_environments;
 mod served_files;
 mod unread_tools;
 mod unrendered;
+mod wrong_advice;

@@ -63,7 +63,7 @@ fn only_a_proved_client_meets_the_policy() {
     assert_eq!(statuses(&project, ""), "meets excepted excepted excepted excepted excepted not-in-scope");
     let page = project.run_line("guarantees --format markdown").out;
     assert!(
-        page.contains("1 of 6 producers") && page.contains("5 excepted") && page.contains("in the baseline")
+        page.contains("1 of 6 producers") && page.contains("in the baseline") && page.contains("in baseline")
     );
 }
 

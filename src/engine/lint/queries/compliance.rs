@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use crate::{
+    analysis::suppress::SuppressedBy,
     analysis::{
         finding::Finding,
         report::Report,
@@ -23,8 +24,11 @@ pub(crate) enum PolicyStatus {
     Meets,
     /// It meets a requirement only if its outside sources set nothing.
     MeetsAsWritten,
-    /// A comment, a baseline or `ackward.toml` hides all of its findings.
+    /// A comment or `ackward.toml` hides all of its findings.
     Excepted,
+    /// A baseline hides a finding, which nobody may have approved. Outputs for programs have one name for both.
+    #[strum(serialize = "excepted")]
+    InBaseline,
     Unproved,
     Fails,
 }
@@ -91,6 +95,15 @@ impl Compliance {
             }
             for (key, guarantee) in assumed {
                 clients.entry(key).or_default().assumed.push(guarantee);
+            }
+        }
+        for known in report.suppressed.iter().filter(|known| known.by == SuppressedBy::Baseline) {
+            for key in report.clients_falling_short(&known.finding) {
+                if let Some(standing) = clients.get_mut(&key)
+                    && standing.status == PolicyStatus::Excepted
+                {
+                    standing.status = PolicyStatus::InBaseline;
+                }
             }
         }
         for (index, finding) in report.findings.iter().enumerate() {
