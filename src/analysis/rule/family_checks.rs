@@ -128,6 +128,12 @@ fn check_unused_settings(cx: &ClientContext<'_>, check: &mut FileContext<'_>) {
                 .keys([entry.key, key::ENABLE_AUTO_COMMIT.name()])
                 .corrects(Correction::sets(key::ENABLE_AUTO_COMMIT.name(), Some("false")))
                 .variant(Variant::AutoCommit);
+        } else if effective.version.family() == Family::KafkaPython
+            && definition.key.java_or_self() == key::ENABLE_AUTO_COMMIT
+            && setting.value == Value::Boolean(false)
+            && entry.trimmed().eq_ignore_ascii_case("true")
+        {
+            check.report_at(FileRule::SettingWithoutEffect, entry).variant(Variant::NoGroup);
         }
     }
 }
