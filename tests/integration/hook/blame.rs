@@ -245,7 +245,7 @@ fn another_override_does_not_hide_a_weak_one() {
         "guarantee-lost run-prod.sh:1, idempotence-silently-off run-prod.sh:1"
     );
     let branches = "if true; then LEVEL=$X; else LEVEL=1; fi\n";
-    assert_eq!(outcome(&before[..3], &[("run.sh", branches)]), "guarantee-lost run.sh:1");
+    assert_eq!(outcome(&before[..3], &[("run.sh", branches)]), WEAK_SCRIPT);
 }
 
 #[test]

@@ -158,10 +158,17 @@ fn the_comment_in_the_help_excuses_only_its_own_change() {
         ["info suppression-unused Dockerfile:2"]
     );
     assert_eq!(
-        losses(&project, &[("Dockerfile", ""), ("app.Dockerfile", &format!("{comment}\n{weak}"))]).len(),
+        losses(
+            &project,
+            &[("Dockerfile", ""), ("app.Dockerfile", &weak.replace("ENV", &format!("{comment}\nENV")))]
+        )
+        .len(),
         1
     );
-    assert_eq!(losses(&project, &[("app.Dockerfile", &format!("{comment} again\n{weak}"))]), [""; 0]);
+    assert_eq!(
+        losses(&project, &[("app.Dockerfile", &weak.replace("ENV", &format!("{comment} again\nENV")))]),
+        [""; 0]
+    );
 }
 
 #[test]
