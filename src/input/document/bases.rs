@@ -9,9 +9,9 @@ impl Bases {
         &self.stacked.parts()[0]
     }
 
-    /// Returns the lines of the bases that the fragment does not override.
-    pub(crate) fn inherited(&self) -> impl Iterator<Item = Entry<'_>> {
-        self.client().entries().filter(|entry| entry.source().name() != self.stacked.source().name())
+    /// Whether an entry of the stacked client is a line of a base.
+    pub(crate) fn is_inherited(&self, entry: Entry<'_>) -> bool {
+        entry.source().name() != self.stacked.source().name()
     }
 }
 

@@ -1,13 +1,17 @@
 //! Compares a fragment with the same client above its bases. Whatever differs is unknown.
 
-use super::client::ResolvedClient;
+use super::{client::ResolvedClient, settings::ClientSettings};
 use crate::{
+    base::version::VersionSet,
     input::{
         client::{Caveat, CaveatEffect},
         document::{Bases, Entry},
     },
-    kafka::{DeliveryGuarantee, KeyId, Value, key},
-    model::effective::{Effective, RawSetting, SetBy, Setting},
+    kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
+    model::{
+        classify::{View, classify_as},
+        effective::{Effective, SetBy, Setting},
+    },
 };
 
 /// The index of the first line of the bases. It is above that of any entry, or any change that is tried.
@@ -15,11 +19,17 @@ const FIRST_INHERITED: usize = usize::MAX / 2;
 
 const UNDECLARED: &str = "the files that may be loaded first are not declared in [[properties]]";
 
-/// Returns the settings that a fragment inherits from its bases.
-pub(super) fn inherited_settings(bases: &Bases) -> impl Iterator<Item = RawSetting<'_>> {
-    bases
-        .inherited()
-        .map(|entry| RawSetting::from_entry(entry.key, entry.value, FIRST_INHERITED + entry.index))
+/// Returns the settings that the client of `role` inherits from the bases of a file of `kind`.
+pub(super) fn inherited_settings(bases: &Bases, kind: Role, role: Role) -> Option<ClientSettings<'_>> {
+    let stacked = bases.client();
+    let view = classify_as(stacked, kind, "").views.into_iter().find(|view| view.role == role)?;
+    let seen = view.seen.into_iter().filter(|visible| bases.is_inherited(stacked.entry(visible.entry)));
+
+    let mut settings = ClientSettings::new(&View { seen: seen.collect(), ..view }, stacked);
+    for setting in &mut settings.explicit {
+        setting.by = SetBy::Entry(FIRST_INHERITED + setting.by.entry()?);
+    }
+    Some(settings)
 }
 
 /// The two evaluations of a fragment, without any settings that were not read.
@@ -45,7 +55,12 @@ impl Evaluations<'_> {
             };
 
             let reason = reason.escape_debug().to_string();
-            caveats.push(Caveat { effect: CaveatEffect::Decides, ..Caveat::new(guarantee, reason, None) });
+            let releases = VersionSet::one(self.alone.effective.version);
+            caveats.push(Caveat {
+                effect: CaveatEffect::Decides,
+                releases,
+                ..Caveat::new(guarantee, reason, None)
+            });
         }
         caveats
     }

@@ -14,7 +14,7 @@ use crate::{
     base::version::Version,
     input::{
         client::{LayeredClient, Override},
-        document::{Bases, Document},
+        document::Document,
     },
     kafka::{Role, Value, key},
     model::{
@@ -46,6 +46,8 @@ pub struct ClientConfig<'a> {
     connector: Option<&'a str>,
     complete: bool,
     fragment: Option<Fragment>,
+    /// The settings of the files that may be loaded first.
+    inherited: Option<ClientSettings<'a>>,
     template: Option<Template<'a>>,
     parse_failure: Option<(Reason, &'static str)>,
     scope: AnswerScope,
@@ -73,6 +75,9 @@ impl<'a> ClientConfig<'a> {
 
             for view in &classification.views {
                 let settings = ClientSettings::new(view, document);
+                let inherited = document.bases().zip(classification.kind.role());
+                let inherited =
+                    inherited.and_then(|(bases, kind)| bases::inherited_settings(bases, kind, view.role));
                 let plain = view.role.client().map(|_| None);
                 let frameworks = settings.frameworks().into_iter().map(Some).chain(plain);
                 configs.extend(frameworks.enumerate().map(|(flow, framework)| Self {
@@ -86,6 +91,7 @@ impl<'a> ClientConfig<'a> {
                     connector,
                     complete,
                     fragment: Fragment::of(document, classification, complete),
+                    inherited: inherited.clone(),
                     template: template.clone(),
                     parse_failure,
                     scope: AnswerScope::Proved,
@@ -261,7 +267,7 @@ impl<'a> ClientConfig<'a> {
             }
             _ => Vec::new(),
         };
-        let above_bases = document.bases().map(|bases| (bases, self.above(bases)));
+        let above_bases = document.bases().zip(self.above_bases());
         let evaluations = above_bases.as_ref().and_then(|(bases, above)| {
             let version = resolved.effective.version;
             let alone = self.resolve_known_settings(resolved.inner, version).pop()?;
@@ -285,10 +291,10 @@ impl<'a> ClientConfig<'a> {
     }
 
     /// Returns the configuration of a fragment that is loaded after its bases.
-    fn above(&self, bases: &'a Bases) -> Self {
-        let mut settings = self.settings.clone();
-        settings.explicit.splice(..0, bases::inherited_settings(bases));
-        Self { settings, ..self.with_changes(&[], &[], "") }.with_changes(&[], &[], "")
+    fn above_bases(&self) -> Option<Self> {
+        let settings = self.settings.above(self.inherited.as_ref()?);
+        let framework = settings.frameworks().into_iter().nth(self.flow);
+        Some(Self { settings, framework, ..self.with_changes(&[], &[], "") })
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of
@@ -350,6 +356,7 @@ impl<'a> ClientConfig<'a> {
             connector,
             complete,
             fragment,
+            inherited: self.inherited.clone(),
             template: self.template.clone(),
             parse_failure,
             scope: self.scope,
