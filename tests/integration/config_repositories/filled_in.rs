@@ -151,6 +151,13 @@ fn a_weak_literal_in_an_override_is_a_warning_unless_it_is_for_development() {
 }
 
 #[test]
+fn the_literals_of_one_file_apply_together() {
+    let image = "FROM eclipse-temurin:17\nENV SPRING_KAFKA_PRODUCER_ACKS=1\n\
+                 ENV SPRING_KAFKA_PRODUCER_PROPERTIES_ENABLE_IDEMPOTENCE=false\n";
+    assert_eq!(findings(&[("pom.xml", POM), APPLICATION, ("Dockerfile", image)]), [""; 0]);
+}
+
+#[test]
 fn a_literal_that_names_no_service_is_only_doubt() {
     let application = (&*format!("mail/{}", APPLICATION.0), APPLICATION.1);
     for (script, count) in [("run.sh", 0), ("mail/run.sh", 1)] {

@@ -148,6 +148,38 @@ fn no_fix_brings_back_the_value_of_a_base() {
     assert!(!removes());
 }
 
+#[test]
+fn a_fragment_of_librdkafka_or_with_client_prefixes_is_compared_too() {
+    let own = "bootstrap.servers=k:9092\nlinger.ms=5\n";
+    let prefixed = "bootstrap.servers=k:9092\nproducer.linger.ms=5\nconsumer.max.poll.records=5\n";
+    for (name, release, base, text) in [
+        ("producer.properties", "librdkafka-2.6.1", "acks=1\n", own),
+        ("kafka.properties", "3.9.1", "producer.acks=1\n", prefixed),
+    ] {
+        let config = format!("client = '{release}'\n");
+        let project = repository(&[("ackward.toml", &config), (&format!("prod/{name}"), text)]);
+        project.run_line("check prod --require acks-all").assert_status(0);
+        project.write(&format!("common/{name}"), base);
+        project.run_line("check prod --require acks-all").assert_status(1);
+    }
+}
+
+#[test]
+fn a_weak_default_is_compared_with_the_bases_too() {
+    let base = ("common/producer.properties", "enable.idempotence=false\n");
+    let project =
+        repository(&[base, ("a/producer.properties", "bootstrap.servers=k:9092\nacks=${ACKS:1}\n")]);
+    assert_eq!(failing(&project, "check a"), [""; 0]);
+}
+
+#[test]
+fn the_weak_line_of_a_fragment_is_blamed() {
+    let base = ("common/producer.properties", "enable.idempotence=false\n");
+    let own = "bootstrap.servers=k:9092\nacks=all\nmax.in.flight.requests.per.connection=10\n";
+    let project = repository(&[base, ("prod/producer.properties", own)]);
+    assert_eq!(failing(&project, "check prod"), ["reordering-possible producer.properties:3"]);
+}
+
 const LAYOUTS: [&[&str]; 3] = [
     &["common/{name}", "common/{service}/{name}", "{env}/{service}/{name}"],
     &["common/{name}", "services/{service}/{name}", "services/{service}/{env}/{name}"],

@@ -9,6 +9,7 @@ use crate::{
         rule::{Clause, DowngradeReason, Violation, is_about_delivery},
     },
     base::{
+        sort::group_by_key,
         source::{Source, Span},
         stage::Stage,
         text::join_and,
@@ -16,7 +17,7 @@ use crate::{
     input::{
         client::{
             BranchVariation, ClientLayer, Editable, EvidenceLevel, Inference, LayerOrigin, LayerValue,
-            LayeredClient, Override, attach, split_own_name,
+            LayeredClient, Override, UnreadSource, attach, split_own_name,
         },
         document::{Bases, Document, Entry, Syntax},
         evidence::Weakening,
@@ -29,25 +30,35 @@ pub(super) type Check<'a> = &'a dyn Fn(&Document) -> Vec<Violation>;
 
 /// Corrects the `violations` of a file by its second readings.
 pub(super) fn apply(violations: &mut Vec<Violation>, file: &Document, check: Check<'_>) {
+    add_weak_defaults(violations, file, check);
     if let Some(bases) = file.bases() {
-        compare_with_bases(violations, bases, check(&bases.stacked));
+        let mut together = check(&bases.stacked);
+        add_weak_defaults(&mut together, &bases.stacked, check);
+        compare_with_bases(violations, bases, together);
     }
 
+    for (index, part) in file.parts().iter().enumerate() {
+        let Some(client) = part.client() else { continue };
+        // Other files may be for other environments, so each is read alone.
+        let literals = client.overrides.iter().filter(|line| line.weak_literal.is_some());
+        let by_file = group_by_key(literals.map(|line| (line.at.source.name(), line)));
+        let added = by_file.into_iter().flat_map(|(_, lines)| with_overrides(&lines, client, file, check));
+        add_new(violations, index, added.collect());
+    }
+}
+
+fn add_weak_defaults(violations: &mut Vec<Violation>, file: &Document, check: Check<'_>) {
     for (index, part) in file.parts_or_self().iter().enumerate() {
-        let mut added = with_defaults(part, file, check);
-        for line in part.client().into_iter().flat_map(|client| &client.overrides) {
-            added.extend(with_override(line, part, file, check));
-        }
-
-        let first_count = violations.len();
-        for violation in added {
-            let is_known =
-                |first: &Violation| first.client == index && is_same(&first.finding, &violation.finding);
-            if !violations[..first_count].iter().any(is_known) {
-                violations.push(Violation { client: index, ..violation });
-            }
-        }
+        add_new(violations, index, with_defaults(part, file, check));
     }
+}
+
+/// Adds those violations of a second reading that the part at `client` does not have yet.
+fn add_new(violations: &mut Vec<Violation>, client: usize, mut added: Vec<Violation>) {
+    added.retain(|new| {
+        !violations.iter().any(|old| old.client == client && is_same(&old.finding, &new.finding))
+    });
+    violations.extend(added.into_iter().map(|violation| Violation { client, ..violation }));
 }
 
 fn is_same(first: &Finding, second: &Finding) -> bool {
@@ -59,16 +70,16 @@ fn is_delivery_mistake(finding: &Finding) -> bool {
     finding.severity > Severity::Info && is_about_delivery(finding)
 }
 
-/// Whether a finding points at a span that `is_wanted`, or is related to one.
-fn involves(finding: &Finding, is_wanted: impl Fn(Span) -> bool) -> bool {
-    finding.span.into_iter().chain(finding.related.iter().map(|related| related.span)).any(is_wanted)
+/// Returns the finding's own span, and then the related ones.
+fn spans(finding: &Finding) -> impl Iterator<Item = Span> {
+    finding.span.into_iter().chain(finding.related.iter().map(|related| related.span))
 }
 
 /// Turns a violation of a second reading into an inferred warning at `span`, without the places of that reading.
 fn infer_at(mut violation: Violation, span: Span, inference: Inference) -> Violation {
     let finding = &mut violation.finding;
     if finding.span != Some(span) {
-        finding.label = None;
+        finding.label = Some("causes this".into());
     }
     finding.span = Some(span);
     finding.related.clear();
@@ -98,9 +109,10 @@ fn compare_with_bases(violations: &mut Vec<Violation>, bases: &Bases, mut togeth
     });
     for violation in together {
         let lines = violation.finding.keys.iter().filter_map(|key| bases.client().last(key));
-        let (own, inherited): (Vec<_>, Vec<_>) =
-            lines.partition(|entry| entry.source().name() == bases.stacked.source().name());
-        let Some(cause) = own.first() else { continue };
+        let (inherited, own): (Vec<_>, Vec<_>) = lines.partition(|entry| bases.is_inherited(*entry));
+        // A value that is right by itself, such as `acks=all`, is the least likely cause.
+        let is_weak = |entry: &&Entry<'_>| Weakening::of(entry.key, entry.value.trim()).is_some();
+        let Some(cause) = own.iter().find(is_weak).or(own.first()) else { continue };
 
         let mut violation = infer_at(violation, cause.span(), Inference::UndeclaredBases);
         violation.advise(Clause::Note(describe_assumed_lines(&inherited, bases)));
@@ -145,7 +157,7 @@ fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Viol
         finding.fix = None;
         move_spans(finding, &second, file);
         is_delivery_mistake(finding)
-            && involves(finding, |span| weak.iter().any(|(entry, _)| entry.span() == span))
+            && spans(finding).any(|span| weak.iter().any(|(entry, _)| entry.span() == span))
     });
     violations
 }
@@ -158,28 +170,52 @@ fn weak_default(entry: Entry<'_>) -> Option<String> {
     Some(default.strip_prefix('-').unwrap_or(default).to_owned())
 }
 
-/// Returns the mistakes of a client if an override gives it a weak literal.
-fn with_override(line: &Override, part: &Document, file: &Document, check: Check<'_>) -> Vec<Violation> {
-    let (Some(assignment), Some(client)) = (&line.weak_literal, part.client()) else { return Vec::new() };
-    let span = file.source_map().and_then(|map| map.global_span(&line.at.source, line.at.span));
-    let Some(span) = span else { return Vec::new() };
-    if Stage::preferring_production(line.at.source.name()).is_early() {
+/// Returns the mistakes of a client if it gets the weak literals that `lines` of one file set.
+fn with_overrides(
+    lines: &[&Override],
+    client: &LayeredClient,
+    file: &Document,
+    check: Check<'_>,
+) -> Vec<Violation> {
+    let source = &lines[0].at.source;
+    if Stage::preferring_production(source.name()).is_early() {
         return Vec::new();
     }
 
-    // Other overrides may be for other environments, so each is read alone.
-    let literal = reader::read(Source::new("<override>.properties", assignment.clone().into_bytes()));
+    // The literals take the place of their open layers. The other lines of their file still leave values open.
+    let stays = |layer: &ClientLayer| {
+        let (Some(UnreadSource { is_override: true, .. }), Some(at)) = (&layer.open, &layer.opened_at) else {
+            return true;
+        };
+        at.source.name() == source.name() && lines.iter().all(|line| line.at.span != at.span)
+    };
+    let assignments: Vec<&str> = lines.iter().filter_map(|line| line.weak_literal.as_deref()).collect();
+    let literals = reader::read(Source::new("<override>.properties", assignments.join("\n").into_bytes()));
     let mut client = client.clone();
-    client.layers.retain(|layer| layer.open.as_ref().is_none_or(|source| !source.is_override));
-    client.layers.push(ClientLayer::new(ClientLayer::of(&literal).settings));
+    client.layers.retain(stays);
+    client.layers.push(ClientLayer::new(ClientLayer::of(&literals).settings));
     client.overrides.clear();
 
     let second = attach(file.shared_copy().copy(), vec![client]);
-    let is_literal = |span| second.locate(span).0.name() == literal.source().name();
-    let mut violations = check(&second);
+    let span_of_override = |span: Span| {
+        let (found_in, local) = second.locate(span);
+        if found_in.name() != literals.source().name() {
+            return None;
+        }
+        file.source_map()?.global_span(source, lines[found_in.line_at(local.start) - 1].at.span)
+    };
+
+    let mut violations = Vec::new();
+    for mut violation in check(&second) {
+        let cause = spans(&violation.finding).find_map(span_of_override);
+        if let Some(span) = cause
+            && is_delivery_mistake(&violation.finding)
+        {
+            violation.finding.span = violation.finding.span.and_then(span_of_override);
+            violations.push(infer_at(violation, span, Inference::Override));
+        }
+    }
     violations
-        .retain(|Violation { finding, .. }| is_delivery_mistake(finding) && involves(finding, is_literal));
-    violations.into_iter().map(|violation| infer_at(violation, span, Inference::Override)).collect()
 }
 
 /// Converts the spans of a finding from those of the document `from` to those of `to`, which has the same files.
