@@ -17,7 +17,9 @@ fn two_services_may_not_share_an_id_on_the_same_brokers() {
             (ORDERS, orders),
         ]);
         let expected = Vec::from_iter(is_shared.then_some("transactional-id-shared producer.properties:1"));
-        assert_eq!(failing(&project, "check"), expected, "{orders}");
+        for command in ["check", "check orders"] {
+            assert_eq!(failing(&project, command), expected, "{command}: {orders}");
+        }
     }
 }
 

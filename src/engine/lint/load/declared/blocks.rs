@@ -15,6 +15,7 @@ use crate::{
     engine::lint::{Error, Notices, load::assemble::Assemblies, parallel, request::lookup::Lookup},
     input::{
         assembly::{AssembledFile, Assembly, Files, merge_into},
+        container::id_on_shared_brokers,
         declared::{Ambiguity, DeclaredBlock, DeclaredClients, DeclaredFiles, LoadOrder},
         reader::has_keys_beside_framework,
     },
@@ -41,6 +42,7 @@ pub(crate) fn assemble_declared<'a>(
 
     let paths: HashSet<_> = paths.collect();
     let mut declared_assemblies = Vec::new();
+    let mut distant_clients = Vec::new();
     let later = later_blocks.iter().map(|block| (block, true));
     for (block, is_later) in blocks.iter().map(|block| (block, false)).chain(later) {
         // Find the block's files and environments.
@@ -72,7 +74,7 @@ pub(crate) fn assemble_declared<'a>(
                 client.orders.retain(|order| order.own_files().any(is_unmatched));
             }
         }
-        retain_near_requested(&mut clients, &paths, &directories);
+        let distant = take_distant(&mut clients, &paths, &directories);
         let is_of_framework = |path: &Path| is_only_for_framework(path, block, assemblies, files);
         clients.retain(|client| !client.orders.iter().flat_map(LoadOrder::own_files).any(is_of_framework));
 
@@ -93,9 +95,18 @@ pub(crate) fn assemble_declared<'a>(
             }
             declared_assemblies.push(assembly);
         }
+
+        // Any other service may have the transactional id of a requested one.
+        let mut near = declared_assemblies.iter().flat_map(|assembly| &assembly.clients);
+        if near.any(|client| id_on_shared_brokers(client).is_some()) {
+            let assembled = parallel::map(distant, |client| builder.assemble(&client).ok());
+            distant_clients.extend(assembled.into_iter().flatten().flat_map(|assembly| assembly.clients));
+        }
     }
 
-    report_shared_ids(declared_assemblies.iter_mut().flat_map(|assembly| &mut assembly.clients));
+    let near = declared_assemblies.iter_mut().flat_map(|assembly| &mut assembly.clients);
+    report_shared_ids(near.chain(&mut distant_clients).collect());
+
     let claimed = declared_assemblies.iter().flat_map(|assembly| &assembly.claimed);
     let names = claimed.map(|file| file.source().name().to_owned()).collect();
     replace_guessed_clients(assemblies, declared_assemblies, files);
@@ -108,21 +119,22 @@ fn declared_clients(block: &Arc<DeclaredBlock>, lookup: &Lookup) -> Result<Decla
 }
 
 /// Keeps the clients with an own file in one of `directories`, or beside an own file that is loaded together with a
-/// `requested` one.
-fn retain_near_requested(
+/// `requested` one. Returns the others.
+fn take_distant(
     clients: &mut Vec<DeclaredFiles>,
     requested: &HashSet<&Path>,
     directories: &[&Path],
-) {
+) -> Vec<DeclaredFiles> {
     let orders = clients.iter().flat_map(|client| &client.orders);
     let with_requested = orders.filter(|order| order.paths().any(|path| requested.contains(path)));
     let beside = with_requested.flat_map(LoadOrder::own_files).filter_map(Path::parent);
     let near: BTreeSet<PathBuf> = beside.chain(directories.iter().copied()).map(Path::to_owned).collect();
 
-    clients.retain(|client| {
+    let is_distant = |client: &mut DeclaredFiles| {
         let own_files = client.orders.iter().flat_map(LoadOrder::own_files);
-        own_files.filter_map(Path::parent).any(|directory| near.contains(directory))
-    });
+        !own_files.filter_map(Path::parent).any(|directory| near.contains(directory))
+    };
+    clients.extract_if(.., is_distant).collect()
 }
 
 /// Whether another reader has claimed a file, and leaves none of its keys for the clients of `block`.

@@ -12,7 +12,10 @@ use crate::{
 };
 
 /// Reports each producer whose id an earlier service has in the same environment.
-pub(super) fn report_shared_ids<'a>(clients: impl Iterator<Item = &'a mut LayeredClient>) {
+pub(super) fn report_shared_ids(mut clients: Vec<&mut LayeredClient>) {
+    // The requested files must not decide which service is the earlier one.
+    clients.sort_by_cached_key(|client| client.declared.as_ref().map(|declared| declared.service.clone()));
+
     let mut first_uses = HashMap::new();
     let mut reported = HashSet::new();
     for client in clients {
