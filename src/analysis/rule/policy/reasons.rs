@@ -21,6 +21,7 @@ use crate::{
     input::client::{BranchVariation, ExactlyOnceSink, Explicit, Inference, OtherReader},
     input::document::{ClientKind, Document, Entry, Host, UNKNOWN},
     input::{
+        config_source::is_application_file,
         evidence::mentions,
         layout::{is_form, is_source_code},
     },
@@ -121,8 +122,15 @@ fn may_switch_on(switch: Entry<'_>) -> bool {
 /// Whether one of the main checks misses a key in a section that code must pass on key by key, as it does with
 /// `group-id`. That code may set the key itself, or read it under a name of its own.
 pub(super) fn application_translates_the_section(input: &RuleInput<'_>, finding: &Finding) -> bool {
-    let is_open_application_section =
-        || Host::of(input.document) == Some(Host::Application) && input.document.has_external_settings();
+    // In Spring's files, such a map usually goes to a listener container, which turns auto-commit off.
+    let is_plain_map = || {
+        is_map_with_kafka_names(input.document) && !is_application_file(input.document.source().file_name())
+    };
+    let is_open_application_section = || {
+        Host::of(input.document) == Some(Host::Application)
+            && input.document.has_external_settings()
+            && !is_plain_map()
+    };
     let has_respelled_keys = || input.is_prefixed() && input.document.entries().any(is_respelled);
 
     PolicyFlag::Essential.applies_to(finding)
