@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     base::version::Version,
-    kafka::{Definition, KeyId, Value, family::Trait},
+    kafka::{KeyId, Value},
     model::effective::{Effective, SetBy, Setting},
 };
 
@@ -47,12 +47,7 @@ pub(super) fn find_changes<'a>(
     }
 
     let keys = |effective: &Effective<'a>| {
-        let definitions = effective.settings.iter().map(|setting| setting.definition);
-        let is_used = |definition: &&Definition| {
-            effective.role.client().is_none_or(|client| definition.is_used_by(client))
-        };
-        let current = definitions.filter(is_used).filter(|definition| !definition.has_trait(Trait::Hidden));
-        current.map(|definition| definition.key).collect::<Vec<_>>()
+        effective.used_settings().map(|setting| setting.definition.key).collect::<Vec<_>>()
     };
     let removed = keys(from).into_iter().filter(|key| to.setting(*key).is_none());
 

@@ -4,6 +4,7 @@ use super::{Cause, Construction, Guarantees, Reason, Refusal, ResolverProblem, S
 use crate::{
     base::version::Version,
     input::client::Caveat,
+    kafka::family::Trait,
     kafka::{DeliveryGuarantee, KeyId, Layout, Role, Value},
 };
 
@@ -111,6 +112,14 @@ impl<'a> Effective<'a> {
     /// Returns the effective value, or `None` if this release of the client lacks the key.
     pub fn value(&self, key: KeyId) -> Option<&Value<'a>> {
         self.setting(key).map(|setting| &setting.value)
+    }
+
+    /// Returns the settings that a comparison covers: those that the client's role uses, and that are not hidden.
+    pub(crate) fn used_settings(&self) -> impl Iterator<Item = &Setting<'a>> {
+        self.settings.iter().filter(|Setting { definition, .. }| {
+            self.role.client().is_none_or(|client| definition.is_used_by(client))
+                && !definition.has_trait(Trait::Hidden)
+        })
     }
 
     /// Returns the certainty of a key's value. A key that the release lacks counts as certain.
