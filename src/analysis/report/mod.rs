@@ -2,6 +2,7 @@
 
 mod baseline;
 mod checked_clients;
+mod client_change;
 mod client_names;
 mod evidence;
 mod json;
@@ -21,6 +22,7 @@ pub(crate) use self::{
     reach::{AffectedClients, Causes},
 };
 pub use baseline::{Baseline, BaselineError, BaselineRoot, DEFAULT_FILE, Known};
+pub(crate) use client_change::{ChangeStatus, ClientChange};
 pub use json::{LazySequence, write_json};
 pub use keys::Values;
 pub(crate) use redaction::{PublicSpans, Redaction, Redactions};

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use super::client_change::ClientChange;
 use crate::analysis::suppress::Suppressed;
 
 /// The exceptions of a run, and the effects of a change that are not findings.
@@ -16,6 +17,8 @@ pub(crate) struct Review {
     pub(crate) lists_exceptions: bool,
     /// The path and description of each client whose guarantees changed without a loss.
     pub(crate) improvements: Vec<(String, String)>,
+    /// What the change does to each client. `None` unless the run lists that.
+    pub(crate) changes: Option<Vec<ClientChange>>,
     /// The name of the service that each file configures, if there is exactly one.
     pub(crate) services: HashMap<String, String>,
 }

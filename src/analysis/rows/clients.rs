@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::{
     deciding_lines::DecidingLines,
     listed_guarantee::{Answers, ListedGuarantee},
+    values::ClientValues,
 };
 use crate::{
     analysis::rule::{evaluation::ClientKey, project_facts::ProjectFacts},
@@ -100,6 +101,8 @@ pub(crate) struct ListedClient {
     /// The names of a fragment's bases, if they would change one of its answers.
     pub(crate) deciding_bases: Vec<String>,
     pub(crate) lines: DecidingLines,
+    /// The effective values, if the run lists those that changed.
+    pub(crate) values: Option<ClientValues>,
     /// The value of `auto.offset.reset` as written.
     pub(crate) offset_reset: Option<String>,
     /// Whether the client has a transactional id, but no saved window.
@@ -176,6 +179,7 @@ impl ListedClient {
             placeholder_defaults: Vec::new(),
             project_facts: ProjectFacts::default(),
             lines: DecidingLines::default(),
+            values: None,
             offset_reset: None,
             needs_window: false,
             transaction_timeout: None,

@@ -8,6 +8,7 @@ use super::{
     clients::{ListedClient, PlaceholderDefault, join_names},
     deciding_lines::{DecidingLines, id_entries},
     listed_guarantee::ListedGuarantee,
+    values::ClientValues,
 };
 use crate::{
     analysis::rule::{
@@ -34,8 +35,10 @@ use crate::{
 pub(crate) enum RowDetail {
     /// Enough to show or count the row. Its `lines`, `own_ids`, `settings_hash` and `distinctive_settings` stay empty.
     Guarantees,
-    /// All fields, for comparing revisions or sizing a transaction timeout.
+    /// All fields but `values`, for comparing revisions or sizing a transaction timeout.
     Full,
+    /// All fields, for listing the values that a change affects.
+    Values,
 }
 
 /// Parts of the keys that describe a cluster or a data format rather than one client.
@@ -76,6 +79,9 @@ impl ListedClient {
         self.releases = self.releases.union(VersionSet::one(version));
         self.failing_on = self.failing_on.union(release_if_failing(client));
         self.failing_line = self.failing_line.take().or_else(|| failing_line(client));
+        if let Some(values) = &mut self.values {
+            values.merge(&ClientValues::of(client));
+        }
         for cell in &mut self.guarantees {
             cell.add_release(config, client, written);
         }
@@ -226,9 +232,10 @@ impl<'a> ResolvablePart<'a> {
                 row.deciding_bases = document.base_names();
             }
             row.project_facts = ProjectFacts::of(document);
-            if detail == RowDetail::Full {
+            if detail != RowDetail::Guarantees {
                 row.add_full_detail(client, written.as_ref());
             }
+            row.values = (detail == RowDetail::Values).then(|| ClientValues::of(client));
 
             row.role = Some(role);
             row.releases = VersionSet::one(version);

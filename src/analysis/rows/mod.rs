@@ -9,6 +9,7 @@ mod listing;
 mod required_edit;
 mod requirement;
 mod uncommitted_reads;
+mod values;
 
 pub(crate) use self::{
     clients::ListedClient,
@@ -17,4 +18,5 @@ pub(crate) use self::{
     listing::{RowDetail, editable_parts, for_each_resolved_client, list_clients},
     requirement::{PartRequirements, Requirement, assumed_guarantees, check_requirements},
     uncommitted_reads::report_uncommitted_reads,
+    values::ChangedValue,
 };

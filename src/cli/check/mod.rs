@@ -134,8 +134,15 @@ fn gate_options(args: &CheckArgs, targets: &[FormatSpec]) -> GateOptions {
     let output_needs_clients = targets
         .iter()
         .any(|target| target.format == Format::Markdown || output::prints_summary(args, target));
+    // JSON always has the list, so that programs can rely on it.
+    let shows_changes = |target: &FormatSpec| match target.format {
+        Format::Json => true,
+        Format::Markdown => !args.quiet,
+        _ => output::prints_summary(args, target),
+    };
 
     GateOptions {
+        lists_changes: args.comparison.diff_base.is_some() && targets.iter().any(shows_changes),
         required: Requirement::of_flag(&args.require, &args.reading.profile, args.as_written),
         purpose: Purpose::Findings,
         fails_on_unchecked: args.fail_on_unchecked,

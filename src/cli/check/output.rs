@@ -19,6 +19,7 @@ use crate::{
     engine::lint::files::InputSource,
     engine::lint::{Notices, Run, RunDetails},
     input::client::EvidenceLevel,
+    render::check::write_changes,
     render::{
         TextStyle,
         check::{
@@ -193,6 +194,7 @@ fn write_format(
         }
     }
     if prints_summary(args, target) {
+        write_changes(result.review.changes.as_deref().unwrap_or_default(), args.verbose, out)?;
         for line in verdict.summarize(Some(style)).lines {
             writeln!(out, "{line}")?;
         }

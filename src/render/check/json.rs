@@ -9,6 +9,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
+    changes::ChangeJson,
     display::{is_free_of_secrets, rule_url},
     sites::{ConstructionSite, construction_sites},
 };
@@ -42,6 +43,9 @@ pub struct CheckJson<
     /// The findings that comments and baseline files accept. Only with `--show-suppressed`.
     #[serde(skip_serializing_if = "Option::is_none")]
     suppressed: Option<Vec<SuppressedJson>>,
+    /// The effective values that differ from the base, for each client. Only with `--diff-base`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    changes: Option<Vec<ChangeJson>>,
     /// The totals.
     summary: SummaryJson,
 }
@@ -307,6 +311,7 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
         not_checked: LazySequence::new(not_checked),
         notices: (!review.notices.is_empty()).then(|| notices.collect()),
         suppressed,
+        changes: review.changes.as_ref().map(|changes| changes.iter().map(Into::into).collect()),
         summary,
     };
     write_json(&json, out)

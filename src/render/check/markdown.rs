@@ -7,6 +7,7 @@ use std::{
 };
 
 use super::{
+    changes::{self, ChangeRow, MAX_SHOWN},
     display::{DisplayFinding, path_from_root},
     exceptions::describe_reason,
     repeats::{OutputItem, format_omitted, truncate_repeats},
@@ -55,10 +56,30 @@ pub(super) fn write(report: &Report, review: &Review, out: &mut dyn Write) -> io
 
     let improvements = review.improvements.iter().map(|(path, text)| [file(path), prose(text)]);
     write_table(["Where", "Changed guarantees"], improvements, out)?;
+    write_changes(&changes::rows(review.changes.as_deref().unwrap_or_default()), out)?;
 
     let mut totals = vec![pluralize(report.files.len(), "file") + &release_clause(report)];
     totals.extend(omission_clauses(report));
     writeln!(out, "\n{}.", prose(&totals.join("; ")))
+}
+
+/// Writes the changed values, folded if there are many.
+fn write_changes(rows: &[ChangeRow], out: &mut dyn Write) -> io::Result<()> {
+    let cells = |row: &ChangeRow| match &row.values {
+        Some([from, to]) => [
+            code_span(&row.subject),
+            format!("{} → {}", code_span(from), code_span(to)),
+            plain_text(&row.clients),
+        ],
+        None => [plain_text(&row.subject), String::new(), plain_text(&row.clients)],
+    };
+
+    let is_folded = rows.len() > MAX_SHOWN;
+    if is_folded {
+        writeln!(out, "\n<details><summary>{}</summary>", pluralize(rows.len(), "changed value"))?;
+    }
+    write_table(["Changed value", "From → to", "Clients"], rows.iter().map(cells), out)?;
+    if is_folded { writeln!(out, "\n</details>") } else { Ok(()) }
 }
 
 fn heading(report: &Report, review: &Review) -> String {
@@ -70,9 +91,12 @@ fn heading(report: &Report, review: &Review) -> String {
     }
     parts.retain(|part| !part.is_empty());
 
+    let has_changes = review.changes.as_ref().is_some_and(|changes| !changes.is_empty());
     match parts[..] {
         [] if !report.suppressed.is_empty() => "no new findings".into(),
-        [] if report.not_checked.is_empty() && review.improvements.is_empty() => "nothing to report".into(),
+        [] if report.not_checked.is_empty() && review.improvements.is_empty() && !has_changes => {
+            "nothing to report".into()
+        }
         [] if report.files.is_empty() && !report.not_checked.is_empty() => "no client was checked".into(),
         [] => "no findings".into(),
         _ => parts.join(", "),

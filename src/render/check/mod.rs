@@ -1,5 +1,6 @@
 //! The output formats for findings.
 
+mod changes;
 mod checkstyle;
 #[cfg(feature = "system")]
 mod client_counts;
@@ -43,7 +44,8 @@ pub use style::severity_style;
 pub use summary::summary;
 #[cfg(feature = "system")]
 pub(crate) use {
-    diff::write_patch, old_findings::with_old_findings, sarif::write_for_code_scanning, text::write_findings,
+    changes::write_changes, diff::write_patch, old_findings::with_old_findings,
+    sarif::write_for_code_scanning, text::write_findings,
 };
 
 use super::TextStyle;

@@ -124,7 +124,7 @@ fn streams_is_blocked_once_at_the_line_that_gives_up_exactly_once() {
         &[CLIENT, ("streams.properties", &file("exactly_once_v2"))],
         &[("streams.properties", &file("at_least_once"))],
     );
-    let out = unwrapped(&project.run_line(HOOK).out);
+    let out = unwrapped(&project.run_line(&format!("{HOOK} --quiet")).out);
 
     assert!(out.contains("│ processing.guarantee=at_least_once"), "{out}");
     assert!(out.contains("set processing.guarantee=exactly_once_v2"), "{out}");

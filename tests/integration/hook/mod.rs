@@ -26,6 +26,7 @@ mod sparse_checkout;
 mod split_files;
 mod staged;
 mod undecided_entries;
+mod value_changes;
 mod weaker_lines;
 mod whole_reports;
 mod written_losses;

@@ -229,6 +229,22 @@ fn no_output_quotes_a_secret_from_a_deleted_line() {
     }
 }
 
+#[test]
+fn no_output_quotes_a_secret_that_changed() {
+    let project = Project::new();
+    let plant = |seed| Planter { seed, draws: 0, planted: Vec::new() }.write_fixtures(&project, 1);
+    plant(1);
+    project.commit();
+    plant(2);
+
+    let formats = Format::ALL.map(|format| format!("--format {format}=out/{format}")).join(" ");
+    project.run_line(&format!("check --diff-base HEAD -v {formats}")).completed();
+    assert!(project.read("out/text").contains("[hidden] → [hidden]"));
+    for output in Format::ALL.map(|format| project.read(&format!("out/{format}"))) {
+        assert_eq!(output.lines().find(|line| line.contains(SECRET_PREFIX)), None);
+    }
+}
+
 /// Returns every message that the language server sends for `paths`, one per line. For variant 0, also
 /// requests hover and completion at each secret.
 #[cfg(feature = "lsp")]

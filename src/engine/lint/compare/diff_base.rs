@@ -21,6 +21,7 @@ use super::{
     release_changes::findings_of_new_releases,
     restored_names::remove_steps_for_restored_names,
     review::Comparison,
+    value_changes,
 };
 use crate::{
     analysis::report::Baseline,
@@ -61,6 +62,11 @@ pub(crate) fn apply(
 
     let pairing = pair_revisions(&old.pass.clients, &pass.clients, &old.renames);
     let Pairing { pairs, splits } = &pairing;
+    let values = if request.lookup.gate.lists_changes {
+        value_changes::find(&old.pass.clients, &pass.clients, pairs)
+    } else {
+        Vec::new()
+    };
 
     // A merge commit does not introduce the changes that its other parent made since the merge base.
     let merged = if revision == "HEAD" { OtherParent::check(&history, &pass.run, notices)? } else { None };
@@ -106,7 +112,7 @@ pub(crate) fn apply(
     pass.run.report.sort();
 
     let bases = merged.map(|other| other.parent).into_iter().chain([old]).collect();
-    Ok(Comparison { uncovered: old_findings.uncovered, bases, ..comparison })
+    Ok(Comparison { uncovered: old_findings.uncovered, values, bases, ..comparison })
 }
 
 /// Whether `revision` is the current commit by another name than `HEAD`, with the same files. Its user expected a change.

@@ -50,7 +50,8 @@
 //! - `opt_outs` removes advice that the hook would block, and `restored_names` a step that the base makes needless.
 //! - `release_changes` tells why an untouched line has a new finding.
 //! - `baseline` reads and writes baseline files.
-//! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy.
+//! - `review` and `gate_notices` tell a reviewer about new exceptions and a weakened policy, and `value_changes` about the
+//!   effective values that differ.
 
 mod added_values;
 mod base_pass;
@@ -90,6 +91,7 @@ mod shared_ids;
 mod split_files;
 #[cfg(test)]
 mod tests;
+mod value_changes;
 mod verdict;
 mod weaker_lines;
 mod window_changes;

@@ -16,7 +16,7 @@ use super::{
     verdict::AnswerChange,
 };
 use crate::{
-    analysis::report::{GateNotice, NotChecked, Report, Review},
+    analysis::report::{ClientChange, GateNotice, NotChecked, Report, Review},
     analysis::suppress::{Suppressed, SuppressedBy},
     base::sort::sorted_unique,
     base::source::normalize_path,
@@ -32,6 +32,7 @@ pub(crate) struct Comparison {
     pub(crate) changed: Vec<ChangedClient>,
     pub(crate) notices: Vec<GateNotice>,
     pub(crate) uncovered: Uncovered,
+    pub(crate) values: Vec<ClientChange>,
     /// The checks of the other parent of a merge, and then of the base. Empty if no input differs.
     pub(crate) bases: Vec<BasePass>,
 }
@@ -51,7 +52,7 @@ pub(crate) fn review(
     pass: &mut Pass,
 ) -> (Review, Vec<NotChecked>) {
     let exceptions = baselines.exceptions(&request.lookup, comparison.base_lookup(), &mut pass.run);
-    let Comparison { changed, notices: of_clients, mut bases, .. } = comparison;
+    let Comparison { changed, notices: of_clients, values, mut bases, .. } = comparison;
     let report = &pass.run.report;
 
     // An exception, a gap or a weakened policy is new only if it is new to each base.
@@ -93,6 +94,7 @@ pub(crate) fn review(
         exceptions,
         lists_exceptions: false,
         improvements: sorted_unique(improvements),
+        changes: request.lookup.gate.lists_changes.then_some(values),
         services: services
             .map(|(path, names)| (path.into(), names.into_iter().map(|name| name.full).collect()))
             .collect(),

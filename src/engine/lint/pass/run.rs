@@ -164,7 +164,11 @@ impl Pass {
         };
 
         // List the clients, if the run needs them.
-        let detail = if gate.has_base { RowDetail::Full } else { RowDetail::Guarantees };
+        let detail = match (gate.has_base, gate.lists_changes) {
+            (false, _) => RowDetail::Guarantees,
+            (true, false) => RowDetail::Full,
+            (true, true) => RowDetail::Values,
+        };
         let clients =
             if gate.lists_clients { gate::list_all_clients(&inventory, context, detail) } else { Vec::new() };
         let readers_at_risk =

@@ -81,6 +81,8 @@ pub(crate) struct GateOptions {
     /// Whether only the findings that a base revision lacks are reported. Only then do rows and findings carry the
     /// facts that a comparison needs.
     pub(crate) has_base: bool,
+    /// Whether a comparison lists the effective values that differ.
+    pub(crate) lists_changes: bool,
     pub(crate) detail: Detail,
     /// Whether the output itself says which clients have an assumed release, so that no note needs to.
     pub(crate) names_assumed_release: bool,

@@ -298,6 +298,9 @@ pub(crate) fn move_row(mut row: ListedClient, inventory: &Inventory) -> ListedCl
     for listed in &mut row.guarantees {
         listed.for_each_answer(&mut move_cell);
     }
+    if let Some(values) = &mut row.values {
+        values.forget_lines_in(|name| renders.files.contains_key(name));
+    }
 
     for reason in &mut row.outside_sources {
         *reason = renders.reword(reason, part);
