@@ -62,12 +62,13 @@ impl RowValue {
     fn of(setting: &Setting<'_>, client: &ResolvedClient<'_>) -> Self {
         let definition = setting.definition;
         let is_default = setting.by.is_none() && setting.value == definition.default.value();
+        let is_written = client.effective.is_set(definition.key);
         let entry = client.entry(definition.key).filter(|entry| !entry.span().is_empty());
         Self {
             definition,
             state: if is_default { State::Default } else { State::of(&setting.value) },
             // A framework generates the id of its clients.
-            is_set: if is_client_id(definition.key) { entry.is_some() } else { setting.by.is_some() },
+            is_set: if is_client_id(definition.key) { is_written } else { setting.by.is_some() },
             may_hold_secret: entry.is_some_and(|entry| may_hold_other_text(entry, &setting.value)),
             place: entry.map(|entry| Box::new((entry.source().name().into(), entry.line))),
         }

@@ -112,7 +112,9 @@ fn an_upgrade_lists_the_defaults_that_both_releases_have() {
 #[test]
 fn a_value_that_differs_between_the_releases_of_a_client_is_unknown() {
     let project = staged(&[CLIENT, (FILE, "acks=all\n")], &[("ackward.toml", "client = '3.9.1,4.0.0'\n")]);
-    assert!(table(&project, "-v").iter().any(|row| row.starts_with("linger.ms 0 → ?")));
+    let settings = project.json(HOOK)["changes"][0]["settings"].take();
+    let linger = settings.as_array().unwrap().iter().find(|setting| setting["key"] == "linger.ms").unwrap();
+    assert_eq!([&linger["from"], &linger["to"]], [&json!("0"), &Value::Null]);
 }
 
 #[test]
