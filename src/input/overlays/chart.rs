@@ -53,6 +53,14 @@ pub(super) fn chart_of_values<'p>(file: &'p Path, files: &Files) -> Option<&'p P
         .filter(|chart| (name == OWN_VALUES || environment_of(name).is_some()) && is_chart(chart, files))
 }
 
+/// Returns the templates that a values file of a chart may fill in.
+pub(crate) fn templates_filled_by(file: &Path, files: &Files) -> Vec<PathBuf> {
+    let Some(chart) = chart_of_values(file, files) else { return Vec::new() };
+    let templates = chart.join("templates");
+    let with_values = sources_below(&templates, files).filter(|source| source.contains_any(&[".Values"]));
+    with_values.map(|source| files.path(&source)).collect()
+}
+
 /// Returns the values files that can be applied over a chart's own.
 pub(super) fn override_files(chart: &Path, files: &Files) -> Vec<PathBuf> {
     sorted_unique(override_stacks(chart, files).into_iter().flatten())

@@ -37,7 +37,10 @@ pub(crate) use self::disabled::{OutputCounts, has_disabled_client};
 pub(crate) use self::graph::files_used_by;
 pub(crate) use self::units::{RenderUnit, Tool, units_of};
 pub(crate) use self::varying::{mask_varying_values, varying_mention};
-pub(crate) use self::{chart::charts_around, gitops::find_overrides};
+pub(crate) use self::{
+    chart::{charts_around, templates_filled_by},
+    gitops::find_overrides,
+};
 
 #[cfg(test)]
 mod tests;

@@ -166,19 +166,38 @@ fn a_literal_that_names_no_service_is_only_doubt() {
     }
 }
 
+const CHART: [(&str, &str); 3] = [
+    ("chart/Chart.yaml", "apiVersion: v2\nname: mail\nversion: 1.0.0\n"),
+    ("chart/values.yaml", "kafka:\n  acks: \"1\"\n"),
+    (
+        "chart/templates/config.yaml",
+        "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mail\ndata:\n  producer.properties: |\n    \
+             bootstrap.servers=k:9092\n    acks={{ .Values.kafka.acks }}\n",
+    ),
+];
+
+#[test]
+fn a_values_file_is_checked_with_the_templates_that_it_fills_in() {
+    let project = Project::repository(&[&[RELEASE], &CHART[..]].concat());
+    assert_eq!(failing(&project, "check chart/values.yaml"), [format!("{SILENTLY_OFF} chart/values.yaml:2")]);
+    project.write("chart/values.yaml", "kafka:\n  acks: all\n");
+    project.run_line("check chart/values.yaml").assert_status(0);
+}
+
+#[test]
+fn the_gap_of_a_literal_agrees_with_its_warning() {
+    for (value, reason) in [("1", "may override a client"), ("$ACKS", "no client is known to receive it")] {
+        let image = format!("FROM eclipse-temurin:17\nENV SPRING_KAFKA_PRODUCER_ACKS={value}\n");
+        let project = Project::repository(&[RELEASE, ("pom.xml", POM), APPLICATION, ("Dockerfile", &image)]);
+        let gaps = project.json("check")["not_checked"].to_string();
+        assert!(gaps.contains(reason), "{gaps}");
+    }
+}
+
 #[test]
 fn a_comment_accepts_the_literal_of_an_override() {
     let image = ("Dockerfile", "FROM eclipse-temurin:17\nENV SPRING_KAFKA_PRODUCER_ACKS=1\n");
-    let chart = [
-        ("chart/Chart.yaml", "apiVersion: v2\nname: mail\nversion: 1.0.0\n"),
-        ("chart/values.yaml", "kafka:\n  acks: \"1\"\n"),
-        (
-            "chart/templates/config.yaml",
-            "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mail\ndata:\n  producer.properties: |\n    \
-             bootstrap.servers=k:9092\n    acks={{ .Values.kafka.acks }}\n",
-        ),
-    ];
-    for files in [[("pom.xml", POM), APPLICATION, image], chart] {
+    for files in [[("pom.xml", POM), APPLICATION, image], CHART] {
         let project = Project::repository(&[&[RELEASE], &files[..]].concat());
         project.run_line("check").assert_status(1);
         project.run_line("check --add-suppressions=metrics").assert_status(0);

@@ -22,7 +22,7 @@ use super::{
 };
 use crate::engine::lint::request::rendering::{inputs, renders::Renders};
 use crate::{
-    base::source::Source,
+    base::{sort::sorted_unique, source::Source},
     engine::lint::{
         Error, Notices, parallel,
         request::{
@@ -35,6 +35,7 @@ use crate::{
     },
     input::assembly::{AssembledFile, Files},
     input::document::{Document, SourceMap, Syntax, unparsed_document},
+    input::overlays::{files_used_by, templates_filled_by},
     input::ownership::evidence_in,
     input::reader,
     kafka::Role,
@@ -150,7 +151,8 @@ impl Inventory {
         let bases = unrequested_bases(&opened, request, cache);
         let elsewhere =
             coverage::files_naming_requested_services(opened.iter().map(|file| &*file.path), request, cache);
-        let partners = [partners, &bases, &elsewhere].concat();
+        let templates = unrequested_templates(&opened, request, cache);
+        let partners = [partners, &bases, &templates, &elsewhere].concat();
 
         // Assembly comes first, because it decides which files are loaded and which clients each one lists.
         let mut assemblies = inventory.assemble_clients(&mut opened, &partners, request, notices)?;
@@ -617,10 +619,22 @@ fn is_only_searched(input: &Input) -> bool {
 
 /// Returns the other files that the requested kustomizations use, sorted.
 fn unrequested_bases(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
-    let used = opened.iter().flat_map(|file| crate::input::overlays::files_used_by(&file.path, cache));
-    let mut used = crate::base::sort::sorted_unique(used);
+    let used = opened.iter().flat_map(|file| files_used_by(&file.path, cache));
+    let mut used = sorted_unique(used);
     used.retain(|path| !request.covers(path));
     used
+}
+
+/// Returns the templates that the requested values files may fill in, but that were not requested themselves.
+fn unrequested_templates(opened: &[OpenedInput], request: &FileRequest, cache: &Files) -> Vec<PathBuf> {
+    // Under `--render`, the rendered files already stand for the whole chart.
+    if request.lookup.renders.is_enabled {
+        return Vec::new();
+    }
+    let named = opened.iter().filter(|file| file.input.named);
+    let mut templates = sorted_unique(named.flat_map(|file| templates_filled_by(&file.path, cache)));
+    templates.retain(|path| !request.covers(path));
+    templates
 }
 
 /// Returns the cache key for an input's contents. An explicitly specified file uses the path as the user
