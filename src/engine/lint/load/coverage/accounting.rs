@@ -10,7 +10,7 @@ use super::{
     listed::{Listed, Roles},
     packages::is_in_project,
     standing::{
-        Standing::{self, Harmless, Mention, Override, Read, UnreadClient, Unused},
+        Standing::{self, Harmless, Mention, Override, Read, UnreadClient, Unused, WeakLiteral},
         Unaccounted,
     },
 };
@@ -312,6 +312,7 @@ impl<'a> Accounting<'a> {
         }
         let has_library = |module: &PathBuf| self.unread_libraries.contains(&(module.clone(), evidence.role));
         match overrides.changes(&at, change.key) {
+            Some(true) if overrides.is_weak_literal(&at) => WeakLiteral,
             Some(true) => Override,
             Some(false) => Harmless,
             None if owner.modules().iter().any(has_library) => Mention,

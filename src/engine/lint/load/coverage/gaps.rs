@@ -87,12 +87,11 @@ impl FileGaps {
         let mut by_file: Vec<Self> = unaccounted.iter().map(|_| Self::default()).collect();
 
         // Group the evidence by the client that it suggests. A group may span several files.
-        let mut unread_clients = HashSet::new();
+        let mut standings = HashSet::new();
         let mut groups = BTreeMap::<Group, Vec<(usize, &Evidence)>>::new();
         for (at, (_, pieces)) in unaccounted.iter().enumerate().filter(|(_, (_, pieces))| !pieces.is_empty())
         {
-            let unread = pieces.iter().filter(|(_, standing)| *standing == Standing::UnreadClient);
-            unread_clients.extend(unread.map(|(evidence, _)| (at, evidence.span)));
+            standings.extend(pieces.iter().map(|(evidence, standing)| (at, evidence.span, *standing)));
 
             let pieces: Vec<_> = pieces.iter().map(|(evidence, _)| evidence).collect();
             for evidence in by_file[at].add_whole_file_gap(&pieces, file_at(at), cache) {
@@ -123,9 +122,17 @@ impl FileGaps {
             }
 
             let role = common_role(&members);
-            let has_row = members.iter().any(|&(at, evidence)| unread_clients.contains(&(at, evidence.span)));
+            let has_row = members
+                .iter()
+                .any(|&(at, evidence)| standings.contains(&(at, evidence.span, Standing::UnreadClient)));
             for (at, evidence, span) in places {
-                by_file[at].added.push(Gap { role, has_row, ..describe(evidence, file_at(at)).at(span) });
+                let mut gap = describe(evidence, file_at(at)).at(span);
+                if let Subject::Setting { key, .. } = &evidence.subject
+                    && standings.contains(&(at, evidence.span, Standing::WeakLiteral))
+                {
+                    gap.reason = format!("{key} is set here, and may override a client");
+                }
+                by_file[at].added.push(Gap { role, has_row, ..gap });
             }
         }
         by_file

@@ -6,7 +6,7 @@ use crate::input::evidence::Evidence;
 pub(super) type Unaccounted = Vec<(usize, Vec<(Evidence, Standing)>)>;
 
 /// The reason why a piece of evidence is reported, or why it is not.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Standing {
     /// A listed client gets the line, or a reader's gap reports it.
     Read,
@@ -16,6 +16,8 @@ pub(super) enum Standing {
     Harmless,
     /// It may change a listed client. It has a gap, but no row.
     Override,
+    /// Like `Override`, but the rules also check the client with its value.
+    WeakLiteral,
     /// It shows no further client. It has a gap, but no row.
     Mention,
     /// It has a gap and a row.
@@ -24,6 +26,6 @@ pub(super) enum Standing {
 
 impl Standing {
     pub(super) const fn has_gap(self) -> bool {
-        matches!(self, Self::Override | Self::Mention | Self::UnreadClient)
+        matches!(self, Self::Override | Self::WeakLiteral | Self::Mention | Self::UnreadClient)
     }
 }

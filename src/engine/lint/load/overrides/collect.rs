@@ -1,7 +1,7 @@
 //! Collects the overrides of each client, and adds them to it as open layers.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, HashMap, HashSet},
     sync::Arc,
 };
 
@@ -34,6 +34,8 @@ pub(in super::super) struct Overrides {
     harmless: HashMap<ClientId, Vec<(String, String)>>,
     /// Whether each line that reaches a client changes any, by file, line and key.
     lines: HashMap<(String, usize, &'static str), bool>,
+    /// The weak literals that are meant for a client, by file and line.
+    weak_literals: HashSet<(String, usize)>,
 }
 
 impl Overrides {
@@ -110,6 +112,9 @@ impl Overrides {
         let is_weak_literal = change.is_tied
             && literal(change.value).is_some_and(|value| Weakening::of(change.key, &value).is_some())
             && !is_setting_of_a_client(at, files);
+        if is_weak_literal {
+            self.weak_literals.insert((at.source.name().into(), at.line()));
+        }
         let weak_literal = is_weak_literal.then(|| format!("{}={}", settings[0].0, settings[0].1));
         let line = Override {
             at: at.clone(),
@@ -127,6 +132,11 @@ impl Overrides {
     /// Returns whether a line changes any client, or `None` if it reaches none.
     pub(in super::super) fn changes(&self, at: &FileSpan, key: &'static str) -> Option<bool> {
         self.lines.get(&(at.source.name().into(), at.line(), key)).copied()
+    }
+
+    /// Whether a line gives a weak literal to any client.
+    pub(in super::super) fn is_weak_literal(&self, at: &FileSpan) -> bool {
+        self.weak_literals.contains(&(at.source.name().into(), at.line()))
     }
 
     pub(in super::super) fn sources(&self) -> impl Iterator<Item = &Source> {
