@@ -1,6 +1,6 @@
 //! Lists the effective values that differ between the paired clients. This fails nothing, and is only for a reviewer.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use crate::{
     analysis::{
@@ -21,7 +21,14 @@ pub(super) fn find(
     pairs: &[[&ListedClient; 2]],
 ) -> Vec<ClientChange> {
     let pairs = &with_merged_environments(before, pairs);
-    let mut changes: Vec<_> = pairs.iter().filter_map(|pair| compare(*pair, pairs)).collect();
+    let mut earlier_rows = HashMap::<_, Vec<&ListedClient>>::new();
+    for [old, now] in pairs {
+        earlier_rows.entry(std::ptr::from_ref(*now)).or_default().push(old);
+    }
+    let mut changes: Vec<_> = pairs
+        .iter()
+        .filter_map(|[old, now]| compare(old, now, &earlier_rows[&std::ptr::from_ref(*now)]))
+        .collect();
 
     // A client that gains or loses an environment is still the same client.
     let paired: [HashSet<String>; 2] = [0, 1].map(|side| pairs.iter().map(|pair| pair[side].id()).collect());
@@ -90,7 +97,8 @@ fn change_of(row: &ListedClient, status: ChangeStatus, releases: [VersionSet; 2]
     })
 }
 
-fn compare([old, now]: [&ListedClient; 2], pairs: &[[&ListedClient; 2]]) -> Option<ClientChange> {
+/// Compares a pair. `earlier_rows` are all rows whose place `now` takes.
+fn compare(old: &ListedClient, now: &ListedClient, earlier_rows: &[&ListedClient]) -> Option<ClientChange> {
     if !is_listed(now) {
         return None;
     }
@@ -101,19 +109,19 @@ fn compare([old, now]: [&ListedClient; 2], pairs: &[[&ListedClient; 2]]) -> Opti
     }
 
     let change = change_of(now, ChangeStatus::Changed, [old.releases, now.releases])?;
-    Some(ClientChange { settings, environments: compared_environments(old, now, pairs), ..change })
+    Some(ClientChange { settings, environments: compared_environments(old, now, earlier_rows), ..change })
 }
 
 /// Returns the environments in which `now` takes the place of `old`.
 fn compared_environments(
     old: &ListedClient,
     now: &ListedClient,
-    pairs: &[[&ListedClient; 2]],
+    earlier_rows: &[&ListedClient],
 ) -> Vec<String> {
     let mut environments = now.environments.clone();
-    let other_olds =
-        pairs.iter().filter(|[other, new]| std::ptr::eq(*new, now) && !std::ptr::eq(*other, old));
-    for [other, _] in other_olds {
+    // A client is listed under `default` once it has no file for any environment, but no deployment moved there.
+    environments.retain(|name| name != "default" || old.environments.contains(name));
+    for other in earlier_rows.iter().filter(|other| !std::ptr::eq(**other, old)) {
         environments.retain(|name| old.environments.contains(name) || !other.environments.contains(name));
     }
 
