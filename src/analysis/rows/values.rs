@@ -5,7 +5,10 @@ use std::{borrow::Cow, collections::BTreeMap};
 use crate::{
     input::document::Entry,
     kafka::{Definition, HIDDEN, KeyId, Value, key, redacted},
-    model::{effective::Setting, resolve::ResolvedClient},
+    model::{
+        effective::{Certainty, Setting},
+        resolve::ResolvedClient,
+    },
 };
 
 /// Every value that a client runs with. A value that differs between its releases or branches is unknown.
@@ -64,9 +67,17 @@ impl RowValue {
         let is_default = setting.by.is_none() && setting.value == definition.default.value();
         let is_written = client.effective.is_set(definition.key);
         let entry = client.entry(definition.key).filter(|entry| !entry.span().is_empty());
+        let state = if is_overridden(definition.key, client) {
+            State::Unknown
+        } else if is_default {
+            State::Default
+        } else {
+            State::of(&setting.value)
+        };
+
         Self {
             definition,
-            state: if is_default { State::Default } else { State::of(&setting.value) },
+            state,
             // A framework generates the id of its clients.
             is_set: if is_client_id(definition.key) { is_written } else { setting.by.is_some() },
             may_hold_secret: entry.is_some_and(|entry| may_hold_other_text(entry, &setting.value)),
@@ -94,6 +105,14 @@ impl RowValue {
             State::Default | State::Unknown => None,
         }
     }
+}
+
+/// Whether a line elsewhere in the repository, such as a Dockerfile's, may replace the written value of a key. A source
+/// that may set any key does not count, or no written value of its clients would ever be listed.
+fn is_overridden(key: KeyId, client: &ResolvedClient<'_>) -> bool {
+    let mut overrides = client.document.client().into_iter().flat_map(|layered| &layered.overrides);
+    overrides.any(|line| line.key == key.java_or_self().name())
+        && client.effective.certainty(key) == Certainty::Overridable
 }
 
 fn is_client_id(key: KeyId) -> bool {

@@ -167,6 +167,25 @@ fn equal_changes_are_one_row_and_a_long_table_is_cut() {
 }
 
 #[test]
+fn an_environment_that_loses_its_last_file_keeps_its_name() {
+    let block = "client = '3.9.1'\n[[properties]]\n\
+                 files = ['{service}/{name}.properties', '{service}/{env}/{name}.properties']\n";
+    let own = "b/prod/producer.properties";
+    let files = [("ackward.toml", block), ("b/producer.properties", "acks=all\n"), (own, "batch.size=1\n")];
+    assert_eq!(staged(&files, &[(own, DELETED)]).json(HOOK)["changes"][0]["environments"], json!(["prod"]));
+}
+
+#[test]
+fn a_written_value_becomes_unknown_below_an_override() {
+    let application = "spring.kafka.bootstrap-servers=k:9092\nspring.kafka.producer.acks=all\n";
+    let files =
+        [CLIENT, ("pom.xml", "<project/>"), ("src/main/resources/application.properties", application)];
+    let image = "FROM eclipse-temurin:17\nENV SPRING_KAFKA_PRODUCER_ACKS=1\n";
+    let rows = table(&staged(&files, &[("Dockerfile", image)]), "");
+    assert!(rows[0].starts_with("acks all → ?"), "{rows:?}");
+}
+
+#[test]
 fn a_value_stays_text_in_every_output() {
     let project = edited("client.id=a", "client.id=<b>`|@x\\u001b[31m\\n* title");
     for format in ["text", "markdown"] {
