@@ -25,7 +25,7 @@ use crate::{
     input::client::Correction,
     input::document::{Change, Entry, Separator},
     kafka::{
-        Client, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
+        Client, Definition, DeliveryUse, HIDDEN, KeyId, Type, Validator, Value, key, key_with_trailing_text,
         secret_in_key,
     },
     model::effective::is_placeholder,
@@ -247,11 +247,11 @@ fn normalize_key_style(name: &str) -> Option<KeyId> {
 /// Whether the newest release accepts a value for a key.
 fn accepts_value(key: KeyId, value: &str) -> bool {
     let newest = Client::ALL.into_iter().find_map(|client| key.definition(client, Version::NEWEST));
-    newest.is_some_and(|definition| {
-        Value::parse(definition.kind, value)
-            .and_then(|mut value| value.validate(definition.validator))
-            .is_ok()
-    })
+    newest.is_some_and(|definition| is_valid_for(definition, value))
+}
+
+fn is_valid_for(definition: &Definition, value: &str) -> bool {
+    Value::parse(definition.kind, value).and_then(|mut value| value.validate(definition.validator)).is_ok()
 }
 
 /// Whether a key's valid values can be distinguished from arbitrary text.
@@ -387,14 +387,12 @@ fn store_key_for_value(intended: KeyId, value: &str) -> KeyId {
 
 /// Whether an entry's value is one that `key` can have. A rename would otherwise stop a client that starts today.
 fn can_mean(key: KeyId, entry: Entry<'_>) -> bool {
-    let is_accepted_somewhere = || {
-        let mut definitions = Client::ALL.into_iter().flat_map(|client| key.definitions(client));
-        definitions.any(|definition| {
-            let value = Value::parse(definition.kind, entry.value);
-            value.and_then(|mut value| value.validate(definition.validator)).is_ok()
-        })
-    };
-    is_placeholder(entry.value) || (key.takes_value_in(Family::Java, entry.value) && is_accepted_somewhere())
+    if is_placeholder(entry.value) {
+        return true;
+    }
+    let mut definitions = Client::ALL.into_iter().flat_map(|client| key.definitions(client));
+    key.takes_value_in(Family::Java, entry.value)
+        && definitions.any(|definition| is_valid_for(definition, entry.value))
 }
 
 fn is_scala_only(name: &str) -> bool {
