@@ -1,6 +1,6 @@
 //! Compares a fragment with the same client above its bases. Whatever differs is unknown.
 
-use super::{client::ResolvedClient, settings::ClientSettings};
+use super::{certainty::mark_overridable, client::ResolvedClient, settings::ClientSettings};
 use crate::{
     base::version::VersionSet,
     input::{
@@ -10,7 +10,7 @@ use crate::{
     kafka::{DeliveryGuarantee, KeyId, Role, Value, key},
     model::{
         classify::{View, classify_as},
-        effective::{Effective, SetBy, Setting},
+        effective::{Effective, SetBy},
     },
 };
 
@@ -103,12 +103,7 @@ impl Evaluations<'_> {
             }
 
             has_difference = true;
-            effective.overridable.push(setting.clone());
-            if !matches!(setting.by, Some(SetBy::Entry(_))) {
-                setting.value = Value::Unknown;
-                setting.declared = None;
-                setting.because = Some(Setting::NOT_READ);
-            }
+            mark_overridable(setting, &mut effective.overridable);
         }
 
         if has_difference {

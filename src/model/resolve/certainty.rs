@@ -124,12 +124,7 @@ pub(super) fn apply_open_layers<'a>(
         if !may_override(explicit.unwrap_or(name)) && !stronger.any(|name| may_override(&name)) {
             continue;
         }
-        effective.overridable.push(setting.clone());
-        if !matches!(setting.by, Some(SetBy::Entry(_))) {
-            setting.value = Value::Unknown;
-            setting.declared = None;
-            setting.because = Some(Setting::NOT_READ);
-        }
+        mark_overridable(setting, &mut effective.overridable);
     }
 
     for refusal in effective.refusals.iter_mut().filter(|refusal| refusal.certain) {
@@ -147,6 +142,16 @@ pub(super) fn apply_open_layers<'a>(
     effective.guarantees = certain_guarantees(effective);
     if client.is_none_or(|client| !client.has_started) {
         effective.refusals.push(Refusal { certain: false, ..Refusal::without_key(Reason::Placeholder, "") });
+    }
+}
+
+/// Records that unread configuration may change a setting. A written value stays, and any other becomes unknown.
+pub(super) fn mark_overridable<'a>(setting: &mut Setting<'a>, overridable: &mut Vec<Setting<'a>>) {
+    overridable.push(setting.clone());
+    if !matches!(setting.by, Some(SetBy::Entry(_))) {
+        setting.value = Value::Unknown;
+        setting.declared = None;
+        setting.because = Some(Setting::NOT_READ);
     }
 }
 

@@ -293,8 +293,7 @@ impl<'a> ClientConfig<'a> {
     /// Returns the configuration of a fragment that is loaded after its bases.
     fn above_bases(&self) -> Option<Self> {
         let settings = self.settings.above(self.inherited.as_ref()?);
-        let framework = settings.frameworks().into_iter().nth(self.flow);
-        Some(Self { settings, framework, ..self.with_changes(&[], &[], "") })
+        Some(self.with_settings(settings))
     }
 
     /// Returns the key prefix for a client, such as `producer.`, that has the highest priority on all of
@@ -340,7 +339,13 @@ impl<'a> ClientConfig<'a> {
             let key = if self.framework.is_some() { key } else { key.strip_prefix(prefix).unwrap_or(key) };
             RawSetting { key, value, by: SetBy::Entry(first + index) }
         }));
+        self.with_settings(settings)
+    }
 
+    fn with_settings<'b>(&self, settings: ClientSettings<'b>) -> ClientConfig<'b>
+    where
+        'a: 'b,
+    {
         let framework = settings.frameworks().into_iter().nth(self.flow);
         let Self { document, role, part, flow, connector, complete, fragment, parse_failure, .. } = *self;
 
