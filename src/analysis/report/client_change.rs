@@ -1,4 +1,4 @@
-//! What a change does to the values of one client.
+//! The differences in the values and the release of one client between two revisions.
 
 use crate::{analysis::rows::ChangedValue, base::version::VersionSet, kafka::Role};
 

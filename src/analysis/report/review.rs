@@ -17,7 +17,7 @@ pub(crate) struct Review {
     pub(crate) lists_exceptions: bool,
     /// The path and description of each client whose guarantees changed without a loss.
     pub(crate) improvements: Vec<(String, String)>,
-    /// What the change does to each client. `None` unless the run lists that.
+    /// The changed values of each client. `None` unless the run lists them.
     pub(crate) changes: Option<Vec<ClientChange>>,
     /// The name of the service that each file configures, if there is exactly one.
     pub(crate) services: HashMap<String, String>,

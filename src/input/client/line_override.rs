@@ -12,7 +12,8 @@ pub(crate) struct Override {
     pub(crate) number: Option<i64>,
     /// The key with its value, if that is a number or is known to be weak.
     pub(crate) setting: Option<String>,
-    /// The client's key with the value, as in `producer.acks=1`, if that is a weak literal which is meant for this client.
+    /// The assignment that the client would get, such as `producer.acks=1`. It is `None` unless the value is a weak
+    /// literal, and the line is meant for this client.
     pub(crate) weak_literal: Option<String>,
     /// A sentence that names the cause. It is printed, so it must not quote values.
     pub(crate) reason: String,

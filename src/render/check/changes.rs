@@ -25,7 +25,7 @@ pub(super) const MAX_SHOWN: usize = 10;
 const MAX_NAMED: usize = 3;
 const MAX_VALUE_CHARS: usize = 60;
 
-/// What a row is about, in the order of the table.
+/// The kinds of row, in the order of the table.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Topic {
     Delivery,

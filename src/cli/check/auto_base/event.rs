@@ -1,4 +1,4 @@
-//! What the readers of all CI systems share: the kinds of base, and the access to variables.
+//! The kinds of base and the access to variables, which the readers of all CI systems share.
 
 use std::{env, path::Path};
 

@@ -26,7 +26,7 @@ pub(crate) enum PolicyStatus {
     MeetsAsWritten,
     /// A comment or `ackward.toml` hides all of its findings.
     Excepted,
-    /// A baseline hides a finding, which nobody may have approved. Outputs for programs have one name for both.
+    /// A baseline hides one of its findings, perhaps without anyone's approval. JSON and CSV call this `excepted` too.
     #[strum(serialize = "excepted")]
     InBaseline,
     Unproved,
@@ -97,8 +97,10 @@ impl Compliance {
                 clients.entry(key).or_default().assumed.push(guarantee);
             }
         }
-        for known in report.suppressed.iter().filter(|known| known.by == SuppressedBy::Baseline) {
-            for key in report.clients_falling_short(&known.finding) {
+        for suppressed in
+            report.suppressed.iter().filter(|suppressed| suppressed.by == SuppressedBy::Baseline)
+        {
+            for key in report.clients_falling_short(&suppressed.finding) {
                 if let Some(standing) = clients.get_mut(&key)
                     && standing.status == PolicyStatus::Excepted
                 {

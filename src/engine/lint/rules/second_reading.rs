@@ -16,8 +16,8 @@ use crate::{
     },
     input::{
         client::{
-            BranchVariation, ClientLayer, Editable, EvidenceLevel, Inference, LayerOrigin, LayerValue,
-            LayeredClient, Override, UnreadSource, attach, split_own_name,
+            BranchVariation, ClientLayer, EvidenceLevel, Inference, LayerOrigin, LayerValue, LayeredClient,
+            Override, UnreadSource, attach, split_own_name,
         },
         document::{Bases, Document, Entry, Syntax},
         evidence::Weakening,
@@ -142,10 +142,9 @@ fn with_defaults(part: &Document, file: &Document, check: Check<'_>) -> Vec<Viol
     let mut client =
         part.client().cloned().unwrap_or_else(|| LayeredClient::of_files(file, vec![ClientLayer::of(file)]));
     for setting in client.layers.iter_mut().flat_map(|layer| &mut layer.settings) {
-        if let LayerOrigin::File(at) = &mut setting.origin
+        if let LayerOrigin::File(at) = &setting.origin
             && let Some(default) = weak_default(at.entry())
         {
-            at.editable = Editable::NONE;
             setting.value = LayerValue::Known(default);
             setting.variation = Some(BranchVariation::Fallback);
         }
