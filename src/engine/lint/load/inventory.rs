@@ -17,7 +17,7 @@ use super::{
     links,
     loaded::{ClientId, Interest, LoadedFile},
     overrides::find_named_overrides,
-    oversized::enforce_limits,
+    parsing::{OpenedInput, ParseResult, ParsedInput, PendingInput},
     services,
 };
 use crate::engine::lint::request::rendering::{inputs, renders::Renders};
@@ -29,18 +29,15 @@ use crate::{
             file_request::FileRequest,
             files::{self, Input, InputSource},
             logs,
-            pipelines::absolute_path,
             task::Task,
         },
     },
     input::assembly::{AssembledFile, Files},
     input::document::{Document, SourceMap, Syntax, unparsed_document},
     input::overlays::{files_used_by, templates_filled_by},
-    input::ownership::evidence_in,
     input::reader,
     kafka::Role,
     model::classify::{Classification, Kind, classify, split_by_prefix},
-    model::family::may_configure_librdkafka,
     workspace::rendering::Renderer,
 };
 
@@ -65,35 +62,6 @@ pub(crate) struct Inventory {
     /// Under `--render`, the index of each file by its path.
     pub(crate) render_inputs: HashMap<PathBuf, usize>,
 }
-
-/// A requested file and the assembly units, such as applications, that it may belong to.
-struct OpenedInput {
-    input: Input,
-    path: PathBuf,
-    units: Vec<AssemblyUnit>,
-    /// The file parsed on its own, if it has no units.
-    standalone: Option<ParseResult>,
-}
-
-/// A file that is about to be parsed.
-struct PendingInput {
-    input: Input,
-    interest: Interest,
-    assembled: Option<AssembledFile>,
-}
-
-/// A parsed file, before the expensive lookup of its project settings.
-struct ParsedInput {
-    input: Input,
-    interest: Interest,
-    is_claimed: bool,
-    /// Whether the file is only loaded for its evidence, and is dropped again if that is accounted for.
-    has_only_evidence: bool,
-    document: Arc<Document>,
-    classification: Classification,
-}
-
-type ParseResult = Result<Option<Box<ParsedInput>>, Box<(Input, Error)>>;
 
 impl Inventory {
     /// Loads the requested files, the files that share a client with them, and the pipeline members in
@@ -541,63 +509,6 @@ impl Inventory {
     }
 }
 
-impl OpenedInput {
-    /// Finds a file's units, and parses it immediately if it has none. Most such files are unrelated to
-    /// Kafka, so their text can be freed.
-    fn new(input: Input, cache: &Files, working_dir: &Path) -> Self {
-        let path = cache_path(&input, working_dir);
-        let units = if is_only_searched(&input) { Vec::new() } else { assembly_units_for(&path, cache) };
-        let standalone = (units.is_empty() && !input.named).then(|| {
-            PendingInput { input: input.clone(), interest: Interest::Requested, assembled: None }
-                .parse(cache, working_dir)
-        });
-        if matches!(standalone, Some(Ok(None))) {
-            cache.evict(&path);
-        }
-        Self { input, path, units, standalone }
-    }
-}
-
-impl PendingInput {
-    /// Parses and classifies the file. Returns `Ok(None)` if it can be left out, as when it is unrelated to Kafka.
-    fn parse(self, cache: &Files, working_dir: &Path) -> ParseResult {
-        let Self { input, interest, assembled } = self;
-        let path = cache_path(&input, working_dir);
-        let is_unparsed = assembled.is_none() && is_only_searched(&input);
-        let is_needed = input.named || assembled.is_some();
-        let is_claimed = assembled.as_ref().is_some_and(AssembledFile::is_claimed);
-        if !is_needed && cache.is_blank(&path) {
-            return Ok(None);
-        }
-
-        let parse = || {
-            let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties));
-            let document =
-                if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_document(&path) };
-            document.map_err(|error| files::read_error(&input, &error))
-        };
-        let document = match assembled {
-            Some(assembled) => assembled.into_document(parse).map(Arc::new),
-            None => parse(),
-        };
-        let document = match document {
-            Ok(document) => enforce_limits(document),
-            Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
-            Err(_) => return Ok(None),
-        };
-
-        let classification = classify(&document);
-        let is_kept = is_needed
-            || classification.kind != Kind::NotKafka
-            || !document.gaps().is_empty()
-            || may_configure_librdkafka(&document);
-        let has_only_evidence =
-            !is_kept && interest == Interest::Requested && !evidence_in(document.source(), cache).is_empty();
-        let parsed = ParsedInput { input, interest, is_claimed, has_only_evidence, document, classification };
-        Ok((is_kept || has_only_evidence).then(|| Box::new(parsed)))
-    }
-}
-
 /// Gives an entry to each file that contributes to a client or a link, and to each of the `partners`, so that they are
 /// loaded too.
 fn add_contributors(assemblies: &mut Assemblies, partners: &[PathBuf], cache: &Files) {
@@ -609,12 +520,6 @@ fn add_contributors(assemblies: &mut Assemblies, partners: &[PathBuf], cache: &F
     for path in contributors.into_iter().chain(partners.iter().cloned()) {
         assemblies.by_file.entry(path).or_default();
     }
-}
-
-/// Whether a directory search found a file whose name suggests no format. No reader guesses one.
-fn is_only_searched(input: &Input) -> bool {
-    let name = input.shown.rsplit('/').next().unwrap_or_default();
-    !input.named && !reader::is_candidate(name) && !reader::can_configure_client(name)
 }
 
 /// Returns the other files that the requested kustomizations use, sorted.
@@ -635,12 +540,6 @@ fn unrequested_templates(opened: &[OpenedInput], request: &FileRequest, cache: &
     let mut templates = sorted_unique(named.flat_map(|file| templates_filled_by(&file.path, cache)));
     templates.retain(|path| !request.covers(path));
     templates
-}
-
-/// Returns the cache key for an input's contents. An explicitly specified file uses the path as the user
-/// typed it.
-fn cache_path(input: &Input, working_dir: &Path) -> PathBuf {
-    if input.named { absolute_path(input, working_dir) } else { input.path(working_dir) }
 }
 
 pub(crate) fn file_cache(request: &FileRequest) -> Files {

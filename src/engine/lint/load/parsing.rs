@@ -1,0 +1,129 @@
+//! Parses and classifies one input, and decides whether a run needs it.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use super::{
+    assemble::{AssemblyUnit, assembly_units_for},
+    loaded::Interest,
+    oversized::enforce_limits,
+};
+use crate::{
+    engine::lint::{
+        Error,
+        request::{
+            files::{self, Input},
+            pipelines::absolute_path,
+        },
+    },
+    input::{
+        assembly::{AssembledFile, Files},
+        document::{Document, Syntax, unparsed_document},
+        ownership::evidence_in,
+        reader,
+    },
+    model::{
+        classify::{Classification, Kind, classify},
+        family::may_configure_librdkafka,
+    },
+};
+
+/// A requested file and the assembly units, such as applications, that it may belong to.
+pub(super) struct OpenedInput {
+    pub(super) input: Input,
+    pub(super) path: PathBuf,
+    pub(super) units: Vec<AssemblyUnit>,
+    /// The file parsed on its own, if it has no units.
+    pub(super) standalone: Option<ParseResult>,
+}
+
+/// A file that is about to be parsed.
+pub(super) struct PendingInput {
+    pub(super) input: Input,
+    pub(super) interest: Interest,
+    pub(super) assembled: Option<AssembledFile>,
+}
+
+/// A parsed file, before the expensive lookup of its project settings.
+pub(super) struct ParsedInput {
+    pub(super) input: Input,
+    pub(super) interest: Interest,
+    pub(super) is_claimed: bool,
+    /// Whether the file is only loaded for its evidence, and is dropped again if that is accounted for.
+    pub(super) has_only_evidence: bool,
+    pub(super) document: Arc<Document>,
+    pub(super) classification: Classification,
+}
+
+pub(super) type ParseResult = Result<Option<Box<ParsedInput>>, Box<(Input, Error)>>;
+
+impl OpenedInput {
+    /// Finds a file's units, and parses it immediately if it has none. Most such files are unrelated to
+    /// Kafka, so their text can be freed.
+    pub(super) fn new(input: Input, cache: &Files, working_dir: &Path) -> Self {
+        let path = cache_path(&input, working_dir);
+        let units = if is_only_searched(&input) { Vec::new() } else { assembly_units_for(&path, cache) };
+        let standalone = (units.is_empty() && !input.named).then(|| {
+            PendingInput { input: input.clone(), interest: Interest::Requested, assembled: None }
+                .parse(cache, working_dir)
+        });
+        if matches!(standalone, Some(Ok(None))) {
+            cache.evict(&path);
+        }
+        Self { input, path, units, standalone }
+    }
+}
+
+impl PendingInput {
+    /// Parses and classifies the file. Returns `Ok(None)` if it can be left out, as when it is unrelated to Kafka.
+    pub(super) fn parse(self, cache: &Files, working_dir: &Path) -> ParseResult {
+        let Self { input, interest, assembled } = self;
+        let path = cache_path(&input, working_dir);
+        let is_unparsed = assembled.is_none() && is_only_searched(&input);
+        let is_needed = input.named || assembled.is_some();
+        let is_claimed = assembled.as_ref().is_some_and(AssembledFile::is_claimed);
+        if !is_needed && cache.is_blank(&path) {
+            return Ok(None);
+        }
+
+        let parse = || {
+            let unparsed = |source| Arc::new(unparsed_document(&source, Syntax::Properties));
+            let document =
+                if is_unparsed { cache.scan(&path).map(unparsed) } else { cache.scan_document(&path) };
+            document.map_err(|error| files::read_error(&input, &error))
+        };
+        let document = match assembled {
+            Some(assembled) => assembled.into_document(parse).map(Arc::new),
+            None => parse(),
+        };
+        let document = match document {
+            Ok(document) => enforce_limits(document),
+            Err(error) if interest == Interest::Requested => return Err(Box::new((input, error))),
+            Err(_) => return Ok(None),
+        };
+
+        let classification = classify(&document);
+        let is_kept = is_needed
+            || classification.kind != Kind::NotKafka
+            || !document.gaps().is_empty()
+            || may_configure_librdkafka(&document);
+        let has_only_evidence =
+            !is_kept && interest == Interest::Requested && !evidence_in(document.source(), cache).is_empty();
+        let parsed = ParsedInput { input, interest, is_claimed, has_only_evidence, document, classification };
+        Ok((is_kept || has_only_evidence).then(|| Box::new(parsed)))
+    }
+}
+
+/// Whether a directory search found a file whose name suggests no format. No reader guesses one.
+fn is_only_searched(input: &Input) -> bool {
+    let name = input.shown.rsplit('/').next().unwrap_or_default();
+    !input.named && !reader::is_candidate(name) && !reader::can_configure_client(name)
+}
+
+/// Returns the cache key for an input's contents. An explicitly specified file uses the path as the user
+/// typed it.
+fn cache_path(input: &Input, working_dir: &Path) -> PathBuf {
+    if input.named { absolute_path(input, working_dir) } else { input.path(working_dir) }
+}
